@@ -30,6 +30,7 @@
     <module>plugins/mysql-router</module>
     <module>plugins/redis</module>
     <module>plugins/zookeeper</module>
+    <module>plugins/postgresql</module>
     <module>acceptance</module>
   </modules>
 
@@ -145,6 +146,10 @@
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
       <dependency><groupId>io.pebbletemplates</groupId><artifactId>pebble</artifactId><version>${pebble.version}</version></dependency>
       <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><version>${mysql.version}</version></dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.13</version>
+        <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <!-- Only its client, for tests. -->
       <dependency>

@@ -21,6 +21,7 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-mysql-router</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-redis</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-zookeeper</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-postgresql</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><scope>test</scope></dependency>

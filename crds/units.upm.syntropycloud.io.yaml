@@ -4507,6 +4507,9 @@ spec:
                       type: string
                   type: object
                 type: array
+              preparedFor:
+                description: "Version that the unit's data were made ready for, where the engine needs that before an upgrade."
+                type: string
               processState:
                 description: "State of the engine's process as its agent says: waiting, initializing, starting, running, stopping, stopped, crashed, blocked; unknown while the agent is silent."
                 type: string

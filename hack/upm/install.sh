@@ -93,6 +93,12 @@ YAML
     echo "  zookeeper:"
     override "$(image_reference "$(archive_of zookeeper-3.9)")" 3.9
   fi
+  if [[ -s $LOGS/postgresql-17.archive ]]; then
+    echo "  postgresql:"
+    override "$(image_reference "$(archive_of postgresql-17)")" 17
+    # What isn't loaded is asked for nowhere else.
+    for name in 15 16 18; do override "upm.local/postgres:{version}" "$name"; done
+  fi
   # Tests keep a node's processors busy, which are shared by what Pods request.
   if [[ -n ${RUNTIME_CPU:-} ]]; then echo "resources: {requests: {cpu: $RUNTIME_CPU}}"; fi
   # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.

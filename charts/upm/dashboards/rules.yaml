@@ -275,3 +275,68 @@
       annotations:
         summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the files and sockets open that it may"
         description: "Let applications keep fewer connections, or lower spec.parameters.max_client_cnxns."
+- name: upm-postgresql
+  rules:
+    - alert: UpmPostgresqlTransactionIdsRunOut
+      expr: 'postgresql_transaction_id_age > 1e9 or postgresql_multixact_id_age > 1e9'
+      for: 10m
+      labels: {severity: critical}
+      annotations:
+        summary: "Database {{ $labels.database }} on {{ $labels.pod }} has used half of its transaction ids"
+        description: "It takes no writes when all are used. End old transactions, drop unused replication slots, then run VACUUM in it."
+    - alert: UpmPostgresqlTransactionIsOld
+      expr: 'postgresql_longest_transaction_seconds > 3600 or postgresql_oldest_prepared_seconds > 3600'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "A transaction on {{ $labels.pod }} has been open for {{ $value | humanizeDuration }}"
+        description: "Dead rows are not removed meanwhile. upm status says how to end it; spec.parameters.idle_in_transaction_session_timeout prevents forgotten ones."
+    - alert: UpmPostgresqlSlotHasNoReader
+      expr: 'postgresql_slot_active == 0 and postgresql_slot_kept_bytes > 2^30 or postgresql_slot_active == 0 and postgresql_slot_kept_bytes > postgresql_slot_safe_bytes'
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "Nobody reads the replication slot {{ $labels.slot }} on {{ $labels.pod }}"
+        description: "WAL is kept for it up to max_slot_wal_keep_size. Start its reader, or drop it with pg_drop_replication_slot."
+    - alert: UpmPostgresqlSlotIsLost
+      expr: 'postgresql_slot_lost == 1'
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "The WAL of the replication slot {{ $labels.slot }} on {{ $labels.pod }} was given up"
+        description: "Its reader has to begin anew: drop the slot with pg_drop_replication_slot. Standbys of UPM are filled anew by themselves."
+    - alert: UpmPostgresqlTablesAreBloated
+      expr: 'postgresql_table_bloat_bytes > 2^30 and postgresql_table_bloat_bytes > postgresql_table_bytes / 2'
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $value | humanize1024 }}B in the tables of {{ $labels.database }} on {{ $labels.pod }} are unused"
+        description: "upm status names the worst table. Lower spec.parameters.autovacuum_vacuum_scale_factor; VACUUM FULL gives the room back, and locks the table meanwhile."
+    - alert: UpmPostgresqlConnectionsRunOut
+      expr: 'sum without (state) (postgresql_sessions) / postgresql_max_connections > 0.9'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the sessions that it takes"
+        description: "Let applications keep fewer connections, or raise spec.parameters.max_connections."
+    - alert: UpmPostgresqlPagesAreDamaged
+      expr: 'increase(postgresql_checksum_failures_total[10m]) > 0'
+      for: 0m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $labels.pod }} has read damaged pages in {{ $labels.database }}"
+        description: "Its log names them. Fill the unit anew from another, or from a backup."
+    - alert: UpmPostgresqlArchivingFails
+      expr: 'postgresql_archive_pending_seconds > 300'
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        summary: "WAL on {{ $labels.pod }} has waited {{ $value | humanizeDuration }} to be archived"
+        description: "It fills the volume, and no backup has it. upm status says what the store answers."
+    - alert: UpmPostgresqlArchiveHasAGap
+      expr: 'postgresql_archive_restorable == 0'
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: "The present state of {{ $labels.pod }} can't be restored from its archive"
+        description: "Make a physical-backup. upm status says what is missing."

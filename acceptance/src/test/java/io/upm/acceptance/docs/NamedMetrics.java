@@ -15,7 +15,12 @@ public final class NamedMetrics {
   private static final Path FOLDER = Path.of("..", "charts", "upm", "dashboards");
 
   static final List<Path> DASHBOARDS =
-      Stream.of("upm.json", "upm-mysql.json", "upm-redis.json", "upm-zookeeper.json")
+      Stream.of(
+              "upm.json",
+              "upm-mysql.json",
+              "upm-postgresql.json",
+              "upm-redis.json",
+              "upm-zookeeper.json")
           .map(FOLDER::resolve)
           .toList();
 
@@ -24,7 +29,7 @@ public final class NamedMetrics {
   private static final Pattern EXPRESSION =
       Pattern.compile("\"?(?:expr|query)\"?: (?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)')");
   private static final Pattern NAME =
-      Pattern.compile("\\b(?:upm|mysql|redis|zookeeper|jvm|process)_[a-z_]+");
+      Pattern.compile("\\b(?:upm|mysql|postgresql|redis|zookeeper|jvm|process)_[a-z_]+");
 
   private NamedMetrics() {}
 

@@ -221,7 +221,7 @@ final class FaultStage implements AutoCloseable {
   void prefer(String unit) {
     cluster.await(
         "the spec doesn't name " + unit,
-        () -> !unit.equals(Cluster.at(topology(), "spec", "source", "name")));
+        () -> !unit.equals(Cluster.at(topology(), "spec", engine.sourceField(), "name")));
     set.prefer(unit);
   }
 

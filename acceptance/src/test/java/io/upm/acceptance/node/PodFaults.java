@@ -41,6 +41,12 @@ final class PodFaults implements AutoCloseable {
     long process = PodProcesses.get(pod, server);
     run(List.of("kill", "-STOP", String.valueOf(process)));
     frozen.add(process);
+    // PostgreSQL has a process for each connection.
+    for (ProcessHandle child :
+        ProcessHandle.of(process).stream().flatMap(ProcessHandle::children).toList()) {
+      run(List.of("kill", "-STOP", String.valueOf(child.pid())));
+      frozen.add(child.pid());
+    }
   }
 
   /** Nothing that the Pod sends arrives; it hears everybody. */

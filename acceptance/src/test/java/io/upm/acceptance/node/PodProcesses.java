@@ -40,6 +40,8 @@ final class PodProcesses {
     try {
       return Files.readString(process.resolve("comm")).strip().equals(program)
           && Files.readString(process.resolve("cgroup")).contains(uid)
+          // What PostgreSQL's server has forked.
+          && !Files.readString(process.resolve("cmdline")).startsWith("postgres: ")
           // A Sentinel is the same program as the server beside it.
           && !Files.readString(process.resolve("cmdline")).contains("[sentinel]");
     } catch (IOException e) {

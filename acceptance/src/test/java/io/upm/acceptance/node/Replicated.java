@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Engines with a source and replicas, and what tests have to know of them; most are Redis. */
+/** Engines with a source and replicas, and what tests have to know of them. */
 enum Replicated {
   MYSQL(
       "MysqlReplication",
@@ -32,10 +32,41 @@ enum Replicated {
     }
   },
 
+  POSTGRESQL(
+      "PostgresReplication",
+      "postgresql",
+      "postgres",
+      "still hears it",
+      "may have its last commits") {
+    @Override
+    String manifest(String name, int units) {
+      return example("postgresql", "orders", name, units);
+    }
+
+    @Override
+    Ledger ledger(String host) {
+      return new PostgresLedger(host, "change-me-1");
+    }
+
+    @Override
+    int port() {
+      return PostgresLedger.PORT;
+    }
+
+    @Override
+    String sourceField() {
+      return "primary";
+    }
+
+    @Override
+    String replicasField() {
+      return "standby";
+    }
+  },
   REDIS("RedisReplication", "redis", "redis-server", "hears it", "shows what it had of") {
     @Override
     String manifest(String name, int units) {
-      return redis("redis-replication", "sessions", name, units);
+      return example("redis-replication", "sessions", name, units);
     }
   },
 
@@ -43,7 +74,7 @@ enum Replicated {
   REDIS_SENTINEL("RedisReplication", "redis", "redis-server", "", "") {
     @Override
     String manifest(String name, int units) {
-      return redis("redis-sentinel", "sessions", name, units);
+      return example("redis-sentinel", "sessions", name, units);
     }
   },
 
@@ -51,7 +82,7 @@ enum Replicated {
   REDIS_CLUSTER("RedisCluster", "redis", "redis-server", "", "") {
     @Override
     String manifest(String name, int units) {
-      return redis("redis-cluster", "cart", name, units);
+      return example("redis-cluster", "cart", name, units);
     }
 
     @Override
@@ -129,6 +160,15 @@ enum Replicated {
     return RedisLedger.PORT;
   }
 
+  /** Field of the spec with the preferred source. */
+  String sourceField() {
+    return "source";
+  }
+
+  String replicasField() {
+    return "replica";
+  }
+
   /** How many units a set of it has at least. */
   int units() {
     return 3;
@@ -146,7 +186,7 @@ enum Replicated {
   }
 
   /** An example under another name, and small. */
-  private static String redis(String example, String its, String name, int units) {
+  private static String example(String example, String its, String name, int units) {
     try {
       return Files.readString(Path.of("..", "examples", example + ".yaml"))
           .replace(its, name)

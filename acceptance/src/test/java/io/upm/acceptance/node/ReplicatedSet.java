@@ -45,17 +45,17 @@ record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
         engine.kind(),
         name,
         spec -> {
-          var replicas = new ArrayList<Object>((List<?>) spec.get("replica"));
+          var replicas = new ArrayList<Object>((List<?>) spec.get(engine.replicasField()));
           Object chosen =
               replicas.stream()
                   .filter(one -> unit.equals(((Map<?, ?>) one).get("name")))
                   .findFirst()
                   .orElseThrow();
-          replicas.set(replicas.indexOf(chosen), spec.get("source"));
+          replicas.set(replicas.indexOf(chosen), spec.get(engine.sourceField()));
           var source = new HashMap<Object, Object>((Map<?, ?>) chosen);
           source.remove("isolated");
-          spec.put("source", source);
-          spec.put("replica", replicas);
+          spec.put(engine.sourceField(), source);
+          spec.put(engine.replicasField(), replicas);
         });
   }
 

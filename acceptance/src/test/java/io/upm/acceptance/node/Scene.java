@@ -20,6 +20,7 @@ final class Scene {
           "MysqlGroupReplication",
           "RedisReplication",
           "RedisCluster",
+          "PostgresReplication",
           "ZookeeperEnsemble");
 
   private Scene() {}

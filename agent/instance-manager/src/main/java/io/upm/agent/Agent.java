@@ -91,7 +91,8 @@ public final class Agent implements AutoCloseable {
     this.host = new PluginHost(state.expanded(), EnginePlugin.SPI_VERSION);
     this.passwords = new PasswordBook(state.accounts());
     var accounts = new SecretAccounts(documents::current, passwords);
-    var lent = new LentContext(processes, accounts, Clock.systemUTC());
+    var mover = new Mover(settings.files().mover());
+    var lent = new LentContext(processes, accounts, Clock.systemUTC(), mover::at);
     this.slot = new PluginSlot(store, host, lent);
     Path launcher = settings.files().launcher();
     var engine = new DetachedEngine(launcher, run, "engine", Clock.systemUTC());
@@ -110,8 +111,7 @@ public final class Agent implements AutoCloseable {
         new Operations(
             state.operations(),
             slot,
-            new Operations.Surroundings(
-                supervisor, lent, new Mover(settings.files().mover()), this::instance));
+            new Operations.Surroundings(supervisor, lent, mover, this::instance));
     var engineLogs = new EngineLogs(slot, this::target);
     this.logs =
         new LogFollower(

@@ -125,7 +125,7 @@ class LiveAccountsIT {
     pod.container().start();
     pod.runtime().pushAndActivate(pod.plugin("1.0.0"));
     InstanceReport ready = pod.awaitReady();
-    await("the passwords are proven").until(() -> Files.exists(book(pod)));
+    await("the passwords are proven").until(() -> takes(pod).equals("secret"));
     return ready;
   }
 

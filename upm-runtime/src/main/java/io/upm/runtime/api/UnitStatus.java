@@ -41,6 +41,10 @@ public record UnitStatus(
                 + " given up there before; missing if other units have the same data. The unit"
                 + " doesn't begin on an empty volume until you say so.")
         @Nullable String dataClaim,
+    @JsonPropertyDescription(
+            "Version that the unit's data were made ready for, where the engine needs that before"
+                + " an upgrade.")
+        @Nullable String preparedFor,
     @JsonPropertyDescription("The agent in the Pod.") @Nullable AgentStatus agent,
     @JsonPropertyDescription("What the unit waits for; missing while it waits for nothing.")
         @Nullable WaitingFor waitingFor,

@@ -1,6 +1,7 @@
 package io.upm.runtime.cli;
 
 import io.upm.runtime.cli.Trouble.Subject;
+import io.upm.runtime.unit.EngineAdvice;
 import io.upm.runtime.unit.UnitConditions;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -18,6 +19,10 @@ final class Advice {
   static String about(Subject subject, String condition, String reason, String message) {
     if (condition.equals("VolumesKept")) {
       return KeptVolume.advice(subject, message);
+    }
+    if (condition.equals(EngineAdvice.TYPE)) {
+      // Only the plugin knows its engine's commands.
+      return "Do what it says. The unit serves meanwhile, if it is ready.";
     }
     Remedy remedy = reason.equals("PluginMissing") ? Remedy.INSTALL : of(condition, reason);
     return switch (remedy) {

@@ -32,7 +32,12 @@ record TopologyEdit(String purpose, ArrayNode patch) {
 
   /** Name of the preferred source; empty for a kind without one. */
   private static String source(GenericKubernetesResource object) {
-    return Fields.text(Fields.at(object, "spec", "source", "name"));
+    return Fields.text(Fields.at(object, "spec", field(object), "name"));
+  }
+
+  /** The field that holds the preferred source itself, where a kind has one. */
+  private static String field(GenericKubernetesResource object) {
+    return Fields.at(object, "spec", "primary") instanceof Map ? "primary" : "source";
   }
 
   /**
@@ -66,7 +71,7 @@ record TopologyEdit(String purpose, ArrayNode patch) {
 
   /** The former source takes the place of the next one among the others. */
   private static ArrayNode exchange(GenericKubernetesResource object, Item item, String to) {
-    Map<?, ?> source = (Map<?, ?>) Fields.at(object, "spec", "source");
+    Map<?, ?> source = (Map<?, ?>) Fields.at(object, "spec", field(object));
     var next = new LinkedHashMap<Object, Object>();
     if (source != null) {
       source.keySet().stream()
@@ -74,9 +79,9 @@ record TopologyEdit(String purpose, ArrayNode patch) {
           .forEach(key -> next.put(key, item.fields().get(key)));
     }
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
-    operation(patch, "test", "/spec/source/name", source(object));
+    operation(patch, "test", "/spec/%s/name".formatted(field(object)), source(object));
     operation(patch, "test", item.path() + "/name", to);
-    operation(patch, "replace", "/spec/source", next);
+    operation(patch, "replace", "/spec/" + field(object), next);
     operation(patch, "replace", item.path(), source);
     return patch;
   }

@@ -27,7 +27,7 @@ record Preference(Map<String, Object> spec, long epoch) {
   /** The node that is preferred now; empty for a kind that can't be told of one. */
   Optional<String> node() {
     Object name =
-        spec.get(SOURCE) instanceof Map<?, ?> source ? source.get(NAME) : spec.get(PRIMARY);
+        spec.get(field()) instanceof Map<?, ?> source ? source.get(NAME) : spec.get(PRIMARY);
     return name instanceof String text ? Optional.of(text) : Optional.empty();
   }
 
@@ -36,7 +36,7 @@ record Preference(Map<String, Object> spec, long epoch) {
    * it can't be preferred: the kind knows no such thing, or the node isn't there, or is fenced.
    */
   Optional<Map<String, Object>> of(String node) {
-    if (spec.get(SOURCE) instanceof Map<?, ?> source) {
+    if (spec.get(field()) instanceof Map<?, ?> source) {
       return node.equals(source.get(NAME))
           ? Optional.of(spec)
           : place(node).map(place -> exchange(source, place));
@@ -44,6 +44,11 @@ record Preference(Map<String, Object> spec, long epoch) {
     return place(node)
         .filter(place -> node().isPresent())
         .map(place -> with(Map.of(PRIMARY, node, "promotion", demand(node))));
+  }
+
+  /** The field that holds the preferred node itself, where a kind has one. */
+  private String field() {
+    return spec.get(PRIMARY) instanceof Map ? PRIMARY : SOURCE;
   }
 
   /** The name may stand there since before another node took over: it says nothing new then. */
@@ -57,7 +62,7 @@ record Preference(Map<String, Object> spec, long epoch) {
     others.set(others.indexOf(place.node()), source);
     var next = new HashMap<Object, Object>(place.node());
     next.keySet().retainAll(source.keySet());
-    return with(Map.of(SOURCE, next, place.list(), others));
+    return with(Map.of(field(), next, place.list(), others));
   }
 
   private Optional<Place> place(String node) {

@@ -10,6 +10,7 @@ import io.upm.runtime.api.UnitStatus;
 import io.upm.runtime.api.UnitStatus.Phase;
 import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.unit.UnitDecision.PodStep;
+import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ final class UnitReport {
     Long generation = unit.getMetadata().getGeneration();
     var wanted = new ArrayList<>(new UnitConditions(view, decision, agentState).wanted(failures));
     Accessible.condition(view).ifPresent(wanted::add);
+    EngineAdvice.condition(view).ifPresent(wanted::add);
     List<Condition> conditions =
         Conditions.merge(last == null ? null : last.conditions(), wanted, generation, view.now());
     FromAgent said = fromAgent();
@@ -62,6 +64,7 @@ final class UnitReport {
         configSync(conditions),
         claims(),
         LostData.claim(view),
+        said.preparedFor(),
         said.agent(),
         waitingFor(conditions),
         conditions);
@@ -71,18 +74,21 @@ final class UnitReport {
       @Nullable String process,
       @Nullable String role,
       @Nullable Integer engineStarts,
+      @Nullable String preparedFor,
       UnitStatus.@Nullable AgentStatus agent) {}
 
   /** While the agent is awaited, what it said last still holds. */
   private FromAgent fromAgent() {
     if (agentState == AgentState.AWAITED && last != null) {
-      return new FromAgent(last.processState(), last.role(), last.engineStarts(), last.agent());
+      return new FromAgent(
+          last.processState(), last.role(), last.engineStarts(), last.preparedFor(), last.agent());
     }
     Optional<AgentView.Report> report = report();
     return new FromAgent(
         process(report),
         report.map(one -> text(one.health().role())).orElse(null),
         report.map(AgentView.Report::engineStarts).orElse(null),
+        report.map(one -> one.health().facts().get(Health.PREPARED_FOR)).orElse(null),
         report.map(this::agent).orElse(null));
   }
 

@@ -120,8 +120,28 @@ public final class DecideUnitSet {
               .toList();
       return new RollingOrder.Roll(Set.of(), outdated, "the state of the topology");
     }
-    return RollingOrder.next(
-        candidates, UpdateStrategySpec.orDefault(plan.spec().updateStrategy()), source());
+    UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(plan.spec().updateStrategy());
+    Optional<RollingOrder.Roll> apart =
+        isPrepared(plan) && !strategy.onDelete() && strategy.partition() == 0
+            ? RollingOrder.apart(candidates, view.source(), replaced())
+            : Optional.empty();
+    return apart.orElseGet(() -> RollingOrder.next(candidates, strategy, source()));
+  }
+
+  /** Whether the unit that takes writes was made ready for the wanted version, and lacks it yet. */
+  private boolean isPrepared(SetPlan plan) {
+    String wanted = plan.version().toString();
+    return view.units().stream()
+        .filter(unit -> unit.getMetadata().getName().equals(view.source()))
+        .filter(unit -> UnitState.isReady(unit) && !UnitObjects.version(unit).equals(wanted))
+        .anyMatch(unit -> UnitState.preparedFor(unit).equals(Optional.of(wanted)));
+  }
+
+  private Set<String> replaced() {
+    return view.units().stream()
+        .filter(UnitState::isUpdated)
+        .map(unit -> unit.getMetadata().getName())
+        .collect(Collectors.toSet());
   }
 
   /** Its replicas have to hold what it has acknowledged before it is away. */

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  *       over, it does so before; the one that took writes is then like any other.
  *   <li>Units below {@code partition} keep what they have.
  *   <li>When no unit serves, there is nothing to protect: all change at once.
+ *   <li>A version that the source was prepared for goes {@link #apart}.
  * </ol>
  */
 final class RollingOrder {
@@ -109,6 +110,36 @@ final class RollingOrder {
     }
     String awaited = waitingFor(units, now);
     return new Roll(now, left, awaited.isEmpty() ? source.obstacle() : awaited);
+  }
+
+  /**
+   * Decides for a version that can't follow the present one: all replicas change at once, and don't
+   * serve until the source has changed. That one goes when none is left that could take over with
+   * the former version.
+   *
+   * @param replaced names of the units whose Pods are as their templates say
+   * @return empty when the usual order will do, as the others serve with the new version
+   */
+  static Optional<Roll> apart(List<Candidate> units, String source, Set<String> replaced) {
+    List<Candidate> awaited =
+        units.stream()
+            .filter(unit -> !unit.name().equals(source))
+            .filter(unit -> unit.outdated() || !replaced.contains(unit.name()))
+            .toList();
+    if (!awaited.isEmpty()) {
+      String names = awaited.stream().map(Candidate::name).collect(Collectors.joining(", "));
+      return Optional.of(new Roll(outdated(awaited), List.of(source), names));
+    }
+    return units.stream().anyMatch(unit -> !unit.outdated() && unit.serving())
+        ? Optional.empty()
+        : Optional.of(new Roll(outdated(units), List.of(), ""));
+  }
+
+  private static Set<Integer> outdated(List<Candidate> units) {
+    return units.stream()
+        .filter(Candidate::outdated)
+        .map(Candidate::ordinal)
+        .collect(Collectors.toSet());
   }
 
   private static boolean canSpare(Candidate last, List<Candidate> units, Source source) {

@@ -65,7 +65,20 @@ public final class UnitHoldings {
                 held -> volumes.merge(template.metadata().name(), held, UnitHoldings::larger));
       }
     }
-    return new Surroundings(secrets, volumes, data(units), versions(units), modes(units));
+    return new Surroundings(
+        secrets, volumes, data(units), versions(units), modes(units), preparedFor(units));
+  }
+
+  /** The one that takes writes speaks for its topology; without one, each has data of its own. */
+  private static String preparedFor(List<Unit> units) {
+    boolean shared = !modes(units).isEmpty();
+    Set<String> said =
+        serving(units)
+            .map(
+                unit -> UnitState.preparedFor(unit).orElse(shared ? "" : UnitObjects.version(unit)))
+            .filter(version -> !version.isEmpty())
+            .collect(Collectors.toSet());
+    return said.size() == 1 ? said.iterator().next() : "";
   }
 
   /** Also of those that don't serve, or are being deleted: they may have a vote all the same. */

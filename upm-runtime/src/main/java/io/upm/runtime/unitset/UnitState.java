@@ -38,6 +38,11 @@ final class UnitState {
         || (status.nodeName() != null && status.hostIP() != null);
   }
 
+  /** Version that its data were made ready for. */
+  static Optional<String> preparedFor(Unit unit) {
+    return Optional.ofNullable(unit.getStatus()).map(UnitStatus::preparedFor);
+  }
+
   /** Whether its Pod is as its template says. */
   static boolean isUpdated(Unit unit) {
     return isObserved(unit)

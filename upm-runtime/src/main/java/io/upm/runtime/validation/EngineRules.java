@@ -127,6 +127,9 @@ public final class EngineRules {
    */
   private static Optional<Problem> path(SetSubject subject, SetSubject.Served served) {
     EngineVersion wanted = served.version();
+    if (subject.surroundings().preparedFor().equals(wanted.toString())) {
+      return Optional.empty();
+    }
     Set<EngineVersion> present = subject.surroundings().versions();
     boolean reverts = present.stream().anyMatch(one -> one.compareTo(wanted) <= 0);
     return present.stream()

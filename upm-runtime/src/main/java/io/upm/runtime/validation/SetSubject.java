@@ -35,13 +35,15 @@ public record SetSubject(
    * @param data of its units that serve
    * @param versions those that they serve it with
    * @param modes one for each of its units that {@code spec.topology} has given one
+   * @param preparedFor version that its data were made ready for; empty for none
    */
   public record Surroundings(
       Optional<Map<String, Set<String>>> secrets,
       Map<String, HeldVolume> volumes,
       List<UnitData> data,
       Set<EngineVersion> versions,
-      List<String> modes) {
+      List<String> modes,
+      String preparedFor) {
     public static final Surroundings UNKNOWN = new Surroundings(Optional.empty(), Map.of());
 
     public Surroundings {
@@ -54,7 +56,7 @@ public record SetSubject(
     /** Of a set without a unit that serves. */
     public Surroundings(
         Optional<Map<String, Set<String>>> secrets, Map<String, HeldVolume> volumes) {
-      this(secrets, volumes, List.of(), Set.of(), List.of());
+      this(secrets, volumes, List.of(), Set.of(), List.of(), "");
     }
   }
 

@@ -66,7 +66,8 @@ class WebhookTest {
                     Map.of("data", new HeldVolume("10Gi", "standard")),
                     List.of(new UnitData(Map.of(), Map.of())),
                     Set.of(EngineVersion.parse("1.1")),
-                    List.of("pair", "pair")));
+                    List.of("pair", "pair"),
+                    ""));
     var bound = new WebhookServer(0, certificate.context(), review);
     bound.reviewEvictions((space, pod) -> eviction.apply(space, pod));
     return bound;

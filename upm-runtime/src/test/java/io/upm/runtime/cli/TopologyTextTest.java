@@ -101,6 +101,19 @@ class TopologyTextTest {
   }
 
   @Test
+  void switchoverExchangesAPrimaryThatIsANodeOfItsOwn() {
+    GenericKubernetesResource pair =
+        Serialization.unmarshal(
+            "{apiVersion: a/v1, kind: Pair, spec: {primary: {name: a}, standby: [{name: b}]}}"
+                .replaceAll("([\\w/]+)", "\"$1\""),
+            GenericKubernetesResource.class);
+
+    assertThat(TopologyEdit.switchover(pair, "b").patch().toString())
+        .contains("\"path\":\"/spec/primary\",\"value\":{\"name\":\"b\"}")
+        .contains("\"path\":\"/spec/standby/0\",\"value\":{\"name\":\"a\"}");
+  }
+
+  @Test
   void switchoverNamesThePrimaryWhereAllNodesAreInOneList() {
     GenericKubernetesResource group =
         Serialization.unmarshal(

@@ -43,6 +43,15 @@ class PreferenceTest {
   }
 
   @Test
+  void exchangesAPrimaryThatIsANodeOfItsOwn() {
+    Preference preference = preference("{primary: {name: db-0}, standby: [{name: db-1}]}");
+
+    assertThat(preference.node()).contains("db-0");
+    assertThat(json(preference.of("db-1")))
+        .isEqualTo(json(spec("{primary: {name: db-1}, standby: [{name: db-0}]}")));
+  }
+
+  @Test
   void changesNothingForTheOneThatIsPreferred() {
     assertThat(json(preference(REPLICATION).of("db-0"))).isEqualTo(json(spec(REPLICATION)));
   }

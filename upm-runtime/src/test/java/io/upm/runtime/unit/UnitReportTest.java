@@ -94,6 +94,18 @@ class UnitReportTest {
   }
 
   @Test
+  void passesOnThePluginsAdviceAndStaysReady() {
+    var views = ready();
+    var facts = Map.of("advice.b", "it swells: trim it", "advice.a", "it ages: renew it", "x", "y");
+    views.agentReports(new Health(true, true, "", "", facts, Map.of()));
+
+    UnitStatus status = views.status();
+
+    assertThat(status.phase()).isEqualTo(UnitStatus.Phase.READY);
+    assertThat(message(status, "Healthy")).isEqualTo("it ages: renew it; and it swells: trim it");
+  }
+
+  @Test
   void isUnknownWhenTheAgentFellSilent() {
     var views = ready();
     views.agent =

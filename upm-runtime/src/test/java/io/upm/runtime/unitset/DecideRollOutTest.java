@@ -44,6 +44,48 @@ class DecideRollOutTest {
   }
 
   @Test
+  void aVersionThatTheSourceIsPreparedForReachesItWhenNoOtherCanTakeOver() {
+    var world = new SetWorld("spec/version='1.1'", "spec/topology={mode: pair}");
+    world.topology = Optional.of(new TopologyState(true, "", "db-1"));
+    world.successor = Optional.of("db-0");
+    world.run();
+    world.prepared.put("db-1", "2.1");
+    world.settle();
+    world.edit("spec/version='2.0'", "spec/topology={mode: pair}");
+    assertThat(world.step().problems()).singleElement().asString().contains("1.2 first");
+
+    world.prepared.put("db-1", "2.0");
+    world.broken.add("acme:2.0");
+    world.settle();
+    world.step();
+    assertThat(world.changing()).containsExactly("db-0", "db-2");
+    world.settle(0);
+    world.step();
+    assertThat(image(world.unit(1))).as("db-2 has its former Pod").isEqualTo("acme:1.1");
+    world.settle();
+    assertThat(world.step().roll().handingOver()).isEmpty();
+    assertThat(world.changing()).containsExactly("db-1");
+
+    world.settle();
+    world.edit("spec/version='1.1'", "spec/topology={mode: pair}").step();
+    assertThat(world.changing()).as("the way back").containsExactly("db-0", "db-1", "db-2");
+  }
+
+  @Test
+  void withoutATopologyEachUnitHasToBePrepared() {
+    var world = new SetWorld("spec/version='1.1'");
+    world.prepared.put("db-0", "2.0");
+    world.run();
+    world.edit("spec/version='2.0'");
+    assertThat(world.step().problems()).singleElement().asString().contains("1.2 first");
+
+    world.units.keySet().forEach(name -> world.prepared.put(name, "2.0"));
+    world.settle();
+    world.run();
+    assertThat(world.units.values()).allMatch(unit -> image(unit).equals("acme:2.0"));
+  }
+
+  @Test
   void theNextUnitWaitsUntilTheTopologyHasTheLastOneBack() {
     var world = new SetWorld("spec/topology={mode: pair}");
     world.topology = Optional.of(new TopologyState(true, "", "db-2"));

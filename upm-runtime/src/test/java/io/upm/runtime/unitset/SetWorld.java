@@ -55,6 +55,9 @@ final class SetWorld {
    */
   final Map<String, String> volumes = new TreeMap<>();
 
+  /** Versions that units were made ready for, by their names. */
+  final Map<String, String> prepared = new TreeMap<>();
+
   Instant now = NOW;
   Map<String, Set<String>> secrets = Map.of("db-secret", Set.of("boss", "replication"));
   Set<String> encrypted = Set.of();
@@ -219,6 +222,7 @@ final class SetWorld {
         null,
         claims(name),
         null,
+        prepared.get(name),
         null,
         null,
         Stream.of(

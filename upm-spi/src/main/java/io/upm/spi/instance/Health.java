@@ -25,6 +25,20 @@ public record Health(
     String reason,
     Map<String, String> facts,
     Map<String, String> gauges) {
+  /**
+   * Fact with the version, as {@code spec.version} has it, that the data of an instance which takes
+   * writes were made ready for, usually by an action. The host then lets its set go there in spite
+   * of {@link io.upm.spi.EnginePlugin#versionObstacle}, and not unit by unit: first all others,
+   * which need not serve afterwards, and then this one, without a switchover.
+   */
+  public static final String PREPARED_FOR = "preparedFor";
+
+  /**
+   * Beginning of the names of facts that say what will harm the engine and what to do about it, in
+   * one sentence without figures that move. Users see them as the Unit's condition {@code Healthy}.
+   */
+  public static final String ADVICE = "advice.";
+
   public Health {
     Objects.requireNonNull(role, "role");
     Objects.requireNonNull(reason, "reason");

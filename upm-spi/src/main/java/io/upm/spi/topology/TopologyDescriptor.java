@@ -12,7 +12,7 @@ import java.util.Objects;
  *
  * <ul>
  *   <li>{@code source}, a node as those in the list: the one that is preferred for writes and isn't
- *       in the list. {@code upm switchover} exchanges the two.
+ *       in the list. {@code upm switchover} exchanges the two. It may be called {@code primary}.
  *   <li>{@code primary}, where all nodes are in the list: name of the preferred one. {@code upm
  *       switchover} sets it, and {@code promotion} with it.
  *   <li>{@code promotion: {to, epoch, acceptDataLoss}}: has that node take the writes, if the epoch

@@ -122,7 +122,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
       Path pid = file.resolveSibling(file.getFileName() + ".pid");
       String script = "cat %s | sh -c 'echo $$ >%s; exec \"$@\"' sh \"$@\"".formatted(file, pid);
       var command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
-      command.addAll(spec.command());
+      command.addAll(withEnvironment(spec));
       ExecResult result = execUnlessInterrupted(command, pid);
       Files.delete(file);
       Files.deleteIfExists(pid);
@@ -130,6 +130,13 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static List<String> withEnvironment(ProcessSpec spec) {
+    var command = new ArrayList<>(List.of("env"));
+    spec.environment().forEach((name, value) -> command.add(name + "=" + value));
+    command.addAll(spec.command());
+    return spec.environment().isEmpty() ? spec.command() : command;
   }
 
   /** As the agent does, it ends the program of whoever is interrupted. */
@@ -151,7 +158,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     var command =
         new ArrayList<>(
             List.of("sh", "-c", "\"$@\" >>%s 2>&1 &".formatted(root.resolve("run/log")), "sh"));
-    command.addAll(spec.command());
+    command.addAll(withEnvironment(spec));
     exec(USER, command);
   }
 

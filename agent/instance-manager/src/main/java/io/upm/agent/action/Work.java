@@ -1,7 +1,6 @@
 package io.upm.agent.action;
 
 import io.upm.agent.store.Mover;
-import io.upm.agent.store.MoverStore;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.Password;
@@ -116,7 +115,7 @@ record Work(Operations.Order order, Instance instance, AgentContext lent, Mover 
 
     @Override
     public ObjectStore store(StoreLocation location) {
-      return new MoverStore(work.mover(), location);
+      return work.mover().at(location);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.upm.agent.store;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.agent.process.ChildEnvironment;
 import io.upm.spi.PluginException;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,6 +30,11 @@ public final class Mover {
 
   public Mover(Path program) {
     this.program = program;
+  }
+
+  /** A store that is reached through it. */
+  public ObjectStore at(StoreLocation location) {
+    return new MoverStore(this, location);
   }
 
   /**

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.agent.container.AgentPrograms;
+import io.upm.agent.plugin.LentContext;
+import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
@@ -23,6 +25,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,9 +76,13 @@ class MoverStoreIT {
           new Socket("127.0.0.1", port).close();
           return true;
         });
+    var mover = new Mover(AgentPrograms.mover());
+    // As a plugin gets it outside of an action.
+    var lent =
+        new LentContext(
+            new LimitedProcessRunner(), user -> Optional.empty(), Clock.systemUTC(), mover::at);
     store =
-        new MoverStore(
-            new Mover(AgentPrograms.mover()),
+        lent.store(
             new StoreLocation(
                 "http://127.0.0.1:" + port,
                 "us-east-1",

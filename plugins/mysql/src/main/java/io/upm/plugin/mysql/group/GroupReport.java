@@ -1,11 +1,11 @@
 package io.upm.plugin.mysql.group;
 
+import io.upm.plugin.kit.topology.Lagging;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.mysql.group.GroupSituation.Known;
 import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.plugin.mysql.group.GroupState.State;
 import io.upm.plugin.mysql.replication.Hindrance;
-import io.upm.plugin.mysql.replication.Lagging;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;

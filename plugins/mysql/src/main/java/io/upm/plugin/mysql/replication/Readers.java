@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.replication;
 
+import io.upm.plugin.kit.topology.Lagging;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.replication.MysqlSituation.Known;

@@ -3,6 +3,8 @@ package io.upm.plugin.mysql.it;
 import io.upm.spi.Password;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
+import io.upm.testkit.engine.S3Server;
+import io.upm.testkit.engine.S3Store;
 import java.util.Optional;
 
 /** The same with a real store, and the Secret that opens it. */

@@ -23,6 +23,7 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.testkit.engine.LocalImages;
+import io.upm.testkit.engine.S3Server;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kit.topology.Lagging;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Memory;
 import java.util.Map;

@@ -1,8 +1,5 @@
-package io.upm.plugin.mysql.it;
+package io.upm.testkit.engine;
 
-import static org.awaitility.Awaitility.await;
-
-import io.upm.testkit.engine.EngineBox;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -12,22 +9,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assumptions;
 
 /**
  * A real S3 server on this machine, the program that {@code UPM_S3_SERVER} leads to, and the mover
- * that carries data to it.
+ * that carries data to it. For modules of UPM's own tree, where the mover's source is.
  */
-final class S3Server implements AutoCloseable {
-  static final String BUCKET = "backups";
-  static final Map<String, String> KEYS =
+public final class S3Server implements AutoCloseable {
+  public static final String BUCKET = "backups";
+  public static final Map<String, String> KEYS =
       Map.of("accessKey", "backups", "secretKey", "a secret of tests");
 
   private final Path directory;
   private final int port;
   private final Process process;
 
-  S3Server(Path directory) {
+  public S3Server(Path directory) {
     String program = System.getenv().getOrDefault("UPM_S3_SERVER", "");
     Assumptions.assumeFalse(program.isEmpty(), "UPM_S3_SERVER names no S3 server");
     this.directory = directory;
@@ -37,12 +36,24 @@ final class S3Server implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     this.process = start(program);
-    await("the store listens")
-        .ignoreExceptions()
-        .until(() -> {
-          new Socket("127.0.0.1", port).close();
-          return true;
-        });
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    while (!listens()) {
+      if (!process.isAlive() || System.nanoTime() > deadline) {
+        close();
+        throw new IllegalStateException(
+            "the store doesn't listen: see " + directory.resolve("log"));
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+  }
+
+  private boolean listens() {
+    try {
+      new Socket("127.0.0.1", port).close();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private Process start(String program) {
@@ -73,17 +84,17 @@ final class S3Server implements AutoCloseable {
     }
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
   /** Where a container reaches it. */
-  String endpoint(EngineBox box) {
+  public String endpoint(EngineBox box) {
     return "http://%s:%d".formatted(box.gateway(), port);
   }
 
   /** Where an object of that place is kept. */
-  Path file(String place, String name) {
+  public Path file(String place, String name) {
     return directory.resolve("store").resolve(place.substring("s3://".length())).resolve(name);
   }
 

@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.it;
+package io.upm.testkit.engine;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +14,6 @@ import io.upm.spi.store.Feed;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.spi.store.StoredObject;
-import io.upm.testkit.engine.EngineBox;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -26,28 +25,47 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A real store, to which the real mover carries data from beside a server in a container. */
-final class S3Store implements ObjectStore {
+public final class S3Store implements ObjectStore {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /** The mover ends with its input, so it has the other end of that, too. */
   private static final String OPEN =
-      "rm -f \"$1\"; mkfifo \"$1\"; exec 3<>\"$1\"; cat >&3; exec \"$0\" <\"$1\"";
+      "mkfifo \"$1\"; exec 3<>\"$1\"; cat >&3; exec <\"$1\"; rm \"$1\"; exec \"$0\"";
+
+  private static @Nullable Path built;
 
   private final EngineBox box;
   private final StoreLocation location;
   private final Path mover;
 
-  S3Store(EngineBox box, StoreLocation location) {
+  public S3Store(EngineBox box, StoreLocation location) {
     this.box = box;
     this.location = location;
     this.mover = box.root().resolve("mover");
-    if (!Files.exists(mover)) {
-      S3Server.buildMover(mover);
+    provide(mover);
+  }
+
+  /** Built once for all containers. */
+  private static synchronized void provide(Path mover) {
+    try {
+      if (built == null) {
+        Path program = Files.createTempFile("mover", "");
+        program.toFile().deleteOnExit();
+        S3Server.buildMover(program);
+        built = program;
+      }
+      if (!Files.exists(mover)) {
+        Files.copy(built, mover);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -170,6 +188,7 @@ final class S3Store implements ObjectStore {
     ObjectNode program =
         JSON.createObjectNode().put("directory", spec.directory().toString()).put("input", input);
     spec.command().forEach(program.withArray("command")::add);
+    spec.environment().forEach(program.putObject("environment")::put);
     return program;
   }
 
@@ -187,7 +206,12 @@ final class S3Store implements ObjectStore {
     ProcessRunner.Result result =
         box.run(
             new ProcessSpec(
-                List.of("sh", "-c", OPEN, mover.toString(), box.root().resolve("task").toString()),
+                List.of(
+                    "sh",
+                    "-c",
+                    OPEN,
+                    mover.toString(),
+                    box.root().resolve("task-" + UUID.randomUUID()).toString()),
                 Map.of(),
                 box.root()),
             (task + "\n").getBytes(StandardCharsets.UTF_8),

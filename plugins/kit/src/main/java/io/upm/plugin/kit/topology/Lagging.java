@@ -1,6 +1,5 @@
-package io.upm.plugin.mysql.replication;
+package io.upm.plugin.kit.topology;
 
-import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.Comparator;

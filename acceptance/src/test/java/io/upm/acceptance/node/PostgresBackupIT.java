@@ -1,0 +1,117 @@
+package io.upm.acceptance.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** PostgreSQL's WAL goes into a store by itself, and a new set begins at a point in it. */
+@Tag("side-by-side")
+class PostgresBackupIT {
+  private static final String SET =
+      """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: %1$s-secret}
+      stringData: {postgres: of-%1$s, replication: replicas-of-%1$s}
+      ---
+      apiVersion: upm.syntropycloud.io/v1alpha2
+      kind: UnitSet
+      metadata: {name: %1$s}
+      spec:
+        type: postgresql
+        version: "17.10"
+        units: 2
+        resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 512Mi}}
+        storages: [{name: data, mountPath: /DATA_MOUNT, size: 2Gi}]
+        secret: {name: %1$s-secret, mountPath: /SECRET_MOUNT}
+        topology: {mode: rpl_async}
+      %2$s
+      """;
+
+  private static final String ARCHIVING =
+      """
+        env:
+          - {name: WAL_DESTINATION, value: "s3://backups/pg/"}
+          - {name: WAL_ENDPOINT, value: "%s"}
+          - {name: WAL_ENCRYPTION, value: AES256}
+          - {name: WAL_SECRET_MOUNT, value: /wal-store}
+        extraVolume:
+          - {volumeMountPath: /wal-store, volume: {name: wal-store, secret: {secretName: store, defaultMode: 288}}}
+      """;
+
+  private static final String BACKUP =
+      """
+      apiVersion: upm.syntropycloud.io/v1alpha1
+      kind: Backup
+      metadata: {name: nightly}
+      spec:
+        unitSet: ledger
+        type: postgresql
+        action: physical-backup
+        secretRef: {name: store}
+        parameters: {destination: "s3://backups/pg/", endpoint: "%s", encryption: AES256}
+        verify: {}
+      """;
+
+  @Test
+  @Lengthy
+  void backupIsTriedAndANewSetBeginsAtARestorePointAfterIt(@TempDir Path directory)
+      throws IOException {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-backup");
+        var store =
+            HostStore.start(
+                URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost(),
+                directory)) {
+      cluster.apply(store.secret("store", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="));
+      cluster.apply(SET.formatted("ledger", ARCHIVING.formatted(store.endpoint())));
+      cluster.awaitReady("ledger", 2);
+      cluster.await(
+          "the primary takes writes",
+          () -> sql(cluster, "ledger-0", "CREATE TABLE t (n int)").isEmpty());
+      cluster.await(
+          "the replica has the table",
+          () -> sql(cluster, "ledger-1", "SELECT count(*) FROM t").equals("0"));
+      cluster.apply(BACKUP.formatted(store.endpoint()));
+      cluster.await(
+          "its trial ends",
+          () -> !Cluster.condition(backup(cluster), "Verified", "status").isEmpty());
+      assertThat(Cluster.condition(backup(cluster), "Verified", "status"))
+          .as("%s", Cluster.at(backup(cluster), "status"))
+          .isEqualTo("True");
+
+      sql(cluster, "ledger-0", "INSERT INTO t VALUES (1)");
+      sql(cluster, "ledger-0", "SELECT pg_create_restore_point('wanted')");
+      sql(cluster, "ledger-0", "INSERT INTO t VALUES (2)");
+      String file = sql(cluster, "ledger-0", "SELECT pg_walfile_name(pg_switch_wal() - 1)");
+      String done =
+          "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name = '%s.done'".formatted(file);
+      cluster.await(
+          "the replica has seen it in the store", () -> sql(cluster, "ledger-1", done).equals("1"));
+
+      cluster.apply(
+          SET.formatted(
+              "then", "  restoreFrom: {backup: nightly, parameters: {until: 'name:wanted'}}"));
+      cluster.awaitReady("then", 2);
+      cluster.await(
+          "it takes writes", () -> sql(cluster, "then-0", "INSERT INTO t VALUES (10)").isEmpty());
+      cluster.await(
+          "its replica follows", () -> sql(cluster, "then-1", "SELECT sum(n) FROM t").equals("11"));
+    }
+  }
+
+  private static GenericKubernetesResource backup(Cluster cluster) {
+    return cluster.find("Backup", "nightly").orElseThrow();
+  }
+
+  /** What psql prints, or its complaint. */
+  private static String sql(Cluster cluster, String unit, String statement) {
+    String login = "host=127.0.0.1 user=postgres password=of-" + unit.replaceFirst("-\\d+$", "");
+    return cluster.exec(unit, "postgresql", "psql", "-XqAt", "-d", login, "-c", statement).strip();
+  }
+}

@@ -1,0 +1,97 @@
+package io.upm.acceptance.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A replicated PostgreSQL with a declared database and user goes to the next series. */
+@Tag("side-by-side")
+class PostgresSeriesIT {
+  private static final String SET = "books";
+  private static final String LATER = "18.6";
+  private static final String MANIFESTS =
+      """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: books}
+      stringData: {postgres: change-me-1, replication: change-me-2, shop-app: change-me-3}
+      ---
+      apiVersion: upm.syntropycloud.io/v1alpha2
+      kind: UnitSet
+      metadata: {name: books}
+      spec:
+        type: postgresql
+        version: "17.10"
+        units: 2
+        resources:
+          requests: {cpu: 100m, memory: 512Mi}
+          limits: {memory: 512Mi}
+        storages:
+          - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
+        secret: {name: books, mountPath: /SECRET_MOUNT}
+        topology: {mode: rpl_sync}
+      ---
+      apiVersion: upm.syntropycloud.io/v1alpha1
+      kind: Database
+      metadata: {name: shop}
+      spec:
+        unitSet: books
+        options: {owner: shop-app, extensions: pg_trgm}
+      ---
+      apiVersion: upm.syntropycloud.io/v1alpha1
+      kind: DatabaseUser
+      metadata: {name: shop-app}
+      spec:
+        unitSet: books
+        secretRef: {name: books, key: shop-app}
+      """;
+
+  @Test
+  @Lengthy
+  void goesToTheNextSeriesOnceItIsPreparedAndItsStandbyFollows() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-series")) {
+      cluster.apply(MANIFESTS);
+      cluster.awaitReady(SET, 2);
+      cluster.await("the database", () -> cluster.is("Database", "shop", "Ready"));
+      cluster.await("the user", () -> cluster.is("DatabaseUser", "shop-app", "Ready"));
+      awaitAnswer(cluster, "books-readwrite", "CREATE TABLE titles AS SELECT 17 AS n", "SELECT 1");
+      assertThatThrownBy(() -> setVersion(cluster)).hasMessageContaining("prepare-upgrade");
+
+      var calls = new Calls(cluster, "postgresql");
+      calls.make("prepare", "books-0", "prepare-upgrade", "version: '%s'".formatted(LATER));
+      assertThat(Cluster.at(calls.awaitEnd("prepare"), "status", "result")).isEqualTo("Success");
+      cluster.await(
+          "the unit is prepared",
+          () ->
+              LATER.equals(
+                  Cluster.at(
+                      cluster.find("Unit", "books-0").orElseThrow(), "status", "preparedFor")));
+      setVersion(cluster);
+
+      String series = "SELECT current_setting('server_version_num')::int / 10000";
+      cluster.await(
+          "both units have the later series",
+          () -> cluster.isReady(SET, 2) && ask(cluster, "books-readonly", series).equals("18"));
+      awaitAnswer(cluster, "books-readwrite", "INSERT INTO titles VALUES (18)", "INSERT 0 1");
+      awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "35");
+    }
+  }
+
+  private static void setVersion(Cluster cluster) {
+    cluster.edit("UnitSet", SET, spec -> spec.put("version", LATER));
+  }
+
+  private static void awaitAnswer(Cluster cluster, String service, String sql, String answer) {
+    cluster.await(sql, () -> ask(cluster, service, sql).equals(answer));
+  }
+
+  private static String ask(Cluster cluster, String service, String sql) {
+    String address = cluster.service(service).getSpec().getClusterIP();
+    String login = "host=%s dbname=shop user=shop-app password=change-me-3 connect_timeout=5";
+    return cluster
+        .exec("books-0", "postgresql", "psql", "-At", "-c", sql, login.formatted(address))
+        .strip();
+  }
+}

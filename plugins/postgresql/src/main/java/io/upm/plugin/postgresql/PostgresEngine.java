@@ -1,0 +1,84 @@
+package io.upm.plugin.postgresql;
+
+import io.upm.spi.engine.Account;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineSeries;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Mode;
+import io.upm.spi.engine.Port;
+import io.upm.spi.engine.Volume;
+import io.upm.spi.instance.Instance;
+
+/** What PostgreSQL is to UPM, as data. */
+public final class PostgresEngine {
+  public static final Port PORT = new Port("postgresql", 5432, true);
+
+  public static final String STANDALONE = "standalone";
+  public static final String ASYNC = "rpl_async";
+  public static final String SYNC = "rpl_sync";
+  public static final String REPLICATION_KIND = "PostgresReplication";
+
+  public static final Account ADMIN =
+      new Account("admin", "ADM_USER", "postgres", true, "The superuser; UPM works as this role.");
+  public static final Account REPLICATION =
+      new Account("replication", "REPL_USER", "replication", true, "What standbys log in with.");
+  public static final Account MONITOR =
+      new Account(
+          "monitor",
+          "MON_USER",
+          "monitor",
+          false,
+          "A member of pg_monitor, for monitoring of your own.");
+
+  private static final String IMAGE = "postgres:{version}";
+
+  /** User and group of the official image. */
+  private static final int USER_ID = 999;
+
+  public static final EngineDescriptor DESCRIPTOR =
+      EngineDescriptor.of("postgresql", "PostgreSQL")
+          .series(EngineSeries.of("15", "15.0", "16.0", IMAGE))
+          .series(EngineSeries.of("16", "16.0", "17.0", IMAGE))
+          .series(EngineSeries.of("17", "17.0", "18.0", IMAGE))
+          .series(EngineSeries.of("18", "18.0", "19.0", IMAGE))
+          .port(PORT)
+          .volume(new Volume("data", Volume.Purpose.DATA, true))
+          // Manifests of unit-operator have one; the server logs to its container's log.
+          .volume(new Volume("log", Volume.Purpose.LOG, false))
+          .account(ADMIN)
+          .account(REPLICATION)
+          .account(MONITOR)
+          .mode(new Mode(STANDALONE, 1, "", "Servers that have nothing to do with each other."))
+          .mode(
+              new Mode(
+                  ASYNC,
+                  1,
+                  REPLICATION_KIND,
+                  "A primary and its standbys; a commit is acknowledged when the primary has it."))
+          .mode(
+              new Mode(
+                  SYNC,
+                  2,
+                  REPLICATION_KIND,
+                  "A primary and its standbys; a commit is acknowledged when a standby has it too."))
+          .userId(USER_ID)
+          .minimum(new Limits(512L << 20, 100))
+          .build();
+
+  private PostgresEngine() {}
+
+  /** Where a server listens: its unit's own number, or the usual one. */
+  public static int port(Instance instance) {
+    return instance.ports().getOrDefault(PORT.name(), PORT.number());
+  }
+
+  /** The series that it is to run, such as 17. */
+  public static int major(Instance instance) {
+    return instance.version().at(0);
+  }
+
+  /** Whether instances of a mode are a primary and its standbys. */
+  public static boolean replicates(String mode) {
+    return mode.equals(ASYNC) || mode.equals(SYNC);
+  }
+}

@@ -1,0 +1,102 @@
+package io.upm.plugin.postgresql;
+
+import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.postgresql.account.ApplyPostgresDatabase;
+import io.upm.plugin.postgresql.account.ApplyPostgresUser;
+import io.upm.plugin.postgresql.account.DropPostgresDatabase;
+import io.upm.plugin.postgresql.account.DropPostgresUser;
+import io.upm.plugin.postgresql.backup.BaseBackup;
+import io.upm.plugin.postgresql.backup.CheckRelations;
+import io.upm.plugin.postgresql.backup.DatabaseDump;
+import io.upm.plugin.postgresql.backup.DiscardBase;
+import io.upm.plugin.postgresql.backup.DumpRestore;
+import io.upm.plugin.postgresql.backup.PostgresRestore;
+import io.upm.plugin.postgresql.backup.VerifyBase;
+import io.upm.plugin.postgresql.config.PostgresConfig;
+import io.upm.plugin.postgresql.config.PostgresParameters;
+import io.upm.plugin.postgresql.engine.PostgresLifecycle;
+import io.upm.plugin.postgresql.live.PostgresSetVariable;
+import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.plugin.postgresql.replication.PostgresReplication;
+import io.upm.plugin.postgresql.replication.RestartAsStandby;
+import io.upm.plugin.postgresql.upgrade.DataFitting;
+import io.upm.plugin.postgresql.upgrade.Preparation;
+import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
+import io.upm.spi.EnginePlugin;
+import io.upm.spi.RuntimeContext;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.topology.TopologyManager;
+import java.util.List;
+import java.util.Optional;
+
+/** PostgreSQL 15 to 18. */
+public final class PostgresPlugin implements EnginePlugin {
+  @Override
+  public EngineDescriptor descriptor() {
+    return PostgresEngine.DESCRIPTOR;
+  }
+
+  @Override
+  public ParameterCatalog parameters(EngineVersion version) {
+    return PostgresParameters.of(version);
+  }
+
+  @Override
+  public Optional<String> insteadOfParameter(String name, EngineVersion version) {
+    return PostgresParameters.insteadOf(name);
+  }
+
+  @Override
+  public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
+    return DataFitting.obstacle(from, to);
+  }
+
+  @Override
+  public ConfigRenderer config() {
+    return new PostgresConfig();
+  }
+
+  @Override
+  public EngineLifecycle lifecycle(AgentContext context) {
+    return new PostgresLifecycle(context);
+  }
+
+  @Override
+  public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
+    return List.of(new PostgresReplication());
+  }
+
+  @Override
+  public List<AgentAction<?>> actions(AgentContext context) {
+    return List.of(
+        new PostgresSetVariable(),
+        new CloneStandby(context.clock()),
+        new RestartAsStandby(),
+        new BaseBackup(context.clock()),
+        new DatabaseDump(context.clock()),
+        new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
+        new DumpRestore(),
+        new VerifyBase(),
+        new CheckRelations(),
+        new DiscardBase(),
+        new ApplyPostgresDatabase(),
+        new DropPostgresDatabase(),
+        new ApplyPostgresUser(),
+        new DropPostgresUser(),
+        new PrepareUpgrade(),
+        new DiscardReplaced(Preparation.FOLDERS));
+  }
+
+  private void initialize(Instance instance, AgentContext context) {
+    try (EngineLifecycle lifecycle = lifecycle(context)) {
+      lifecycle.initialize(instance);
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package io.upm.plugin.postgresql.account;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.ProvisionDescriptor;
+import io.upm.spi.action.ProvisionDescriptor.Subject;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a database, or gives one that is there what is declared; nothing in it is dropped. */
+public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDatabase.Wanted> {
+  private static final String WORD = "[A-Za-z0-9_.@=;-]{1,100}";
+
+  /** The column of ICU's locale has another name from 17 on. */
+  private static final String FOUND =
+      """
+      SELECT pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding, datconnlimit,
+        CASE datlocprovider WHEN 'c' THEN 'libc' WHEN 'i' THEN 'icu' ELSE 'builtin' END AS provider,
+        coalesce(to_jsonb(d) ->> 'datlocale', to_jsonb(d) ->> 'daticulocale', datcollate) AS locale,
+        NOT datallowconn AND datacl IS NULL AS unfinished
+      FROM pg_database d WHERE datname = ?\
+      """;
+
+  private static final String EXTENSION =
+      "SELECT installed_version FROM pg_available_extensions WHERE name = ?";
+
+  /** Parameters of the action. */
+  public record Wanted(
+      @JsonPropertyDescription("Name of the database.")
+          @NotNull
+          @Pattern(regexp = DeclaredNames.DATABASE, message = DeclaredNames.DATABASE_WORDS)
+          String name,
+      @JsonPropertyDescription(
+              "Any of owner, schemas, extensions, connectionLimit, encoding, localeProvider, locale.")
+          @Nullable Options options) {}
+
+  /** What isn't given stays as it is; a new database has it as the server does. */
+  public record Options(
+      @JsonPropertyDescription("Role that owns it; made without a login if it isn't there.")
+          @Pattern(regexp = DeclaredNames.ROLE, message = DeclaredNames.ROLE_WORDS)
+          @Nullable String owner,
+      @JsonPropertyDescription("Schemas, between commas.") @Nullable String schemas,
+      @JsonPropertyDescription("Extensions of the image, between commas.")
+          @Nullable String extensions,
+      @JsonPropertyDescription("Connections at the same time.")
+          @Pattern(regexp = DeclaredNames.LIMIT, message = DeclaredNames.LIMIT_WORDS)
+          @Nullable String connectionLimit,
+      @JsonPropertyDescription("Its encoding; can't be changed.")
+          @Pattern(regexp = WORD, message = "the name of an encoding, such as UTF8")
+          @Nullable String encoding,
+      @JsonPropertyDescription("Who sorts its texts; can't be changed.")
+          @Pattern(regexp = "libc|icu|builtin", message = "libc, icu or, from 17 on, builtin")
+          @Nullable String localeProvider,
+      @JsonPropertyDescription("How its texts are sorted; can't be changed.")
+          @Pattern(regexp = WORD, message = "the name of a locale, such as C or de-DE")
+          @Nullable String locale) {}
+
+  @Override
+  public ActionDescriptor<Wanted> descriptor() {
+    return new ActionDescriptor<>("apply-database", Wanted.class, false, Engine.RUNNING, false);
+  }
+
+  @Override
+  public String description() {
+    return "Creates a declared database, or gives it its owner, schemas, extensions and limit.";
+  }
+
+  @Override
+  public Optional<ProvisionDescriptor> provision() {
+    return Optional.of(new ProvisionDescriptor(Subject.DATABASE, DropPostgresDatabase.NAME));
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    String name = DeclaredNames.checked("name", wanted.name());
+    Options options =
+        Objects.requireNonNullElse(
+            wanted.options(), new Options(null, null, null, null, null, null, null));
+    List<String> schemas = DeclaredNames.list("options.schemas", options.schemas());
+    List<String> extensions = DeclaredNames.list("options.extensions", options.extensions());
+    return PostgresProvisioning.use(
+        context,
+        server -> {
+          for (String extension : extensions) {
+            extension(server.session(), extension);
+          }
+          boolean made = server.session().rows(FOUND, name).isEmpty();
+          if (made) {
+            create(server, name, options);
+          }
+          Map<String, String> found = server.session().rows(FOUND, name).getFirst();
+          if (!made) {
+            refuseOther(server, options, found);
+          }
+          alter(server, name, options, found);
+          furnish(server, name, schemas, extensions);
+          Carriers.supply(server, name);
+          return server.result("database " + name, made);
+        });
+  }
+
+  /** Closed until it has its privileges, as it can't be made in a transaction. */
+  private static void create(PostgresProvisioning server, String name, Options options)
+      throws SQLException {
+    String provider =
+        Objects.requireNonNullElse(
+            options.localeProvider(),
+            server.session().rows(FOUND, "template0").getFirst().getOrDefault("provider", ""));
+    String locale = provider.equals("libc") ? "LOCALE" : provider + "_LOCALE";
+    if (options.owner() != null) {
+      server.group("options.owner", options.owner());
+    }
+    server.change(
+        "CREATE DATABASE %s TEMPLATE template0 ALLOW_CONNECTIONS false"
+                .formatted(Quoted.identifier(name))
+            + clause("ENCODING", options.encoding())
+            + clause("LOCALE_PROVIDER", options.localeProvider())
+            + clause(locale, options.locale()));
+  }
+
+  private static String clause(String option, @Nullable String value) {
+    return value == null ? "" : " " + option + " " + Quoted.literal(value);
+  }
+
+  private static void refuseOther(
+      PostgresProvisioning server, Options options, Map<String, String> found) throws SQLException {
+    if (options.encoding() != null) {
+      String sql = "SELECT pg_encoding_to_char(pg_char_to_encoding(?)) AS name";
+      String known = server.session().rows(sql, options.encoding()).getFirst().get("name");
+      boolean same = Objects.equals(known, found.get("encoding"));
+      refuseOther("encoding", same ? null : options.encoding(), found.get("encoding"));
+    }
+    refuseOther("localeProvider", options.localeProvider(), found.get("provider"));
+    refuseOther("locale", options.locale(), found.get("locale"));
+  }
+
+  /** Spellings such as en_US.UTF-8 and en_US.utf8 are one. */
+  private static void refuseOther(String option, @Nullable String wanted, @Nullable String has) {
+    if (wanted != null
+        && has != null
+        && !wanted.replaceAll("[-_]", "").equalsIgnoreCase(has.replaceAll("[-_]", ""))) {
+      throw DeclaredNames.refused(
+          "options." + option, wanted, has + ", which the database was made with");
+    }
+  }
+
+  private static void alter(
+      PostgresProvisioning server, String name, Options options, Map<String, String> found)
+      throws SQLException {
+    String database = "DATABASE " + Quoted.identifier(name);
+    var changes = new ArrayList<String>();
+    if (options.owner() != null && !options.owner().equals(found.get("owner"))) {
+      server.group("options.owner", options.owner());
+      changes.add("ALTER " + database + " OWNER TO " + Quoted.identifier(options.owner()));
+    }
+    String limit = options.connectionLimit();
+    if (limit != null && !limit.equals(found.get("datconnlimit"))) {
+      changes.add("ALTER " + database + " CONNECTION LIMIT " + Integer.parseInt(limit));
+    }
+    if ("t".equals(found.get("unfinished"))) {
+      changes.add("REVOKE ALL ON " + database + " FROM PUBLIC");
+      changes.add("GRANT CONNECT ON " + database + " TO pg_monitor");
+      changes.add("ALTER " + database + " ALLOW_CONNECTIONS true");
+    }
+    server.change(server.session(), changes);
+  }
+
+  private static void furnish(
+      PostgresProvisioning server, String name, List<String> schemas, List<String> extensions)
+      throws SQLException {
+    try (PostgresSession inside = server.open(name)) {
+      var changes = new ArrayList<String>();
+      for (String schema : schemas) {
+        if (inside.rows("SELECT 1 FROM pg_namespace WHERE nspname = ?", schema).isEmpty()) {
+          changes.add(
+              "CREATE SCHEMA " + Quoted.identifier(schema) + " AUTHORIZATION pg_database_owner");
+        }
+      }
+      for (String extension : extensions) {
+        if ("".equals(extension(inside, extension).get("installed_version"))) {
+          // With CASCADE, a schema that the extension itself asks for goes before this one.
+          changes.add(
+              "CREATE EXTENSION IF NOT EXISTS "
+                  + Quoted.identifier(extension)
+                  + " SCHEMA public CASCADE");
+        }
+      }
+      server.change(inside, changes);
+    }
+  }
+
+  private static Map<String, String> extension(PostgresSession session, String name)
+      throws SQLException {
+    return session.rows(EXTENSION, name).stream()
+        .findFirst()
+        .orElseThrow(() ->
+            DeclaredNames.refused(
+                "options.extensions", name, "those of the image, in pg_available_extensions"));
+  }
+}

@@ -1,0 +1,97 @@
+package io.upm.plugin.postgresql.account;
+
+import io.upm.plugin.postgresql.client.OwnRoles;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.Password;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PasswordUtil;
+
+/** Collects what differs at one user, and changes all of it in one transaction. */
+final class DeclaredLogin {
+  /** Rounds and salt. Whoever sets more rounds doesn't keep the agent busy with them. */
+  private static final Pattern VERIFIER =
+      Pattern.compile("SCRAM-SHA-256\\$([1-9]\\d{0,5}):([\\w+/=]+)\\$.*");
+
+  private final PostgresProvisioning server;
+  private final String name;
+  private final Map<String, String> found;
+  private final List<String> changes = new ArrayList<>();
+
+  DeclaredLogin(PostgresProvisioning server, String name) throws SQLException {
+    this.server = server;
+    this.name = name;
+    this.found = server.role(name).orElse(Map.of());
+    if (found.isEmpty()) {
+      changes.add("CREATE ROLE " + Quoted.identifier(name));
+    }
+  }
+
+  /** The server gets SCRAM's verifier, and never the password. */
+  void password(Password password) {
+    String verifier = OwnRoles.verifier(password);
+    Matcher stored = VERIFIER.matcher(found.getOrDefault("rolpassword", ""));
+    if (!stored.matches()
+        || !stored
+            .group()
+            .equals(
+                PasswordUtil.encodeScramSha256(
+                    password.reveal().toCharArray(),
+                    Integer.parseInt(stored.group(1)),
+                    Base64.getDecoder().decode(stored.group(2))))) {
+      alter("PASSWORD " + Quoted.literal(verifier));
+    }
+    if (!"t".equals(found.get("rolcanlogin"))) {
+      alter("LOGIN");
+    }
+  }
+
+  void limit(@Nullable String connections) {
+    if (connections != null && !connections.equals(found.get("rolconnlimit"))) {
+      alter("CONNECTION LIMIT " + Integer.parseInt(connections));
+    }
+  }
+
+  /** Leaves it as a role that nobody logs in with. */
+  void close() {
+    alter("NOLOGIN PASSWORD NULL");
+  }
+
+  /** Of these {@link Carriers}, and no others. */
+  void memberOf(Set<String> carriers, @Nullable String actsAs) throws SQLException {
+    Set<String> present = server.memberships(name);
+    for (String carrier : carriers) {
+      if (!present.contains(carrier)) {
+        server.make(carrier);
+        changes.add("GRANT " + Quoted.identifier(carrier) + " TO " + Quoted.identifier(name));
+      }
+    }
+    present.stream()
+        .filter(role -> role.startsWith(Carriers.PREFIX) && !carriers.contains(role))
+        .forEach(role ->
+            changes.add("REVOKE " + Quoted.identifier(role) + " FROM " + Quoted.identifier(name)));
+    String acts = found.getOrDefault("acts", "");
+    if (actsAs != null && !actsAs.equals(acts)) {
+      alter("SET role TO " + Quoted.identifier(actsAs));
+    } else if (actsAs == null && present.contains(Carriers.ofRole(acts))) {
+      alter("RESET role");
+    }
+  }
+
+  /** Changes it, and says whether the role is new. */
+  boolean commit() throws SQLException {
+    server.change(server.session(), changes);
+    return found.isEmpty();
+  }
+
+  private void alter(String what) {
+    changes.add("ALTER ROLE " + Quoted.identifier(name) + " " + what);
+  }
+}

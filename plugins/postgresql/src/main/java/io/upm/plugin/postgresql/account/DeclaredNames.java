@@ -1,0 +1,66 @@
+package io.upm.plugin.postgresql.account;
+
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Names as users declare them: any that the server takes, exactly as they are written. */
+final class DeclaredNames {
+  static final String DATABASE = "(?s)(?!(template0|template1|postgres)\\z)[^\\x00]{1,63}";
+  static final String DATABASE_WORDS = "1 to 63 bytes, and none of the server's own databases";
+  static final String ROLE = "(?s)(?!pg_|upm:|(public|none)\\z)[^\\x00]{1,63}";
+  static final String ROLE_WORDS =
+      "1 to 63 bytes, not public or none, and not beginning with pg_ or upm:";
+  static final String LIMIT = "-1|[0-9]{1,9}";
+  static final String LIMIT_WORDS = "a number of connections, or -1 for no limit";
+
+  private static final int LONGEST = 63;
+  private static final Pattern ITEM =
+      Pattern.compile("\\G\\s*(?:\"((?:[^\"]|\"\")+)\"|([^,\"]*?))\\s*(?:,|\\z)");
+
+  private DeclaredNames() {}
+
+  /** Whether the server keeps it whole. It cuts a longer one off, which may then be another's. */
+  static boolean fits(String name) {
+    return name.getBytes(StandardCharsets.UTF_8).length <= LONGEST && name.indexOf(0) < 0;
+  }
+
+  /**
+   * The name itself.
+   *
+   * @throws PluginException of kind USER when it doesn't fit
+   */
+  static String checked(String field, String name) {
+    if (!fits(name)) {
+      throw refused(field, name, "a name of at most 63 bytes in UTF-8");
+    }
+    return name;
+  }
+
+  /** Names between commas; one with a comma or a quote is in double quotes, as in SQL. */
+  static List<String> list(String field, @Nullable String text) {
+    if (text == null) {
+      return List.of();
+    }
+    var names = new LinkedHashSet<String>();
+    Matcher item = ITEM.matcher(text);
+    for (int end = 0; end < text.length(); end = item.end()) {
+      if (!item.find()) {
+        throw refused(field, text, "names between commas, each plain or in double quotes");
+      }
+      String name = item.group(1) == null ? item.group(2) : item.group(1).replace("\"\"", "\"");
+      names.add(checked(field, name));
+    }
+    names.remove("");
+    return List.copyOf(names);
+  }
+
+  static PluginException refused(String field, String value, String allowed) {
+    return PluginException.user(new Problem("spec." + field, value, allowed).sentence());
+  }
+}

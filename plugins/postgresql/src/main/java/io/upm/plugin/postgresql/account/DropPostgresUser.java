@@ -1,0 +1,101 @@
+package io.upm.plugin.postgresql.account;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Drops a user. One that something depends on only loses its login: DROP OWNED would take data, and
+ * REASSIGN OWNED would have its functions and views run with another's rights.
+ */
+public final class DropPostgresUser implements AgentAction<DropPostgresUser.Wanted> {
+  static final String NAME = "drop-user";
+
+  private static final String DEPENDED_ON = "2BP01";
+
+  /** Default privileges that it was given for {@link Carriers}, unless it owns something. */
+  private static final String DEFAULTS =
+      """
+      SELECT DISTINCT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I REVOKE ALL ON %s FROM %I',
+        pg_get_userbyid(defaclrole), kind, pg_get_userbyid(grantee)) AS statement
+      FROM pg_default_acl, aclexplode(defaclacl),
+        (VALUES ('SCHEMAS'), ('TABLES'), ('SEQUENCES'), ('ROUTINES')) k(kind)
+      WHERE pg_get_userbyid(defaclrole) = ? AND starts_with(pg_get_userbyid(grantee), ?)
+        AND NOT EXISTS (SELECT FROM pg_shdepend WHERE refobjid = defaclrole AND deptype = 'o'
+          AND classid <> 'pg_default_acl'::regclass)\
+      """;
+
+  /** Parameters of the action. */
+  public record Wanted(
+      @JsonPropertyDescription("User name.")
+          @NotNull
+          @Pattern(regexp = DeclaredNames.ROLE, message = DeclaredNames.ROLE_WORDS)
+          String name) {}
+
+  @Override
+  public ActionDescriptor<Wanted> descriptor() {
+    return new ActionDescriptor<>(NAME, Wanted.class, true, Engine.RUNNING, false);
+  }
+
+  @Override
+  public String description() {
+    return "Drops a user; one that owns something stays as a role without a login.";
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    String name = wanted.name();
+    return PostgresProvisioning.use(
+        context,
+        server -> {
+          server.refuseOwn(name);
+          boolean gone =
+              !DeclaredNames.fits(name) || server.role(name).isEmpty() || drop(server, name);
+          String sentence =
+              gone
+                  ? "there is no user %s"
+                  : "user %s can't log in any more; the role stays, as objects or users depend on it";
+          return new ActionResult(sentence.formatted(name), Map.of());
+        });
+  }
+
+  private static boolean drop(PostgresProvisioning server, String name) throws SQLException {
+    var login = new DeclaredLogin(server, name);
+    login.close();
+    login.memberOf(Set.of(), null);
+    login.commit();
+    String members =
+        "SELECT 1 FROM pg_auth_members WHERE pg_get_userbyid(roleid) = ?"
+            + " AND (NOT starts_with(pg_get_userbyid(member), ?)"
+            + " OR member IN (SELECT roleid FROM pg_auth_members))";
+    if (!server.session().rows(members, name, Carriers.PREFIX).isEmpty()) {
+      return false;
+    }
+    for (String database : server.databases()) {
+      try (PostgresSession inside = server.open(database)) {
+        server.change(
+            inside,
+            PostgresProvisioning.column(inside.rows(DEFAULTS, name, Carriers.PREFIX), "statement"));
+      }
+    }
+    try {
+      server.change("DROP ROLE " + Quoted.identifier(name));
+      return true;
+    } catch (SQLException e) {
+      if (DEPENDED_ON.equals(e.getSQLState())) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package io.upm.plugin.postgresql.account;
+
+import io.upm.plugin.kit.action.DeclaredUsers;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One action's work at the server that takes writes. It remembers whether anything was changed. */
+final class PostgresProvisioning {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /**
+   * A verifier is as good as a password to whoever has time to guess, so no statement is kept. The
+   * owner of a database may have set a role for all sessions in it.
+   */
+  private static final String SESSION =
+      """
+      SET role = none; SET lock_timeout = '20s'; SET log_statement = none;
+      SET log_min_error_statement = panic; SET log_min_duration_statement = -1;
+      SET log_min_duration_sample = -1; SET log_transaction_sample_rate = 0;
+      SET track_activities = off; SET pg_stat_statements.track_utility = off; SET pgaudit.log = none\
+      """;
+
+  private static final String ROLE =
+      """
+      SELECT rolpassword, rolcanlogin, rolconnlimit, (SELECT substr(one, 6) FROM pg_db_role_setting,
+        unnest(setconfig) one WHERE setrole = a.oid AND setdatabase = 0 AND one LIKE 'role=%') AS acts
+      FROM pg_authid a WHERE rolname = ?\
+      """;
+
+  /** Roles that lead to the server's files, and so to the UnitSet's own passwords. */
+  private static final String MIGHTY =
+      """
+      SELECT 1 FROM pg_roles asked, pg_roles r WHERE asked.rolname = ?
+        AND (r.rolsuper OR r.rolreplication OR r.rolname ~ '^pg_.*_server_(files|program)$')
+        AND pg_has_role(asked.oid, r.oid, 'MEMBER')\
+      """;
+
+  /** Classes of SQLSTATE for which another attempt is in vain. */
+  private static final String REFUSAL = "(0A|0L|22|2B|3F|42|P0)...";
+
+  private final ActionContext context;
+  private final PostgresSession session;
+  private boolean changed;
+
+  /** What an action does there. */
+  interface Work {
+    ActionResult at(PostgresProvisioning server) throws SQLException;
+  }
+
+  private PostgresProvisioning(ActionContext context, PostgresSession session) {
+    this.context = context;
+    this.session = session;
+  }
+
+  static ActionResult use(ActionContext context, Work work) {
+    try (PostgresSession session = open(context, PostgresLogin.MAINTENANCE)) {
+      if (session.inRecovery()) {
+        throw PluginException.retryable("this unit is a standby, and takes no writes", null);
+      }
+      return work.at(new PostgresProvisioning(context, session));
+    } catch (SQLException e) {
+      throw String.valueOf(e.getSQLState()).matches(REFUSAL)
+          ? PluginException.user("the server refuses it: " + PostgresFailure.sentence(e))
+          : PostgresFailure.unanswered(e);
+    }
+  }
+
+  private static PostgresSession open(ActionContext context, String database) throws SQLException {
+    PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
+    PostgresSession opened = PostgresSession.open(login.in(database), LIMIT);
+    try {
+      opened.run(SESSION);
+      return opened;
+    } catch (SQLException e) {
+      opened.close();
+      throw e;
+    }
+  }
+
+  /** Another session, which the caller closes. */
+  PostgresSession open(String database) throws SQLException {
+    return open(context, database);
+  }
+
+  PostgresSession session() {
+    return session;
+  }
+
+  /** Those that can be entered. */
+  List<String> databases() throws SQLException {
+    String sql = "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2";
+    return column(session.rows(sql), "datname");
+  }
+
+  Optional<Map<String, String>> role(String name) throws SQLException {
+    return session.rows(ROLE, name).stream().findFirst();
+  }
+
+  /** The roles that one is a direct member of. */
+  Set<String> memberships(String name) throws SQLException {
+    String sql =
+        "SELECT pg_get_userbyid(roleid) AS name FROM pg_auth_members"
+            + " WHERE pg_get_userbyid(member) = ?";
+    return new TreeSet<>(column(session.rows(sql, name), "name"));
+  }
+
+  /** Also the first superuser, whatever the UnitSet calls its own by now. */
+  void refuseOwn(String name) throws SQLException {
+    DeclaredUsers.refuseOwn(name, PostgresEngine.DESCRIPTOR, context.instance());
+    if (session.value("SELECT pg_get_userbyid(10)").equals(name)) {
+      throw DeclaredUsers.own(name);
+    }
+  }
+
+  /** Sees that a role is there which an object names, and which gives no power over the server. */
+  void group(String field, String name) throws SQLException {
+    refuseOwn(DeclaredNames.checked(field, name));
+    if (name.startsWith(Carriers.PREFIX) || !session.rows(MIGHTY, name).isEmpty()) {
+      throw DeclaredNames.refused(
+          field,
+          name,
+          "a role of your own that is no superuser and can't reach the server's files");
+    }
+    make(name);
+  }
+
+  /** A role without a login, unless there is one of that name. */
+  void make(String role) throws SQLException {
+    if (role(role).isEmpty()) {
+      change("CREATE ROLE " + Quoted.identifier(role));
+    }
+  }
+
+  void join(String member, String role) throws SQLException {
+    make(member);
+    if (!memberships(member).contains(role)) {
+      change("GRANT " + Quoted.identifier(role) + " TO " + Quoted.identifier(member));
+    }
+  }
+
+  void change(String statement) throws SQLException {
+    change(session, List.of(statement));
+  }
+
+  /** In one transaction. */
+  void change(PostgresSession where, List<String> statements) throws SQLException {
+    if (!statements.isEmpty()) {
+      changed = true;
+      where.within(LIMIT);
+      where.run(String.join("; ", statements));
+      session.within(LIMIT);
+    }
+  }
+
+  ActionResult result(String subject, boolean made) {
+    String state = made ? " is made" : changed ? " is changed" : " is as it is declared";
+    return new ActionResult(subject + state, Map.of());
+  }
+
+  static List<String> column(List<Map<String, String>> rows, String name) {
+    return rows.stream().map(row -> row.getOrDefault(name, "")).toList();
+  }
+}

@@ -1,0 +1,5 @@
+/** Databases and users as objects declare them. */
+@NullMarked
+package io.upm.plugin.postgresql.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,133 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.ObjectStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Where and how a set wants its WAL archived, by the variables of {@code spec.env}. The keys are in
+ * a Secret that is mounted: each unit needs them at any time, also when no runtime is there.
+ */
+public record ArchiveSettings(Instance instance) {
+  public static final String DESTINATION = "WAL_DESTINATION";
+  private static final String ENDPOINT = "WAL_ENDPOINT";
+  private static final String REGION = "WAL_REGION";
+  private static final String COMPRESSION = "WAL_COMPRESSION";
+  private static final String ENCRYPTION = "WAL_ENCRYPTION";
+  private static final String SECRET = "WAL_SECRET_MOUNT";
+
+  public boolean isOn() {
+    return !value(DESTINATION).isEmpty();
+  }
+
+  /** What is wrong with them. Pure. */
+  public List<Problem> problems() {
+    boolean others =
+        Stream.of(ENDPOINT, REGION, COMPRESSION, ENCRYPTION, SECRET)
+            .anyMatch(name -> !value(name).isEmpty());
+    boolean encrypted = value(ENCRYPTION).equalsIgnoreCase("AES256");
+    return Stream.of(
+            check(DESTINATION, Place.FORM + (others ? "" : "|"), Place.WORDS),
+            check(ENDPOINT, Place.URL, Place.URL_WORDS),
+            check(COMPRESSION, WantedEncoding.COMPRESSION, WantedEncoding.COMPRESSION_WORDS),
+            check(ENCRYPTION, WantedEncoding.ENCRYPTION, WantedEncoding.ENCRYPTION_WORDS),
+            check(
+                SECRET,
+                encrypted ? "/.+" : "/.+|",
+                "the path at which spec.extraVolume mounts the store's Secret"))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<Problem> check(String name, String form, String allowed) {
+    return value(name).matches(form)
+        ? Optional.empty()
+        : Optional.of(new Problem("spec.env." + name, value(name), allowed));
+  }
+
+  /** Where the base backups are that the WAL goes on from. */
+  public Place set() {
+    return Place.of("destination", value(DESTINATION)).of(instance.identity());
+  }
+
+  ObjectStore store(AgentContext agent) {
+    try {
+      return agent.store(set().location(value(ENDPOINT), value(REGION), new Mounted(this, agent)));
+    } catch (NoSuchMethodError older) {
+      throw PluginException.user("this unit's agent is too old: see its condition AgentCurrent");
+    }
+  }
+
+  WantedEncoding encoding(AgentContext agent) {
+    return WantedEncoding.of(value(COMPRESSION), value(ENCRYPTION), new Mounted(this, agent));
+  }
+
+  /** The kit's sentences name the Secret as a call does. */
+  static String reworded(String message) {
+    return message.replace("spec.secretRef", "spec.env." + SECRET);
+  }
+
+  private String value(String name) {
+    return instance.settings().getOrDefault(name, "").strip();
+  }
+
+  /** Read at each use, so that changed keys are seen. */
+  private Optional<Password> secret(String key) {
+    if (value(SECRET).isEmpty()) {
+      return Optional.empty();
+    }
+    Path mount = Path.of(value(SECRET));
+    if (!Files.isDirectory(mount)) {
+      throw PluginException.user("spec.env.%s: nothing is mounted at %s".formatted(SECRET, mount));
+    }
+    return Optional.of(mount.resolve(key))
+        .filter(Files::exists)
+        .map(file ->
+            Password.of(FileWork.get(key + " can't be read", () -> Files.readString(file))));
+  }
+
+  /** The mounted Secret, as the kit asks for that of an action. */
+  private record Mounted(ArchiveSettings settings, AgentContext agent) implements ActionContext {
+    @Override
+    public Optional<Password> secret(String key) {
+      return settings.secret(key);
+    }
+
+    @Override
+    public Instance instance() {
+      return settings.instance();
+    }
+
+    @Override
+    public Accounts accounts() {
+      return agent.accounts();
+    }
+
+    @Override
+    public ProcessRunner processes() {
+      return agent.processes();
+    }
+
+    @Override
+    public void progress(Progress progress) {}
+
+    @Override
+    public boolean cancelled() {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.upm.plugin.postgresql.archive;
+
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Where a base backup ends: the earliest point that it can be restored to. Pure.
+ *
+ * @param life its {@link DatabaseLife}
+ * @param lsn position in the WAL
+ * @param time not before its last commit
+ * @param segmentBytes size of the server's WAL files
+ */
+public record BasePoint(String life, long timeline, long lsn, Instant time, long segmentBytes) {
+  /** Of a manifest's position. */
+  public static BasePoint of(Map<String, String> position) {
+    return new BasePoint(
+        Objects.requireNonNull(position.get("life")),
+        Long.parseLong(position.get("timeline")),
+        lsn(Objects.requireNonNull(position.get("lsn"))),
+        Instant.parse(position.get("recoverableFrom")),
+        Long.parseLong(position.get("segmentBytes")));
+  }
+
+  public Map<String, String> position() {
+    return Map.of(
+        "life", life,
+        "timeline", String.valueOf(timeline),
+        "lsn", text(lsn),
+        "recoverableFrom", time.toString(),
+        "segmentBytes", String.valueOf(segmentBytes));
+  }
+
+  /** Reads a position as PostgreSQL writes it, such as {@code 0/3000060}. */
+  public static long lsn(String text) {
+    int slash = text.indexOf('/');
+    return (Long.parseLong(text, 0, slash, 16) << 32)
+        | Long.parseLong(text, slash + 1, text.length(), 16);
+  }
+
+  public static String text(long lsn) {
+    return String.format(Locale.ROOT, "%X/%X", lsn >>> 32, lsn & 0xFFFFFFFFL);
+  }
+}

@@ -1,0 +1,94 @@
+package io.upm.plugin.postgresql.archive;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
+
+/**
+ * The archived WAL files that lead from a base backup towards the present, through all failovers.
+ * Recovery gets no others: left to itself it would take a missing file for the end, or go on with
+ * that of a former primary. Pure.
+ *
+ * @param history of the timeline that it leads to; empty when that is the backup's
+ * @param files how many there are in a row
+ * @param gap why they end before the archive does
+ */
+public record WalRoute(
+    BasePoint base, Optional<TimelineHistory> history, long files, Optional<String> gap) {
+  /**
+   * Finds it.
+   *
+   * @param latest the archive's history of the highest timeline
+   * @param newest the highest name of its WAL files; empty text for none
+   * @param variants how many files of different content it has under a name
+   */
+  static WalRoute find(
+      BasePoint base,
+      Optional<TimelineHistory> latest,
+      String newest,
+      ToIntFunction<String> variants) {
+    Optional<TimelineHistory> later = latest.filter(one -> one.timeline() > base.timeline());
+    Optional<TimelineHistory> history = later.filter(one -> descends(one, base));
+    var way = new WalRoute(base, history, 0, Optional.empty());
+    long files = 0;
+    while (variants.applyAsInt(way.name(files)) == 1) {
+      files++;
+    }
+    String next = way.name(files);
+    String gap = null;
+    if (later.isPresent() && history.isEmpty()) {
+      gap = "timeline " + later.get().timeline() + " took over without all that the backup has";
+    } else if (variants.applyAsInt(next) > 1) {
+      gap = "two servers have archived different WAL as " + next;
+    } else if (newest.compareTo(next) > 0 || way.timeline(files) < way.lastTimeline()) {
+      gap = "the WAL file %s is missing in the archive".formatted(next);
+    }
+    return new WalRoute(base, history, files, Optional.ofNullable(gap));
+  }
+
+  private static boolean descends(TimelineHistory history, BasePoint base) {
+    return history.forks().stream()
+        .anyMatch(fork -> fork.parent() == base.timeline() && fork.lsn() >= base.lsn());
+  }
+
+  /** Of a backup by itself. */
+  public static WalRoute none(BasePoint base) {
+    return new WalRoute(base, Optional.empty(), 0, Optional.empty());
+  }
+
+  /** In the order in which recovery reads them. */
+  public Iterable<String> names() {
+    return () -> LongStream.range(0, files).mapToObj(this::name).iterator();
+  }
+
+  /** A position that a recovery has passed which has read them all. */
+  public long lastFileBegins() {
+    return segment(Math.max(0, files - 1)) * base.segmentBytes();
+  }
+
+  private String name(long index) {
+    long perHigh = (1L << 32) / base.segmentBytes();
+    long segment = segment(index);
+    return String.format(
+        Locale.ROOT, "%08X%08X%08X", timeline(index), segment / perHigh, segment % perHigh);
+  }
+
+  private long segment(long index) {
+    return base.lsn() / base.segmentBytes() + index;
+  }
+
+  /** The file in which a timeline begins has a copy of its parent's part. */
+  private long timeline(long index) {
+    return history.map(TimelineHistory::forks).orElse(List.of()).stream()
+        .filter(fork -> segment(index) < fork.lsn() / base.segmentBytes())
+        .map(TimelineHistory.Fork::parent)
+        .findFirst()
+        .orElse(lastTimeline());
+  }
+
+  private long lastTimeline() {
+    return history.map(TimelineHistory::timeline).orElse(base.timeline());
+  }
+}

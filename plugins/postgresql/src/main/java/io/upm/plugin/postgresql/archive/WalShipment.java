@@ -1,0 +1,123 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Feed;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoredObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Brings WAL files into the store, and only then lets the server have them back. A replica keeps
+ * its copy of each until it has seen it there, so what a lost primary still owed is archived by
+ * those that are left.
+ */
+final class WalShipment {
+  /** How long a replica leaves a file to its primary. */
+  static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final Instance instance;
+  private final ReadyWal ready;
+  private final Clock clock;
+  private final String life;
+  private final ObjectStore store;
+  private final WantedEncoding encoding;
+  private final WalShelf shelf;
+
+  WalShipment(ArchiveSettings settings, ReadyWal ready, AgentContext agent) {
+    this.instance = settings.instance();
+    this.ready = ready;
+    this.clock = agent.clock();
+    this.life = DatabaseLife.of(ready.data());
+    this.store = settings.store(agent);
+    this.encoding = settings.encoding(agent);
+    this.shelf = new WalShelf(settings.set(), life, store);
+  }
+
+  /** Returns false when it is left for later, with all that follow it. */
+  boolean ship(String name) throws IOException {
+    if (isRewinding()) {
+      return false;
+    }
+    // Recovery reads neither .backup nor .partial, whose content the next timeline begins with.
+    if (name.matches("\\p{XDigit}{24}|\\p{XDigit}{8}\\.history")
+        && Files.exists(ready.file(name))) {
+      if (!ready.isStandby()) {
+        store(name);
+      } else if (!shelf.has(name)) {
+        if (ready.waited(name, clock.instant()).compareTo(PATIENCE) < 0) {
+          return false;
+        }
+        store(name);
+      }
+    }
+    checkLife();
+    ready.release(name);
+    return true;
+  }
+
+  private void store(String name) throws IOException {
+    Path file = ready.file(name);
+    FileTime written = Files.getLastModifiedTime(file);
+    // Two that store the same at once each have their object, so either manifest is right.
+    String object = name + "." + UUID.randomUUID().toString().substring(0, 8);
+    var cat = new ProcessSpec(List.of("cat", file.toString()), Map.of(), instance.layout().data());
+    var feed = new Feed(cat, new byte[0], Files.size(file));
+    StoredObject stored =
+        store
+            .put(shelf.group(name).prefix() + object, encoding.of(object), feed, bytes -> {})
+            .object();
+    if (!Files.getLastModifiedTime(file).equals(written)) {
+      throw new IOException(name + " changed while it was stored");
+    }
+    Map<String, String> position =
+        name.endsWith(TimelineHistory.SUFFIX)
+            ? Map.of(WalShelf.HISTORY, Files.readString(file))
+            : Map.of();
+    checkLife();
+    shelf.publish(name, manifest(position, stored.at(object)));
+  }
+
+  /** pg_rewind empties each WAL file at once and fills it later, while it is marked as ready. */
+  private boolean isRewinding() {
+    return Files.exists(PostgresLayout.of(instance).rewinding());
+  }
+
+  private void checkLife() throws IOException {
+    if (isRewinding() || !DatabaseLife.of(ready.data()).equals(life)) {
+      throw new IOException("the data were replaced meanwhile");
+    }
+  }
+
+  private BackupManifest manifest(Map<String, String> position, StoredObject object) {
+    Instance.Identity who = instance.identity();
+    String now = clock.instant().toString();
+    return new BackupManifest(
+        BackupManifest.FORMAT,
+        PostgresEngine.DESCRIPTOR.engine(),
+        instance.version().toString(),
+        "wal",
+        who.namespace(),
+        who.set(),
+        who.unit(),
+        now,
+        now,
+        position,
+        encoding.compression(),
+        encoding.keyId(),
+        List.of(object));
+  }
+}

@@ -1,0 +1,242 @@
+package io.upm.plugin.postgresql.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.BackupAction;
+import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.BasePoint;
+import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.EncryptionKey;
+import io.upm.spi.store.Feed;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams the server's files into the store, with the WAL that makes them consistent: such a backup
+ * needs no archive. An incremental one has the blocks that changed since the last full one.
+ */
+public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
+  static final String DATA = "data.tar";
+  static final String FILES = "backup_manifest";
+
+  /**
+   * The server's list of files ends the stream, and is taken out on the way: it tells where the
+   * backup ends, and an incremental one needs it without all the rest. Values are arguments.
+   */
+  private static final String TAP =
+      "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -b 256 -xif - "
+          + FILES;
+
+  private static final java.util.regex.Pattern RANGE =
+      java.util.regex.Pattern.compile("^\\{ \"Timeline\": (\\d+),.* \"End-LSN\": \"([^\"]+)\"");
+
+  /** How the server says that it can't tell what has changed; basebackup_incremental.c. */
+  private static final String NO_INCREMENT =
+      "(?s).*(WAL summar|manifest requires|found in manifest).*";
+
+  /** Those of {@link BackupParameters}, and the kind. */
+  public record Wanted(
+      @JsonPropertyDescription(BackupParameters.DESTINATION)
+          @NotNull
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          String destination,
+      @JsonPropertyDescription(BackupParameters.ENDPOINT)
+          @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @Nullable String endpoint,
+      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.COMPRESSION)
+          @Pattern(
+              regexp = WantedEncoding.COMPRESSION + "|true|false",
+              message = WantedEncoding.COMPRESSION_WORDS)
+          @Nullable String compression,
+      @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
+          @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
+          @Nullable String encryption,
+      @JsonPropertyDescription(
+              "full (without it), or from PostgreSQL 17 on incremental: what changed since the last full one.")
+          @Pattern(regexp = "(full|incremental)?", message = "full or incremental")
+          @Nullable String backupType) {
+    /** Manifests for unit-operator say whether to compress. */
+    private BackupParameters common() {
+      String how =
+          "true".equals(compression) ? "zstd" : "false".equals(compression) ? "none" : compression;
+      return new BackupParameters(destination, endpoint, region, how, encryption);
+    }
+  }
+
+  public BaseBackup(InstantSource clock) {
+    super(PostgresEngine.DESCRIPTOR, BaseBackups.METHOD, Wanted.class, clock);
+  }
+
+  @Override
+  public String description() {
+    return "Stores the server's files in an object store, while it serves.";
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    Instance instance = context.instance();
+    boolean incremental = "incremental".equals(wanted.backupType());
+    if (incremental && PostgresEngine.major(instance) < 17) {
+      throw Place.wrong("backupType", wanted.backupType(), "full before PostgreSQL 17");
+    }
+    try (NewBackup backup = begin(wanted.common(), context);
+        PostgresSession session =
+            PostgresSession.beside(instance, context.accounts(), Duration.ofMinutes(1))) {
+      long segmentBytes = prepare(session);
+      return FileWork.get(
+          "the backup's list of files can't be kept",
+          () -> {
+            try (StagingFolder staging = StagingFolder.make(instance.layout().data(), ".backup-")) {
+              return new Making(backup, staging.path(), context, clock())
+                  .run(incremental, segmentBytes);
+            }
+          });
+    } catch (SQLException e) {
+      throw PostgresFailure.unanswered(e);
+    }
+  }
+
+  /** The WAL is fetched last; a slot that ends with the session keeps it until then. */
+  private static long prepare(PostgresSession session) throws SQLException {
+    String outside = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
+    if (!outside.isEmpty()) {
+      throw PluginException.user(
+          "the tablespace %s can't be part of a physical-backup: move its tables to pg_default and drop it"
+              .formatted(outside));
+    }
+    session.run(
+        "SELECT pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
+    return Long.parseLong(
+        session.value("SELECT setting FROM pg_settings WHERE name = 'wal_segment_size'"));
+  }
+
+  private record Making(
+      NewBackup backup, Path staging, ActionContext context, InstantSource clock) {
+    ActionResult run(boolean incremental, long segmentBytes) throws IOException {
+      String life = DatabaseLife.of(PostgresLayout.of(context.instance()).data());
+      Optional<Place> base = incremental ? increment(life) : Optional.empty();
+      if (base.isEmpty()) {
+        stream(List.of());
+      }
+      backup.putFile(FILES, staging.resolve(FILES), bytes -> {});
+      Map<String, String> position = new HashMap<>(end(life, segmentBytes).position());
+      base.ifPresent(full -> position.put(BackupDescriptor.BASE, full.toString()));
+      backup.publish(position);
+      position.put("backupType", base.isPresent() ? "incremental" : "full");
+      position.put("archive", archive(life));
+      return backup.result(position);
+    }
+
+    /** Returns what it goes on from. A full backup is better than none. */
+    private Optional<Place> increment(String life) {
+      Optional<BaseBackups.Listed> full =
+          BaseBackups.of(backup.place().parent(), life, backup.store())
+              .filter(one -> !one.manifest().position().containsKey(BackupDescriptor.BASE))
+              .findFirst();
+      String key = Place.encryptionKey(context).map(EncryptionKey::id).orElse("");
+      if (full.isEmpty() || !List.of("", key).contains(full.get().manifest().keyId())) {
+        context.log("it is a full backup: there is none of these data that this Secret opens");
+        return Optional.empty();
+      }
+      Path files = staging.resolve("base");
+      FoundBackup.of(full.get().place(), full.get().manifest(), backup.store(), context)
+          .getFile(FILES, files, bytes -> {});
+      try {
+        stream(List.of("--incremental=" + files));
+        return Optional.of(full.get().place());
+      } catch (PluginException e) {
+        if (!String.valueOf(e.getMessage()).matches(NO_INCREMENT)) {
+          throw e;
+        }
+        context.log(
+            "it is a full backup: this server can't tell what changed since " + full.get().place());
+        return Optional.empty();
+      }
+    }
+
+    private void stream(List<String> more) {
+      var arguments =
+          new ArrayList<>(
+              List.of(
+                  "--pgdata=-",
+                  "--format=tar",
+                  "--wal-method=fetch",
+                  "--checkpoint=fast",
+                  "--no-estimate-size"));
+      arguments.addAll(more);
+      ProcessSpec program = BackupClient.spec(context, "pg_basebackup", "postgres", arguments);
+      var command =
+          new ArrayList<>(
+              List.of("bash", "-o", "pipefail", "-c", TAP, "backup", staging.toString()));
+      command.addAll(program.command());
+      Feed feed = Feed.of(new ProcessSpec(command, program.environment(), program.directory()));
+      backup.put(DATA, feed, bytes -> context.progress(new Progress(bytes, 0, "stores")));
+    }
+
+    /** A replica may change its timeline meanwhile; the list then has a range for each. */
+    private BasePoint end(String life, long segmentBytes) throws IOException {
+      try (Stream<String> lines =
+          Files.lines(staging.resolve(FILES), StandardCharsets.ISO_8859_1)) {
+        return lines
+            .flatMap(line -> RANGE.matcher(line).results())
+            .map(range ->
+                new BasePoint(
+                    life,
+                    Long.parseLong(range.group(1)),
+                    BasePoint.lsn(range.group(2)),
+                    clock.instant().truncatedTo(ChronoUnit.MICROS),
+                    segmentBytes))
+            .max(Comparator.comparing(BasePoint::timeline))
+            .orElseThrow(() -> new IOException("it names no WAL"));
+      }
+    }
+
+    private String archive(String life) {
+      var settings = new ArchiveSettings(context.instance());
+      Place set = backup.place().parent();
+      if (settings.isOn() && settings.set().equals(set)) {
+        return new WalShelf(set, life, backup.store()).place().toString();
+      }
+      context.log(
+          "it can be restored only as it is: spec.env.%s of the UnitSet is not this destination"
+              .formatted(ArchiveSettings.DESTINATION));
+      return "none";
+    }
+  }
+}

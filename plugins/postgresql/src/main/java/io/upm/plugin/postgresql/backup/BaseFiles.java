@@ -1,0 +1,115 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.BasePoint;
+import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Feed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A stored base backup.
+ *
+ * @param full what an incremental one goes on from
+ */
+record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
+  static BaseFiles find(SourceParameters wanted, ActionContext context) {
+    return of(FoundBackup.find(wanted, PostgresEngine.DESCRIPTOR, context), context);
+  }
+
+  static BaseFiles of(FoundBackup backup, ActionContext context) {
+    if (!backup.manifest().method().equals(BaseBackups.METHOD)) {
+      throw backup.refusal("a physical-backup (restore-database takes a logical-backup)");
+    }
+    Optional<FoundBackup> full =
+        base(backup.place(), backup.manifest())
+            .map(at -> {
+              BackupManifest manifest =
+                  backup
+                      .store()
+                      .manifest(at.prefix())
+                      .orElseThrow(() ->
+                          PluginException.user(
+                              "the backup %s goes on from %s, which is not there"
+                                  .formatted(backup.place(), at)));
+              return FoundBackup.of(at, manifest, backup.store(), context);
+            });
+    return new BaseFiles(backup, full);
+  }
+
+  /** It is looked for beside, so that a set's backups can be copied to another bucket. */
+  static Optional<Place> base(Place place, BackupManifest manifest) {
+    return Optional.ofNullable(manifest.position().get(BackupDescriptor.BASE))
+        .map(base -> place.parent().below(base.replaceFirst(".*/([^/]+)/$", "$1")));
+  }
+
+  BasePoint point() {
+    return BasePoint.of(backup.manifest().position());
+  }
+
+  WalShelf shelf() {
+    return new WalShelf(backup.place().parent(), point().life(), backup.store());
+  }
+
+  /** The two parts of an incremental one lie beside what is made of them. */
+  long room() {
+    return full.map(base -> 2 * (base.bytes() + backup.bytes())).orElse(backup.bytes());
+  }
+
+  /** Makes a data directory without what belonged to the server that it was taken from. */
+  void unpack(Path made, Path staging, ActionContext context) throws IOException {
+    if (full.isEmpty()) {
+      unpack(backup, made, context);
+    } else {
+      Path first = unpack(full.get(), staging.resolve("full"), context);
+      Path second = unpack(backup, staging.resolve("increment"), context);
+      List<String> arguments =
+          List.of(
+              "--no-sync",
+              "--no-manifest",
+              "--output=" + made,
+              first.toString(),
+              second.toString());
+      PostgresPrograms.of(context.instance())
+          .run(context.processes(), "pg_combinebackup", arguments, "", PrivateRecovery.ENDLESS);
+      Directories.delete(first);
+      Directories.delete(second);
+    }
+    for (String name : List.of("standby.signal", BaseBackup.FILES)) {
+      Files.deleteIfExists(made.resolve(name));
+    }
+    OwnerOnly.write(made.resolve("postgresql.auto.conf"), List.of());
+  }
+
+  private static Path unpack(FoundBackup one, Path folder, ActionContext context)
+      throws IOException {
+    OwnerOnly.directory(folder);
+    var tar =
+        new ProcessSpec(
+            List.of("tar", "-C", folder.toString(), "--no-same-owner", "-b", "256", "-xif", "-"),
+            Map.of(),
+            folder);
+    one.get(
+        BaseBackup.DATA,
+        Feed.of(tar),
+        bytes -> context.progress(new Progress(bytes, one.bytes(), "loads")));
+    return folder;
+  }
+}

@@ -1,0 +1,98 @@
+package io.upm.plugin.postgresql.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.backup.BackupAction;
+import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.store.Feed;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The action {@code logical-backup}: one database, in the custom format of pg_dump. */
+public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
+  static final String NAME = "logical-backup";
+  static final String DATA = "data.dump";
+
+  /** What it is made with; the column of a provider's locale was renamed in 17. */
+  private static final String DESCRIBE =
+      "SELECT datname AS database, pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding,"
+          + " datcollate AS lc_collate, datctype AS lc_ctype, datlocprovider AS provider,"
+          + " coalesce(to_jsonb(d) ->> 'datlocale', to_jsonb(d) ->> 'daticulocale') AS locale,"
+          + " to_jsonb(d) ->> 'daticurules' AS icu_rules FROM pg_database d WHERE datallowconn AND datname::text = ?";
+
+  /** Those of {@link BackupParameters}, and the database. */
+  public record Wanted(
+      @JsonPropertyDescription(BackupParameters.DESTINATION)
+          @NotNull
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          String destination,
+      @JsonPropertyDescription(BackupParameters.ENDPOINT)
+          @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @Nullable String endpoint,
+      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.COMPRESSION)
+          @Pattern(regexp = WantedEncoding.COMPRESSION, message = WantedEncoding.COMPRESSION_WORDS)
+          @Nullable String compression,
+      @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
+          @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
+          @Nullable String encryption,
+      @JsonPropertyDescription("Name of the database.") @NotNull String database) {}
+
+  public DatabaseDump(InstantSource clock) {
+    super(PostgresEngine.DESCRIPTOR, NAME, Wanted.class, clock);
+  }
+
+  @Override
+  public String description() {
+    return "Stores a dump of one database in an object store, while the server serves.";
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    Map<String, String> database = describe(wanted.database(), context);
+    var common =
+        new BackupParameters(
+            wanted.destination(),
+            wanted.endpoint(),
+            wanted.region(),
+            wanted.compression(),
+            wanted.encryption());
+    try (NewBackup backup = begin(NAME, set -> set.below("databases"), common, context)) {
+      List<String> arguments = List.of("--format=custom", "--compress=0", "--no-subscriptions");
+      Feed dump = Feed.of(BackupClient.spec(context, "pg_dump", wanted.database(), arguments));
+      backup.put(DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumps")));
+      backup.publish(database);
+      return backup.result(Map.of("database", wanted.database()));
+    }
+  }
+
+  private static Map<String, String> describe(String name, ActionContext context) {
+    try (PostgresSession session =
+        PostgresSession.beside(context.instance(), context.accounts(), Duration.ofMinutes(1))) {
+      List<Map<String, String>> found = session.rows(DESCRIBE, name);
+      if (found.isEmpty()) {
+        String all =
+            session.value(
+                "SELECT string_agg(datname, ', ' ORDER BY datname) FROM pg_database WHERE datallowconn");
+        throw Place.wrong("database", name, "one of " + all);
+      }
+      return found.getFirst();
+    } catch (SQLException e) {
+      throw PostgresFailure.unanswered(e);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.backup.DiscardBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Removes a backup, and with a base backup the WAL that none of the others goes on through. */
+public final class DiscardBase implements AgentAction<SourceParameters> {
+  private final DiscardBackup discard =
+      new DiscardBackup(
+          Set.of(BaseBackup.DATA, BaseBackup.FILES, DatabaseDump.DATA)::contains,
+          DiscardBase::increment);
+
+  @Override
+  public ActionDescriptor<SourceParameters> descriptor() {
+    return discard.descriptor();
+  }
+
+  @Override
+  public String description() {
+    return "Removes a backup from its store, with the WAL that no other backup needs.";
+  }
+
+  @Override
+  public ActionResult run(SourceParameters wanted, ActionContext context) {
+    Place place = Place.of("source", wanted.source());
+    ObjectStore store = context.store(place.location(wanted.endpoint(), wanted.region(), context));
+    Optional<String> life = life(place, store);
+    ActionResult result = discard.run(wanted, context);
+    life.ifPresent(one -> prune(place.parent(), one, store));
+    return result;
+  }
+
+  private static Optional<String> life(Place place, ObjectStore store) {
+    return store.manifest(place.prefix()).map(manifest -> manifest.position().get("life"));
+  }
+
+  private static Optional<Place> increment(Place full, ObjectStore store) {
+    return life(full, store).stream()
+        .flatMap(life -> BaseBackups.of(full.parent(), life, store))
+        .filter(one -> BaseFiles.base(one.place(), one.manifest()).equals(Optional.of(full)))
+        .map(BaseBackups.Listed::place)
+        .findFirst();
+  }
+
+  private static void prune(Place set, String life, ObjectStore store) {
+    // Asked first: one that is published in between is then among those that are kept.
+    boolean underWay = isUnderWay(set, store);
+    var shelf = new WalShelf(set, life, store);
+    OptionalLong oldest =
+        BaseBackups.of(set, life, store).mapToLong(one -> one.point().lsn()).min();
+    if (oldest.isPresent()) {
+      shelf.removeBefore(oldest.getAsLong());
+    } else if (!underWay) {
+      store.remove(shelf.place().prefix());
+    }
+  }
+
+  private static boolean isUnderWay(Place set, ObjectStore store) {
+    List<String> unfinished = store.unfinished(set.prefix());
+    Set<String> keys = Set.copyOf(store.list(set.prefix()));
+    return Stream.concat(unfinished.stream(), keys.stream())
+        .filter(key -> key.endsWith("/" + BaseBackup.DATA))
+        .anyMatch(key -> !keys.contains(key.replaceFirst("[^/]+$", BackupManifest.NAME)));
+  }
+}

@@ -1,0 +1,156 @@
+package io.upm.plugin.postgresql.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.store.Feed;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The action {@code restore-database}. A dump is loaded into a database of UPM's, which gets its
+ * name when all is there: whatever fails, nobody sees half of it.
+ */
+public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
+  private static final String LOADING = "upm_restore_in_progress";
+  private static final String DROP = "DROP DATABASE IF EXISTS " + LOADING + " WITH (FORCE)";
+  private static final int NAME_BYTES = 63;
+
+  /** Those that name the backup, and the new database. */
+  public record Wanted(
+      @JsonPropertyDescription("Place of the backup, as logical-backup told it.")
+          @NotNull
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          String source,
+      @JsonPropertyDescription(BackupParameters.ENDPOINT)
+          @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @Nullable String endpoint,
+      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription("Name of the database to make; the original one without it.")
+          @Nullable String targetDatabase) {}
+
+  @Override
+  public ActionDescriptor<Wanted> descriptor() {
+    return new ActionDescriptor<>("restore-database", Wanted.class, false, Engine.RUNNING, true);
+  }
+
+  @Override
+  public String description() {
+    return "Makes a new database of a logical-backup, while the server serves.";
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    FoundBackup dump =
+        FoundBackup.find(
+            new SourceParameters(wanted.source(), wanted.endpoint(), wanted.region()),
+            PostgresEngine.DESCRIPTOR,
+            context);
+    int major = PostgresEngine.major(context.instance());
+    if (!dump.manifest().method().equals(DatabaseDump.NAME)) {
+      throw dump.refusal("a logical-backup (restore takes a physical-backup)");
+    }
+    if (dump.version().at(0) > major) {
+      throw Place.wrong(
+          "source",
+          wanted.source(),
+          "a dump of PostgreSQL %d or earlier; that is of %s".formatted(major, dump.version()));
+    }
+    String given = wanted.targetDatabase();
+    String name =
+        given == null || given.isBlank()
+            ? dump.manifest().position().getOrDefault("database", "")
+            : given;
+    try (PostgresSession session =
+        PostgresSession.beside(context.instance(), context.accounts(), PrivateRecovery.ENDLESS)) {
+      check(name, session, context);
+      load(dump, name, session, context);
+    } catch (SQLException e) {
+      throw PostgresFailure.isAnswer(e)
+          ? PluginException.user("the database can't be made: " + PostgresFailure.sentence(e), e)
+          : PostgresFailure.unanswered(e);
+    }
+    return new ActionResult(
+        "backup %s is restored as the database %s".formatted(dump.place(), name),
+        Map.of("database", name));
+  }
+
+  private static void check(String name, PostgresSession session, ActionContext context)
+      throws SQLException {
+    if (session.inRecovery()) {
+      throw PluginException.user(
+          "spec.targetUnit: %s is a replica; name the unit that takes writes"
+              .formatted(context.instance().identity().unit()));
+    }
+    if (name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES
+        || !session.rows("SELECT 1 FROM pg_database WHERE datname::text = ?", name).isEmpty()) {
+      throw Place.wrong("targetDatabase", name, "a name of at most 63 bytes that no database has");
+    }
+  }
+
+  private static void load(
+      FoundBackup dump, String name, PostgresSession session, ActionContext context)
+      throws SQLException {
+    session.run(DROP);
+    session.run(creation(dump.manifest().position()));
+    try {
+      // Not in one transaction, which would need a lock for each table at once.
+      List<String> arguments =
+          List.of("--dbname=" + LOADING, "--exit-on-error", "--no-tablespaces");
+      Feed restore = Feed.of(BackupClient.spec(context, "pg_restore", LOADING, arguments));
+      dump.get(
+          DatabaseDump.DATA,
+          restore,
+          bytes -> context.progress(new Progress(bytes, dump.bytes(), "loads")));
+      session.run("ALTER DATABASE " + LOADING + " CONNECTION LIMIT -1");
+      session.run("ALTER DATABASE " + LOADING + " RENAME TO " + Quoted.identifier(name));
+    } finally {
+      // A cancel has interrupted this thread, which would close the connection.
+      boolean interrupted = Thread.interrupted();
+      session.within(Duration.ofMinutes(5));
+      session.run(DROP);
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** It sorts as the original did. Only superusers get in while it is loaded. */
+  private static String creation(Map<String, String> was) {
+    var sql =
+        new StringBuilder("CREATE DATABASE " + LOADING + " TEMPLATE template0 CONNECTION LIMIT 0");
+    sql.append(" OWNER ").append(Quoted.identifier(was.getOrDefault("owner", "")));
+    String provider =
+        Map.of("i", "icu", "b", "builtin").getOrDefault(was.getOrDefault("provider", ""), "libc");
+    sql.append(" LOCALE_PROVIDER ").append(provider);
+    for (String option : List.of("encoding", "lc_collate", "lc_ctype", "locale", "icu_rules")) {
+      String value = was.getOrDefault(option, "");
+      if (!value.isEmpty()) {
+        sql.append(' ')
+            .append(option.equals("locale") ? provider + "_locale" : option)
+            .append(' ')
+            .append(Quoted.literal(value));
+      }
+    }
+    return sql.toString();
+  }
+}

@@ -1,0 +1,254 @@
+package io.upm.plugin.postgresql.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.BasePoint;
+import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.ReadyWal;
+import io.upm.plugin.postgresql.archive.WalRoute;
+import io.upm.plugin.postgresql.client.OwnRoles;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.instance.Instance;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restores a base backup, up to a point in the archived WAL. All happens beside the present data,
+ * which are moved aside when the new ones have reached that point and have been started once more.
+ */
+public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted> {
+  /** For the last WAL of a server that was just stopped. */
+  private static final Duration ARCHIVING = Duration.ofMinutes(1);
+
+  private final InstantSource clock;
+  private final Consumer<Instance> initialize;
+
+  /** Those that name the backup, and the point to go on to. */
+  public record Wanted(
+      @JsonPropertyDescription("Place of the backup, as physical-backup told it.")
+          @NotNull
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          String source,
+      @JsonPropertyDescription(BackupParameters.ENDPOINT)
+          @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @Nullable String endpoint,
+      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(DataExchange.OVERWRITE)
+          @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @Nullable String overwrite,
+      @JsonPropertyDescription(
+              "Up to where it goes on through the archived WAL: "
+                  + RecoveryTarget.FORMS
+                  + ". Without it, the backup is all.")
+          @Nullable String until) {}
+
+  /** With what the life cycle does to an empty volume. */
+  public PostgresRestore(InstantSource clock, Consumer<Instance> initialize) {
+    this.initialize = initialize;
+    this.clock = clock;
+  }
+
+  @Override
+  public ActionDescriptor<Wanted> descriptor() {
+    return new ActionDescriptor<>("restore", Wanted.class, true, Engine.STOPPED, true);
+  }
+
+  @Override
+  public String description() {
+    return "Restores a physical-backup in place of the unit's data, which are moved aside.";
+  }
+
+  @Override
+  public boolean restores() {
+    return true;
+  }
+
+  @Override
+  public void precheck(Wanted wanted, ActionContext context) {
+    DataExchange exchange = PostgresLayout.of(context.instance()).exchange();
+    exchange.checkOverwrite(wanted.overwrite());
+    if (follows(context.instance())) {
+      return;
+    }
+    BaseFiles files = find(wanted, context);
+    RecoveryTarget target = target(wanted, files);
+    // What the archive lacks now may be on its way, and is waited for.
+    if (!owesWal(files, context.instance())) {
+      route(files, target);
+    }
+    exchange.checkRoom(files.room());
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    DataExchange exchange = PostgresLayout.of(context.instance()).exchange();
+    return exchange
+        .resume("restore", wanted.overwrite())
+        .orElseGet(() -> restore(wanted, exchange, context));
+  }
+
+  /** Each restore begins a history of its own, so only the first unit of a new set makes one. */
+  private static boolean follows(Instance instance) {
+    return PostgresEngine.replicates(instance.mode())
+        && !PostgresLayout.of(instance).exchange().hasData()
+        && instance.peers().stream()
+            .anyMatch(peer -> peer.ordinal() < instance.identity().ordinal());
+  }
+
+  private ActionResult restore(Wanted wanted, DataExchange exchange, ActionContext context) {
+    if (follows(context.instance())) {
+      initialize.accept(context.instance());
+      return new ActionResult(
+          "nothing is restored here: this unit gets the data of the set's primary", Map.of());
+    }
+    BaseFiles files = find(wanted, context);
+    RecoveryTarget target = target(wanted, files);
+    if (!target.text().isEmpty()) {
+      awaitOwnWal(files, target, context.instance());
+    }
+    WalRoute route = route(files, target);
+    return exchange.replace(
+        DataExchange.REPLACED,
+        files.room(),
+        clock,
+        (made, staging) -> {
+          files.unpack(made, staging, context);
+          long reached =
+              new PrivateRecovery(made, staging, context).run(route, files.shelf(), target);
+          adopt(made, context);
+          String until = target.text().isEmpty() ? "" : " up to " + target.text();
+          return new ActionResult(
+              "backup %s is restored%s".formatted(files.backup().place(), until),
+              Map.of("lsn", BasePoint.text(reached), "life", DatabaseLife.of(made)));
+        });
+  }
+
+  private static BaseFiles find(Wanted wanted, ActionContext context) {
+    Instance instance = context.instance();
+    if (PostgresLayout.of(instance).exchange().hasData()
+        && PostgresEngine.replicates(instance.mode())
+        && instance.peers().size() > 1) {
+      throw PluginException.user(
+          "UnitSet %s has %d units that replicate: scale it to 1, or restore into another set"
+              .formatted(instance.identity().set(), instance.peers().size()));
+    }
+    BaseFiles files =
+        BaseFiles.find(
+            new SourceParameters(wanted.source(), wanted.endpoint(), wanted.region()), context);
+    if (files.backup().version().at(0) != PostgresEngine.major(instance)) {
+      throw Place.wrong(
+          "source",
+          wanted.source(),
+          "a backup of PostgreSQL %d; that is of %s"
+              .formatted(PostgresEngine.major(instance), files.backup().version()));
+    }
+    return files;
+  }
+
+  private static RecoveryTarget target(Wanted wanted, BaseFiles files) {
+    return RecoveryTarget.of(WantedEncoding.said(wanted.until(), ""), files.point());
+  }
+
+  private static WalRoute route(BaseFiles files, RecoveryTarget target) {
+    if (target.text().isEmpty()) {
+      return WalRoute.none(files.point());
+    }
+    WalRoute route = files.shelf().route(files.point());
+    if (target.isLatest() && route.gap().isPresent()) {
+      throw Place.wrong(
+          "until",
+          target.text(),
+          "a point before the gap, or a later backup: " + route.gap().get());
+    }
+    if (target.isLatest() && route.files() == 0) {
+      throw Place.wrong(
+          "until",
+          target.text(),
+          "none, as %s has no WAL since this backup".formatted(files.shelf().place()));
+    }
+    return route;
+  }
+
+  private static boolean owesWal(BaseFiles files, Instance instance) {
+    ReadyWal ready = ReadyWal.of(instance);
+    return new ArchiveSettings(instance).isOn()
+        && !ready.names().isEmpty()
+        && DatabaseLife.of(ready.data()).equals(files.point().life());
+  }
+
+  /** The data that are replaced may be the only ones with the newest WAL. */
+  private static void awaitOwnWal(BaseFiles files, RecoveryTarget target, Instance instance) {
+    ReadyWal ready = ReadyWal.of(instance);
+    if (!owesWal(files, instance)) {
+      return;
+    }
+    long deadline = System.nanoTime() + ARCHIVING.toNanos();
+    while (!ready.names().isEmpty() && System.nanoTime() < deadline) {
+      PrivateRecovery.pause();
+    }
+    // Any other target is missed aloud.
+    if (target.isLatest() && !ready.names().isEmpty()) {
+      throw PluginException.retryable(
+          "this unit has WAL that is not archived yet, which a restore until latest would lack",
+          null);
+    }
+  }
+
+  /**
+   * Makes the data this set's. That start also proves that the set's parameters have room for their
+   * prepared transactions.
+   */
+  private static void adopt(Path made, ActionContext context) throws IOException {
+    Instance instance = context.instance();
+    var statements = new ArrayList<>(OwnRoles.statements(instance, context.accounts()));
+    // They would take changes from a slot that the original's subscription still needs.
+    statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
+    Map<String, String> own = SettingsFile.read(PostgresLayout.of(instance).configuration());
+    var arguments =
+        new ArrayList<>(
+            List.of(
+                "--single",
+                "-D",
+                made.toString(),
+                "--config_file=/dev/null",
+                "--exit_on_error=on"));
+    arguments.addAll(
+        List.of("--shared_buffers=16MB", "--huge_pages=off", "--log_min_error_statement=panic"));
+    StandbyStart.CAPACITY.keySet().stream()
+        .filter(own::containsKey)
+        .forEach(name -> arguments.add("--" + name + "=" + own.get(name)));
+    arguments.add("postgres");
+    PostgresPrograms.of(instance)
+        .run(
+            context.processes(),
+            "postgres",
+            arguments,
+            String.join("\n", statements) + "\n",
+            PrivateRecovery.ENDLESS);
+    DatabaseLife.begin(made);
+  }
+}

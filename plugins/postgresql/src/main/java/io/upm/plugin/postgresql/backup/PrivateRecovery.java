@@ -1,0 +1,230 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.postgresql.archive.BasePoint;
+import io.upm.plugin.postgresql.archive.TimelineHistory;
+import io.upm.plugin.postgresql.archive.WalRoute;
+import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.instance.ProcessRunner.Result;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/**
+ * Replays WAL in a server that nobody can reach, until it is promoted at the target. Files are
+ * fetched a few ahead of it, so the volume needs no room for all. The server waits for each that is
+ * due: a store that fails never looks like the end of the WAL.
+ *
+ * @param made the data directory
+ * @param staging its parent
+ */
+record PrivateRecovery(Path made, Path staging, ActionContext context) {
+  static final Duration ENDLESS = Duration.ofDays(30);
+
+  private static final int AHEAD = 4;
+
+  /** Run in the data directory. Failing tells the server that the archive has no such file. */
+  private static final String RESTORE_COMMAND =
+      "while test -e ../due/%f; do sleep 0.02; done; test -e ../fetched/%f && mv ../fetched/%f %p";
+
+  /** Returns the position at which it has begun a new timeline. */
+  long run(WalRoute route, WalShelf shelf, RecoveryTarget target) throws IOException {
+    prepare(route);
+    Map<String, String> settings = settings(route, target);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<Result> server = threads.submit(() -> serve(settings));
+      try {
+        feed(route, shelf, server);
+        await(server, this::isPromoted);
+        if (server.isDone()) {
+          throw failure(server, route, target);
+        }
+        List<String> stop =
+            List.of("stop", "--pgdata=" + made, "--mode=fast", "--timeout=" + ENDLESS.toSeconds());
+        programs().run(context.processes(), "pg_ctl", stop, "", ENDLESS);
+      } finally {
+        server.cancel(true);
+      }
+    }
+    long reached = newHistory().forks().getLast().lsn();
+    // Without a target the server takes a record that it can't read for the end.
+    if (target.isLatest() && reached < route.lastFileBegins()) {
+      throw PluginException.user(
+          "the archived WAL can't be read beyond %s, though there is more: restore until that position"
+              .formatted(BasePoint.text(reached)));
+    }
+    return reached;
+  }
+
+  private void prepare(WalRoute route) throws IOException {
+    Files.createDirectory(staging.resolve("fetched"));
+    Path due = Files.createDirectory(staging.resolve("due"));
+    for (String name : route.names()) {
+      Files.createFile(due.resolve(name));
+    }
+    if (route.history().isPresent()) {
+      TimelineHistory history = route.history().get();
+      Files.writeString(made.resolve("pg_wal").resolve(history.name()), history.text());
+    }
+    Files.writeString(staging.resolve("postgresql.conf"), "");
+    Files.writeString(staging.resolve("pg_hba.conf"), "local all all reject\n");
+    Files.writeString(made.resolve("recovery.signal"), "");
+  }
+
+  private Map<String, String> settings(WalRoute route, RecoveryTarget target) {
+    var settings = new TreeMap<>(target.settings());
+    settings.put("config_file", staging.resolve("postgresql.conf").toString());
+    settings.put("hba_file", staging.resolve("pg_hba.conf").toString());
+    settings.put("ident_file", "/dev/null");
+    settings.put("listen_addresses", "");
+    settings.put("unix_socket_directories", "@upm" + staging.getFileName());
+    // Only a server that answers queries needs as many connections as the WAL's writer had.
+    settings.put("hot_standby", "off");
+    settings.put("huge_pages", "off");
+    settings.put("dynamic_shared_memory_type", "sysv");
+    settings.put("max_logical_replication_workers", "0");
+    settings.put("autovacuum", "off");
+    settings.put("log_checkpoints", "off");
+    // All is flushed before it takes the place of the present data.
+    settings.put("fsync", "off");
+    settings.put("max_wal_size", Math.max(256, 4 * route.base().segmentBytes() >> 20) + "MB");
+    settings.put("restore_command", RESTORE_COMMAND);
+    settings.put("recovery_target_action", "promote");
+    settings.put(
+        "recovery_target_timeline",
+        route.history().map(to -> String.valueOf(to.timeline())).orElse("current"));
+    return settings;
+  }
+
+  /** Where the WAL raises a limit, the server notes that in its control file before it fails. */
+  private Result serve(Map<String, String> settings) {
+    List<String> limits = limits();
+    while (true) {
+      var arguments = new ArrayList<>(List.of("-D", made.toString()));
+      settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
+      arguments.addAll(limits);
+      Result result =
+          context.processes().run(programs().spec("postgres", arguments), new byte[0], ENDLESS);
+      List<String> asked = result.succeeded() ? limits : limits();
+      if (asked.equals(limits)) {
+        return result;
+      }
+      limits = asked;
+    }
+  }
+
+  /** What prepared transactions need. */
+  private List<String> limits() {
+    Map<String, String> control = programs().controlData(context.processes(), made);
+    return List.of(
+        "--max_prepared_transactions=" + control.get("max_prepared_xacts setting"),
+        "--max_locks_per_transaction=" + control.get("max_locks_per_xact setting"));
+  }
+
+  private void feed(WalRoute route, WalShelf shelf, Future<Result> server) throws IOException {
+    Path fetched = staging.resolve("fetched");
+    long done = 0;
+    for (String name : route.names()) {
+      await(server, () -> isPromoted() || names(fetched).size() < AHEAD);
+      if (server.isDone() || isPromoted()) {
+        return;
+      }
+      context.progress(new Progress(done++, route.files(), "replays WAL files"));
+      FoundBackup file = shelf.file(name, context);
+      file.getFile(file.manifest().objects().getFirst().key(), fetched.resolve(name), bytes -> {});
+      Files.delete(staging.resolve("due").resolve(name));
+    }
+  }
+
+  private interface FileCondition {
+    boolean holds() throws IOException;
+  }
+
+  private static void await(Future<Result> server, FileCondition condition) throws IOException {
+    while (!server.isDone() && !condition.holds()) {
+      pause();
+    }
+  }
+
+  static void pause() {
+    try {
+      Thread.sleep(20);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw PluginException.retryable("the restore was interrupted", e);
+    }
+  }
+
+  /** The last line of the lock file, as pg_ctl reads it; pidfile.h. */
+  private boolean isPromoted() throws IOException {
+    try {
+      return Files.readString(made.resolve("postmaster.pid"), StandardCharsets.ISO_8859_1)
+          .strip()
+          .endsWith("\nready");
+    } catch (NoSuchFileException notYet) {
+      return false;
+    }
+  }
+
+  private static PluginException failure(
+      Future<Result> server, WalRoute route, RecoveryTarget target) {
+    if (server.state() == Future.State.FAILED) {
+      return PluginException.retryable(
+          "recovery failed: " + server.exceptionNow().getMessage(), server.exceptionNow());
+    }
+    String log = server.resultNow().output();
+    if (log.contains("recovery ended before configured recovery target was reached")) {
+      String last =
+          log.lines()
+              .filter(line -> line.contains("last completed transaction"))
+              .map(line -> " (last commit: " + line.replaceFirst(".*log time ", "") + ")")
+              .findFirst()
+              .orElse("");
+      String why =
+          route.gap().map(gap -> ", as " + gap).orElse("; or latest, for all that is archived");
+      return Place.wrong(
+          "until",
+          target.text(),
+          "a point between the end of this backup and that of the archived WAL" + last + why);
+    }
+    String fatal =
+        log.lines()
+            .filter(line -> line.matches(".*(FATAL|PANIC): .*"))
+            .reduce((_, later) -> later)
+            .orElse(log);
+    return PluginException.user("recovery failed: " + PostgresPrograms.lastWords(fatal));
+  }
+
+  private TimelineHistory newHistory() throws IOException {
+    String timeline =
+        programs().controlData(context.processes(), made).get("Latest checkpoint's TimeLineID");
+    String name = new TimelineHistory(Long.parseLong(timeline), "").name();
+    return TimelineHistory.of(name, Files.readString(made.resolve("pg_wal").resolve(name)));
+  }
+
+  private static List<String> names(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
+  private PostgresPrograms programs() {
+    return PostgresPrograms.of(context.instance());
+  }
+}

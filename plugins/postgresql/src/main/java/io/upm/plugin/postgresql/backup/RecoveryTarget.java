@@ -1,0 +1,84 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.postgresql.archive.BasePoint;
+import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Where a recovery is to end. Pure.
+ *
+ * @param text as the user wrote it; empty for the end of the backup
+ * @param settings that say so to the server, which fails unless it gets there
+ */
+record RecoveryTarget(String text, Map<String, String> settings) {
+  static final String LATEST = "latest";
+  static final String FORMS =
+      "a time with its zone such as 2026-11-22T14:03:59Z, a position such as 0/3000060, xid:NUMBER,"
+          + " name:RESTORE-POINT, or latest";
+
+  private static final int NAME_BYTES = 63;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT);
+
+  /**
+   * Reads the parameter {@code until}. A time or position before the backup's end is refused here,
+   * as the server would stop at the first commit after that end and call it the target.
+   */
+  static RecoveryTarget of(String text, BasePoint base) {
+    if (text.isEmpty() || text.equalsIgnoreCase(LATEST)) {
+      return new RecoveryTarget(text.toLowerCase(Locale.ROOT), Map.of());
+    }
+    if (text.matches("xid: *\\d{1,18}")) {
+      // To the server a leading zero means octal.
+      long xid = Long.parseLong(text.substring(4).strip());
+      return new RecoveryTarget(text, Map.of("recovery_target_xid", String.valueOf(xid)));
+    }
+    if (text.matches("name:\\P{Cntrl}+")) {
+      String name = text.substring(5).strip();
+      require(
+          name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES,
+          text,
+          "a name of at most 63 bytes");
+      return new RecoveryTarget(text, Map.of("recovery_target_name", name));
+    }
+    if (text.matches("\\p{XDigit}{1,8}/\\p{XDigit}{1,8}")) {
+      boolean after = Long.compareUnsigned(BasePoint.lsn(text), base.lsn()) >= 0;
+      require(after, text, BasePoint.text(base.lsn()) + " or later, where this backup ends");
+      // What pg_current_wal_lsn() tells is where the next record begins, which is not wanted.
+      return new RecoveryTarget(
+          text, Map.of("recovery_target_lsn", text, "recovery_target_inclusive", "off"));
+    }
+    OffsetDateTime time = time(text).withOffsetSameInstant(ZoneOffset.UTC);
+    require(
+        !time.toInstant().isBefore(base.time()),
+        text,
+        base.time() + " or later, when this backup ended");
+    return new RecoveryTarget(text, Map.of("recovery_target_time", TIME.format(time)));
+  }
+
+  /** As ISO 8601 has it, or as psql shows it. */
+  private static OffsetDateTime time(String text) {
+    try {
+      return OffsetDateTime.parse(
+          text.replaceFirst(" ", "T").replace(" UTC", "Z").replace(" ", ""));
+    } catch (DateTimeParseException e) {
+      throw Place.wrong("until", text, FORMS);
+    }
+  }
+
+  private static void require(boolean holds, String text, String allowed) {
+    if (!holds) {
+      throw Place.wrong("until", text, allowed);
+    }
+  }
+
+  boolean isLatest() {
+    return text.equals(LATEST);
+  }
+}

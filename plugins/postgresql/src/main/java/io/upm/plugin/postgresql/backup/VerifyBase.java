@@ -1,0 +1,56 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.backup.VerifyBackup;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.WalRoute;
+import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import java.util.HashMap;
+
+/** Reads a backup, and of a base backup all else that a restore would. */
+public final class VerifyBase implements AgentAction<SourceParameters> {
+  private final VerifyBackup verify = new VerifyBackup(PostgresEngine.DESCRIPTOR);
+
+  @Override
+  public ActionDescriptor<SourceParameters> descriptor() {
+    return verify.descriptor();
+  }
+
+  @Override
+  public String description() {
+    return "Reads a backup and the WAL since, and checks that all is there as it was stored.";
+  }
+
+  @Override
+  public ActionResult run(SourceParameters wanted, ActionContext context) {
+    ActionResult result = verify.run(wanted, context);
+    FoundBackup backup = FoundBackup.find(wanted, PostgresEngine.DESCRIPTOR, context);
+    if (!backup.manifest().method().equals(BaseBackups.METHOD)) {
+      return result;
+    }
+    BaseFiles files = BaseFiles.of(backup, context);
+    files.full().ifPresent(full -> full.check(bytes -> {}));
+    WalShelf shelf = files.shelf();
+    WalRoute route = shelf.route(files.point());
+    long done = 0;
+    for (String name : route.names()) {
+      context.progress(new Progress(done++, route.files(), "reads WAL files"));
+      shelf.file(name, context).check(bytes -> {});
+    }
+    if (route.gap().isPresent()) {
+      throw PluginException.user(
+          "%s, but doesn't lead to the present: %s".formatted(result.message(), route.gap().get()));
+    }
+    var values = new HashMap<>(result.values());
+    values.put("walFiles", String.valueOf(route.files()));
+    return new ActionResult(result.message(), values);
+  }
+}

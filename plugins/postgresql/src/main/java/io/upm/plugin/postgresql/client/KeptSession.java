@@ -1,0 +1,44 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.plugin.kit.client.KeptConnection;
+import io.upm.plugin.kit.client.NetworkFailure;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.Password;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
+/** The superuser's connection to the server beside, for probes or metrics. */
+public final class KeptSession extends KeptConnection<PostgresSession, SQLException> {
+  public KeptSession(Accounts accounts) {
+    super(SQLException.class, accounts, List.of(PostgresEngine.ADMIN));
+  }
+
+  @Override
+  protected PostgresSession open(Instance instance, String user, Password password, Duration limit)
+      throws SQLException {
+    return PostgresSession.open(PostgresLogin.beside(instance, user, password), limit);
+  }
+
+  @Override
+  protected void bound(PostgresSession session, Duration limit) {
+    session.within(limit);
+  }
+
+  @Override
+  protected boolean keepsOut(SQLException failure) {
+    return false;
+  }
+
+  @Override
+  protected boolean isLate(SQLException failure) {
+    return NetworkFailure.isTimeout(failure);
+  }
+
+  @Override
+  protected SQLException refusal(String sentence) {
+    return new SQLException(sentence);
+  }
+}

@@ -1,0 +1,59 @@
+package io.upm.plugin.postgresql.client;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.util.Properties;
+import javax.net.SocketFactory;
+
+/**
+ * Bounds a login. The driver's own limits count in seconds, or take a thread, and it tries once
+ * more without TLS when the first attempt was late. The driver makes this class by its name.
+ */
+public final class LoginSockets extends SocketFactory {
+  /** Property with the end, by {@link System#nanoTime}. */
+  static final String DEADLINE = "upmDeadline";
+
+  private final long deadline;
+
+  public LoginSockets(Properties properties) {
+    this.deadline = Long.parseLong(properties.getProperty(DEADLINE));
+  }
+
+  @Override
+  public Socket createSocket() {
+    return new Socket() {
+      @Override
+      public void connect(SocketAddress address, int ignored) throws IOException {
+        int left = (int) Math.min(Integer.MAX_VALUE, (deadline - System.nanoTime()) / 1_000_000);
+        if (left <= 0) {
+          throw new SocketTimeoutException("out of time");
+        }
+        super.connect(address, left);
+        setSoTimeout(left);
+      }
+    };
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+    throw new UnsupportedOperationException();
+  }
+}

@@ -1,0 +1,71 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.engine.Account;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.util.ArrayList;
+import java.util.List;
+import org.postgresql.util.PasswordUtil;
+
+/** The roles of UPM's accounts. */
+public final class OwnRoles {
+  private OwnRoles() {}
+
+  /**
+   * Statements, each on one line, that make the roles that are missing and give all their rights
+   * and passwords. They can be repeated, and hold no password in clear.
+   *
+   * @throws PluginException of kind USER when a password is missing or can't be used
+   */
+  public static List<String> statements(Instance instance, Accounts accounts) {
+    var statements = new ArrayList<String>();
+    for (Account account : PostgresEngine.DESCRIPTOR.accounts()) {
+      String user = instance.user(account);
+      if (account.required() || accounts.password(user).isPresent()) {
+        String role = Quoted.identifier(user);
+        String create =
+            "BEGIN IF to_regrole(%s) IS NULL THEN CREATE ROLE %s; END IF; END"
+                .formatted(Quoted.literal(role), role);
+        statements.add("DO " + Quoted.literal(create));
+        String rights =
+            account.equals(PostgresEngine.ADMIN)
+                ? "SUPERUSER"
+                : account.equals(PostgresEngine.REPLICATION) ? "REPLICATION" : "INHERIT";
+        String verifier = verifier(usable(user, PostgresLogin.password(accounts, user)));
+        statements.add(
+            "ALTER ROLE %s LOGIN %s VALID UNTIL 'infinity' PASSWORD %s"
+                .formatted(role, rights, Quoted.literal(verifier)));
+        if (account.equals(PostgresEngine.MONITOR)) {
+          statements.add("GRANT pg_monitor TO " + role);
+        }
+      }
+    }
+    return statements;
+  }
+
+  /**
+   * What the server keeps of a password, with a new salt. It takes that in place of the password.
+   */
+  public static String verifier(Password password) {
+    try {
+      return PasswordUtil.encodeScramSha256(password.reveal().toCharArray());
+    } catch (IllegalArgumentException e) {
+      // Its message may quote a character of the password.
+      throw PluginException.user(
+          "a password has characters that SCRAM does not allow, such as control characters");
+    }
+  }
+
+  /** A line of a {@link Passfile} can't hold all. */
+  private static Password usable(String user, Password password) {
+    if (password.isEmpty() || password.reveal().chars().anyMatch(Character::isISOControl)) {
+      throw PluginException.user(
+          "the Secret's key \"%s\" is empty or has a control character, such as a line's end; a password is text on one line"
+              .formatted(user));
+    }
+    return password;
+  }
+}

@@ -1,0 +1,41 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.plugin.kit.client.NetworkFailure;
+import io.upm.spi.PluginException;
+import java.sql.SQLException;
+
+/** What an exception of the driver means. The codes are those of the manual's appendix A. */
+public final class PostgresFailure {
+  private PostgresFailure() {}
+
+  /** Also for a role that isn't there: the server doesn't tell which. */
+  public static boolean isWrongPassword(SQLException failure) {
+    return "28P01".equals(failure.getSQLState());
+  }
+
+  /** The server runs, and starts, recovers or shuts down. */
+  public static boolean isNotYetOpen(SQLException failure) {
+    return "57P03".equals(failure.getSQLState());
+  }
+
+  /** Whether the server itself said no, as opposed to a connection that failed. */
+  public static boolean isAnswer(SQLException failure) {
+    return failure.getSQLState() != null && !failure.getSQLState().startsWith("08");
+  }
+
+  /** For users, on one line. */
+  public static String sentence(SQLException failure) {
+    return NetworkFailure.sentence(failure)
+        .orElseGet(() ->
+            String.valueOf(failure.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("^(ERROR|FATAL): ", ""));
+  }
+
+  /** To throw where it is worth another attempt. */
+  public static PluginException unanswered(SQLException failure) {
+    return PluginException.retryable("the server can't be asked: " + sentence(failure), failure);
+  }
+}

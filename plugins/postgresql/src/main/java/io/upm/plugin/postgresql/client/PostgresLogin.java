@@ -1,0 +1,58 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.nio.file.Path;
+
+/** Where and as whom to log in. */
+public record PostgresLogin(
+    String host, int port, String user, Password password, String database) {
+  /** The database that every server has. */
+  public static final String MAINTENANCE = "postgres";
+
+  public PostgresLogin(String host, int port, String user, Password password) {
+    this(host, port, user, password, MAINTENANCE);
+  }
+
+  /** The superuser at the server beside. */
+  public static PostgresLogin administrator(Instance instance, Accounts accounts) {
+    String user = instance.user(PostgresEngine.ADMIN);
+    return beside(instance, user, password(accounts, user));
+  }
+
+  public static PostgresLogin beside(Instance instance, String user, Password password) {
+    return new PostgresLogin("127.0.0.1", PostgresEngine.port(instance), user, password);
+  }
+
+  /**
+   * A password that has to be there.
+   *
+   * @throws PluginException of kind USER when it isn't
+   */
+  public static Password password(Accounts accounts, String user) {
+    return accounts
+        .password(user)
+        .orElseThrow(() ->
+            PluginException.user(
+                "the Secret has no key \"%s\" with that user's password".formatted(user)));
+  }
+
+  /** The same in another database. */
+  public PostgresLogin in(String other) {
+    return new PostgresLogin(host, port, user, password, other);
+  }
+
+  /** A connection string for libpq, which takes the password from that file. */
+  public String conninfo(Path passfile) {
+    return "host=%s port=%s user=%s dbname=%s passfile=%s"
+        .formatted(
+            Quoted.connection(host),
+            Integer.toString(port),
+            Quoted.connection(user),
+            Quoted.connection(database),
+            Quoted.connection(passfile.toString()));
+  }
+}

@@ -1,0 +1,125 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * PostgreSQL's programs beside a server. They get passwords from a file that a connection string
+ * names, never by arguments or environment.
+ *
+ * @param folder where they are
+ */
+public record PostgresPrograms(Instance instance, Path folder) {
+  /** Variable of a UnitSet whose image has the programs elsewhere than the official one. */
+  private static final String FOLDER = "PG_BIN";
+
+  private static final int TOLD_LINES = 4;
+
+  /** Those of the series that the instance is to run. */
+  public static PostgresPrograms of(Instance instance) {
+    String given = instance.settings().get(FOLDER);
+    return given == null
+        ? of(instance, PostgresEngine.major(instance))
+        : new PostgresPrograms(instance, Path.of(given));
+  }
+
+  /** Those of any series, where an image has them. */
+  public static PostgresPrograms of(Instance instance, int major) {
+    return new PostgresPrograms(instance, Path.of("/usr/lib/postgresql/" + major + "/bin"));
+  }
+
+  /** A program, with messages in English. */
+  public ProcessSpec spec(String program, List<String> arguments) {
+    var command = new ArrayList<>(List.of(folder.resolve(program).toString()));
+    command.addAll(arguments);
+    var environment = new HashMap<>(Map.of("LC_MESSAGES", "C"));
+    // So Java calls a user that /etc/passwd doesn't have.
+    if ("?".equals(System.getProperty("user.name"))) {
+      environment.putAll(FileWork.get("the user can't be given a name", this::nameOwnUser));
+    }
+    return new ProcessSpec(command, environment, instance.layout().run());
+  }
+
+  private Map<String, String> nameOwnUser() throws IOException {
+    Map<String, Object> ids = Files.readAttributes(Path.of("/proc/self"), "unix:uid,gid");
+    return nameUser(instance.layout().run(), ids.get("uid") + ":" + ids.get("gid"));
+  }
+
+  /**
+   * The environment in which a user, given as {@code UID:GID}, has a name: initdb and the server in
+   * single-user mode insist on one. The official image has nss_wrapper for that.
+   */
+  public static synchronized Map<String, String> nameUser(Path folder, String ids)
+      throws IOException {
+    Path passwd = folder.resolve("passwd");
+    if (!Files.exists(passwd)) {
+      OwnerOnly.write(passwd, List.of("postgres:x:%s::%s:/bin/false".formatted(ids, folder)));
+    }
+    return Map.of(
+        "LD_PRELOAD",
+        "libnss_wrapper.so",
+        "NSS_WRAPPER_PASSWD",
+        passwd.toString(),
+        "NSS_WRAPPER_GROUP",
+        "/etc/group");
+  }
+
+  /**
+   * Runs a program to its end.
+   *
+   * @param input for its standard input
+   * @return what it wrote
+   * @throws PluginException of kind TRANSIENT, with its last lines, when it fails
+   */
+  public String run(
+      ProcessRunner processes,
+      String program,
+      List<String> arguments,
+      String input,
+      Duration limit) {
+    ProcessRunner.Result result =
+        processes.run(spec(program, arguments), input.getBytes(StandardCharsets.UTF_8), limit);
+    if (!result.succeeded()) {
+      throw PluginException.retryable(
+          "%s failed: %s".formatted(program, lastWords(result.output())), null);
+    }
+    return result.output();
+  }
+
+  /** The end of a program's output on one line, without statements, which may hold secrets. */
+  public static String lastWords(String output) {
+    List<String> lines =
+        output
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.contains("STATEMENT:"))
+            .toList();
+    return String.join("; ", lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
+  }
+
+  /** What {@code pg_controldata} says of a data directory, such as "Database cluster state". */
+  public Map<String, String> controlData(ProcessRunner processes, Path data) {
+    var values = new LinkedHashMap<String, String>();
+    run(processes, "pg_controldata", List.of(data.toString()), "", Duration.ofMinutes(1))
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> values.put(parts[0], parts[1].strip()));
+    return values;
+  }
+}

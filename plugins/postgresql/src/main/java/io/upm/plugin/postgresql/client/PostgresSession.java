@@ -1,0 +1,85 @@
+package io.upm.plugin.postgresql.client;
+
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Properties;
+import org.postgresql.Driver;
+
+/**
+ * A connection to one database. Booleans are read as {@code t} and {@code f}. Names are looked up
+ * in {@code pg_catalog} only, so that nothing of a user's runs as the superuser.
+ */
+public final class PostgresSession extends SqlSession {
+  /** The {@code application_name} of UPM's own sessions. */
+  public static final String APPLICATION = "upm";
+
+  /** What users set for their own sessions must not end or hinder these. */
+  private static final String OPTIONS =
+      "-c search_path=pg_catalog -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0"
+          + " -c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed"
+          + " -c standard_conforming_strings=on -c client_connection_check_interval=1000 -c jit=off";
+
+  private static final Driver DRIVER = unregistered();
+
+  private PostgresSession(Connection connection, Duration limit) {
+    super(connection, limit);
+  }
+
+  /** Loading it has registered it with DriverManager, which would hold the plugin for ever. */
+  private static Driver unregistered() {
+    try {
+      if (Driver.isRegistered()) {
+        Driver.deregister();
+      }
+      return new Driver();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /**
+   * Logs in, with TLS if the server has it.
+   *
+   * @param limit for that and all exchanges together, until {@link #within} says otherwise
+   */
+  public static PostgresSession open(PostgresLogin login, Duration limit) throws SQLException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    var properties = new Properties();
+    properties.setProperty("user", login.user());
+    properties.setProperty("password", login.password().reveal());
+    properties.setProperty("ApplicationName", APPLICATION);
+    properties.setProperty("options", OPTIONS);
+    properties.setProperty("assumeMinServerVersion", "15");
+    properties.setProperty("gssEncMode", "disable");
+    properties.setProperty("prepareThreshold", "0");
+    // Details may quote values of a statement.
+    properties.setProperty("logServerErrorDetail", "false");
+    properties.setProperty("socketFactory", LoginSockets.class.getName());
+    properties.setProperty(LoginSockets.DEADLINE, Long.toString(deadline));
+    String host = login.host().contains(":") ? "[" + login.host() + "]" : login.host();
+    String database = URLEncoder.encode(login.database(), StandardCharsets.UTF_8);
+    Connection connection =
+        DRIVER.connect(
+            "jdbc:postgresql://" + host + ":" + login.port() + "/" + database, properties);
+    if (connection == null) {
+      throw new SQLException("\"%s\" is no host name".formatted(login.host()));
+    }
+    return new PostgresSession(connection, Duration.ofNanos(deadline - System.nanoTime()));
+  }
+
+  /** As the superuser, at the server beside. */
+  public static PostgresSession beside(Instance instance, Accounts accounts, Duration limit)
+      throws SQLException {
+    return open(PostgresLogin.administrator(instance, accounts), limit);
+  }
+
+  public boolean inRecovery() throws SQLException {
+    return value("SELECT pg_is_in_recovery()").equals("t");
+  }
+}

@@ -1,0 +1,116 @@
+package io.upm.plugin.postgresql.config;
+
+import io.upm.plugin.kit.config.ConfigCheck;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.Problem;
+import io.upm.spi.config.ConfigFile;
+import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.Account;
+import io.upm.spi.instance.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * {@code postgresql.conf}: UPM's defaults, the sizing, the user's parameters, and what is fixed.
+ */
+public final class PostgresConfig implements ConfigRenderer {
+  /** Where UPM's defaults differ from the server's. Users may set these. */
+  static final Map<String, String> DEFAULTS =
+      Map.of(
+          // The server sees the node's huge pages, and dies of SIGBUS when its Pod may use none.
+          "huge_pages", "off",
+          // A Pod's /dev/shm has 64 MiB, which parallel queries exceed.
+          "dynamic_shared_memory_type", "sysv",
+          "log_line_prefix", "%m [%p] %q%u@%d ",
+          "log_lock_waits", "on",
+          "tcp_keepalives_idle", "60",
+          "tcp_keepalives_interval", "10",
+          "TimeZone", "UTC",
+          "log_timezone", "UTC");
+
+  @Override
+  public List<Problem> check(ConfigInput input) {
+    Instance instance = input.instance();
+    ParameterCatalog catalog = PostgresParameters.of(instance.version());
+    ConfigCheck check =
+        new ConfigCheck(input, PostgresEngine.DESCRIPTOR.minimum())
+            .parameters(catalog, values -> PostgresValues.check(catalog, values))
+            .then(() -> new SettingRules(instance, catalog, chosen(input)).problems())
+            .then(new ArchiveSettings(instance)::problems)
+            .socket(PostgresLayout.of(instance).sockets().resolve(".s.PGSQL.65535"));
+    for (Account account : PostgresEngine.DESCRIPTOR.accounts()) {
+      String user = instance.user(account);
+      check.require(
+          user.matches("(?!pg_|(public|none)$)[\\w.@-]{1,63}"),
+          "spec.env." + account.variable(),
+          user,
+          "at most 63 letters, digits and _.@-, and not public, none or pg_…");
+    }
+    return check.problems();
+  }
+
+  private static Map<String, String> chosen(ConfigInput input) {
+    Instance instance = input.instance();
+    Map<String, String> given =
+        PostgresValues.normalize(PostgresParameters.of(instance.version()), input.parameters());
+    var settings = new TreeMap<>(DEFAULTS);
+    settings.putAll(
+        PostgresSizing.settings(
+            instance.limits(), Long.parseLong(given.getOrDefault("max_connections", "100"))));
+    if (new ArchiveSettings(instance).isOn()) {
+      settings.put("archive_timeout", "60s");
+    }
+    settings.putAll(given);
+    return settings;
+  }
+
+  private static Map<String, String> fixed(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    var settings = new TreeMap<String, String>();
+    settings.put("listen_addresses", "*");
+    settings.put("port", Integer.toString(PostgresEngine.port(instance)));
+    settings.put("unix_socket_directories", layout.sockets().toString());
+    settings.put("hba_file", layout.hba().toString());
+    settings.put("ident_file", "/dev/null");
+    settings.put("cluster_name", instance.identity().unit());
+    settings.put("password_encryption", "scram-sha-256");
+    settings.put("lc_messages", "C");
+    // pg_rewind needs it where there are no checksums.
+    settings.put("wal_log_hints", "on");
+    // A replica keeps its WAL, too, until that is archived: its primary may be lost before.
+    settings.put("archive_mode", new ArchiveSettings(instance).isOn() ? "always" : "off");
+    if (PostgresEngine.major(instance) >= 17) {
+      // For incremental backups.
+      settings.put("summarize_wal", "on");
+    }
+    return settings;
+  }
+
+  @Override
+  public List<ConfigFile> render(ConfigInput input) {
+    PostgresLayout layout = PostgresLayout.of(input.instance());
+    // Of two lines for one setting the later holds.
+    String text =
+        "# Written by UPM: change spec.parameters instead.\n"
+            + "include_if_exists "
+            + Quoted.setting(layout.foundSettings().toString())
+            + "\n\n"
+            + SettingsFile.text(chosen(input))
+            + "\n"
+            + SettingsFile.text(fixed(input.instance()))
+            + "\n"
+            + "include_if_exists "
+            + Quoted.setting(layout.liveSettings().toString())
+            + "\n"
+            + "include_dir "
+            + Quoted.setting(layout.settings().toString())
+            + "\n";
+    return List.of(new ConfigFile(PostgresLayout.MAIN, text, false));
+  }
+}

@@ -1,0 +1,50 @@
+package io.upm.plugin.postgresql.config;
+
+import io.upm.plugin.kit.ParameterTable;
+import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineVersion;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What users may set, by series: the table that is made from real servers, and UPM's own. */
+public final class PostgresParameters {
+  public static final String NETWORKS = "client_networks";
+  public static final String REQUIRE_TLS = "require_tls";
+
+  private static final Set<String> OF_UPM =
+      Set.of(NETWORKS, REQUIRE_TLS, "encoding", "locale", "locale_provider", "data_checksums");
+
+  /** Settings that files, replication, backups or logins depend on. */
+  private static final Pattern KEPT =
+      Pattern.compile(
+          "(config|hba|ident|external_pid|promote_trigger)_file|data_directory|listen_addresses|port|unix_socket_.*"
+              + "|cluster_name|ssl|ssl_(cert|key|ca|crl)_(file|dir)|ssl_passphrase_.*|password_encryption|db_user_namespace"
+              + "|logging_collector|log_(destination|directory|filename|file_mode|rotation_.*|truncate_on_rotation)|lc_messages"
+              + "|syslog_.*|event_source|bonjour.*|fsync|full_page_writes|wal_log_hints|hot_standby|restart_after_crash"
+              + "|archive_(mode|command|library|cleanup_command)|restore_command|recovery_(target.*|end_command|min_apply_delay)"
+              + "|primary_(conninfo|slot_name)|synchronous_standby_names|synchronized_standby_slots|sync_replication_slots"
+              + "|wal_receiver_create_temp_slot|summarize_wal|allow_alter_system|default_transaction_read_only"
+              + "|transaction_(isolation|read_only|deferrable)|application_name|client_encoding|exit_on_error");
+
+  private static final List<Parameter> ALL = ParameterTable.read(PostgresParameters.class);
+
+  private PostgresParameters() {}
+
+  public static ParameterCatalog of(EngineVersion version) {
+    return ParameterCatalog.of(ALL.stream().filter(one -> one.served().by(version)).toList());
+  }
+
+  public static Optional<String> insteadOf(String name) {
+    return Optional.of("leave it out, as UPM sets it")
+        .filter(_ -> KEPT.matcher(name.toLowerCase(Locale.ROOT)).matches());
+  }
+
+  /** Whether it is no setting of the server's, but one that UPM acts on. */
+  public static boolean isOfUpm(String name) {
+    return OF_UPM.contains(name);
+  }
+}

@@ -1,0 +1,33 @@
+package io.upm.plugin.postgresql.config;
+
+import io.upm.spi.engine.Limits;
+import java.util.Map;
+
+/**
+ * Settings that follow from a unit's memory and CPUs. None of them is one that a standby must have
+ * as large as its primary, so units can be resized in any order. Pure.
+ */
+final class PostgresSizing {
+  private static final long AGENT_MIB = 192;
+  private static final long WITHOUT_LIMIT_MIB = 1024;
+
+  private PostgresSizing() {}
+
+  /** What the agent leaves to the server. */
+  static long memoryMiB(Limits limits) {
+    return (limits.memoryBytes() == 0 ? WITHOUT_LIMIT_MIB : limits.memoryMiB()) - AGENT_MIB;
+  }
+
+  static Map<String, String> settings(Limits limits, long connections) {
+    long memory = memoryMiB(limits);
+    long cores = limits.cpuMillis() == 0 ? 4 : Math.ceilDiv(limits.cpuMillis(), 1000);
+    return Map.of(
+        "shared_buffers", memory / 4 + "MB",
+        "effective_cache_size", memory * 3 / 4 + "MB",
+        "maintenance_work_mem", Math.clamp(memory / 16, 16, 2048) + "MB",
+        "work_mem", Math.clamp(memory * 1024 / 4 / connections, 1024, 256 * 1024) + "kB",
+        "max_parallel_workers", Long.toString(Math.min(cores, 8)),
+        "max_parallel_workers_per_gather", Long.toString(Math.min(cores / 2, 4)),
+        "max_parallel_maintenance_workers", Long.toString(Math.min(cores / 2, 4)));
+  }
+}

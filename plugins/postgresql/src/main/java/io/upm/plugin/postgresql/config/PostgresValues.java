@@ -1,0 +1,147 @@
+package io.upm.plugin.postgresql.config;
+
+import io.upm.plugin.kit.config.NormalValues;
+import io.upm.spi.Problem;
+import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.config.ParameterType;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the catalogue can't say about values. Sizes and times are text to it, as PostgreSQL has
+ * units of its own, and counts a bare number in each setting's: 8 kB for {@code shared_buffers}.
+ * Pure.
+ */
+public final class PostgresValues {
+  private static final Pattern AMOUNT =
+      Pattern.compile("\\s*(-?\\d{1,19}(?:\\.\\d{1,9})?)\\s*([A-Za-z]*)\\s*");
+  private static final Map<String, Long> SIZES =
+      Map.of(
+          "B", 1L, "kB", 1L << 10, "8kB", 8L << 10, "MB", 1L << 20, "GB", 1L << 30, "TB", 1L << 40);
+  private static final Map<String, Long> TIMES =
+      Map.of(
+          "us",
+          1L,
+          "ms",
+          1000L,
+          "s",
+          1_000_000L,
+          "min",
+          60_000_000L,
+          "h",
+          3_600_000_000L,
+          "d",
+          86_400_000_000L);
+
+  private PostgresValues() {}
+
+  /** What is wrong with values that the catalogue takes. */
+  public static List<Problem> check(ParameterCatalog catalog, Map<String, String> values) {
+    var problems = new ArrayList<Problem>();
+    new TreeMap<>(values)
+        .forEach((name, value) ->
+            catalog
+                .find(name)
+                .flatMap(known -> allowed(known, value))
+                .ifPresent(allowed ->
+                    problems.add(new Problem("spec.parameters." + name, value, allowed))));
+    return problems;
+  }
+
+  private static Optional<String> allowed(Parameter parameter, String value) {
+    if (parameter.name().equals(PostgresParameters.NETWORKS) && !HostRules.areNetworks(value)) {
+      return Optional.of("all, or networks with commas between, such as 10.0.0.0/8, fd00::/8");
+    }
+    Parameter.Range range = parameter.range();
+    if (units(parameter).isEmpty()
+        || amount(parameter, value)
+            .filter(
+                one -> one.compareTo(range.minimum()) >= 0 && one.compareTo(range.maximum()) <= 0)
+            .isPresent()) {
+      return Optional.empty();
+    }
+    String others = SIZES.containsKey(parameter.unit()) ? "kB, MB, GB or TB" : "ms, s, min, h or d";
+    return Optional.of(
+        "from %s in units of %s, or as much with %s".formatted(range, parameter.unit(), others));
+  }
+
+  /** Checked values as the server reads them, by its names: 512Mi is 512MB. */
+  public static Map<String, String> normalize(
+      ParameterCatalog catalog, Map<String, String> values) {
+    var normal = new TreeMap<String, String>();
+    values.forEach((name, value) -> {
+      Parameter parameter = catalog.find(name).orElseThrow();
+      Matcher amount = AMOUNT.matcher(value);
+      normal.put(
+          parameter.name(),
+          !units(parameter).isEmpty() && amount.matches()
+              ? amount.group(1) + unit(parameter, amount.group(2))
+              : word(parameter, NormalValues.normalize(parameter, value)));
+    });
+    return normal;
+  }
+
+  private static String word(Parameter parameter, String value) {
+    if (parameter.type() == ParameterType.BOOLEAN) {
+      return value.matches("(?i)on|true|yes|1") ? "on" : "off";
+    }
+    return parameter.range().values().stream()
+        .filter(value::equalsIgnoreCase)
+        .findFirst()
+        .orElse(value);
+  }
+
+  /** A size or a time in the parameter's own unit; empty for other text. */
+  public static Optional<BigDecimal> amount(Parameter parameter, String value) {
+    Matcher amount = AMOUNT.matcher(value);
+    Long own = units(parameter).get(parameter.unit());
+    if (own == null || !amount.matches()) {
+      return Optional.empty();
+    }
+    Long given =
+        amount.group(2).isEmpty() ? own : units(parameter).get(unit(parameter, amount.group(2)));
+    return Optional.ofNullable(given)
+        .map(factor ->
+            new BigDecimal(amount.group(1))
+                .multiply(BigDecimal.valueOf(factor))
+                .divide(BigDecimal.valueOf(own), 6, RoundingMode.HALF_EVEN));
+  }
+
+  /** A checked size in bytes. */
+  static long bytes(Parameter parameter, String value) {
+    return amount(parameter, value).orElseThrow().longValue()
+        * SIZES.getOrDefault(parameter.unit(), 1L);
+  }
+
+  public static boolean same(Parameter parameter, String one, String other) {
+    Optional<BigDecimal> amount = amount(parameter, one);
+    return amount.isPresent()
+        ? amount.equals(amount(parameter, other))
+        : NormalValues.same(parameter, one, other);
+  }
+
+  private static Map<String, Long> units(Parameter parameter) {
+    return SIZES.containsKey(parameter.unit())
+        ? SIZES
+        : TIMES.containsKey(parameter.unit()) ? TIMES : Map.of();
+  }
+
+  private static String unit(Parameter parameter, String written) {
+    if (TIMES.containsKey(parameter.unit())) {
+      return written.equals("m") ? "min" : written.toLowerCase(Locale.ROOT);
+    }
+    return written
+        .toUpperCase(Locale.ROOT)
+        .replaceFirst("^([KMGT])I?B?$", "$1B")
+        .replace("KB", "kB");
+  }
+}

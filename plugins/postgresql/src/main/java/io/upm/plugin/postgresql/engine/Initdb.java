@@ -1,0 +1,71 @@
+package io.upm.plugin.postgresql.engine;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.OwnRoles;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Makes a new data directory. */
+public final class Initdb {
+  private static final Duration LIMIT = Duration.ofMinutes(30);
+
+  private Initdb() {}
+
+  /** With the unit's locale, encoding, checksums and accounts, at a place that is not there yet. */
+  public static void make(
+      Instance instance, ProcessRunner processes, Accounts accounts, Path made) {
+    String roles = String.join("\n", OwnRoles.statements(instance, accounts)) + "\n";
+    PostgresPrograms programs = PostgresPrograms.of(instance);
+    var arguments =
+        new ArrayList<>(
+            List.of("--pgdata=" + made, "--username=" + instance.user(PostgresEngine.ADMIN)));
+    // Its own pg_hba.conf is never used; whoever does use it lets nobody in.
+    arguments.addAll(List.of("--auth=reject", "--no-sync", "--no-instructions"));
+    arguments.addAll(
+        options(instance, SettingsFile.read(PostgresLayout.of(instance).configuration())));
+    programs.run(processes, "initdb", arguments, "", LIMIT);
+    programs.run(
+        processes,
+        "postgres",
+        List.of(
+            "--single",
+            "-D",
+            made.toString(),
+            "--exit_on_error=on",
+            "--shared_buffers=16MB",
+            "--huge_pages=off",
+            "--log_min_error_statement=panic",
+            "postgres"),
+        roles,
+        LIMIT);
+  }
+
+  private static List<String> options(Instance instance, Map<String, String> settings) {
+    String locale = settings.getOrDefault("locale", "C.UTF-8");
+    String provider = settings.getOrDefault("locale_provider", "libc");
+    var options =
+        new ArrayList<>(
+            List.of(
+                "--encoding=" + settings.getOrDefault("encoding", "UTF8"),
+                "--locale-provider=" + provider));
+    options.addAll(
+        provider.equals("libc")
+            ? List.of("--locale=" + locale)
+            : List.of("--locale=C.UTF-8", "--%s-locale=%s".formatted(provider, locale)));
+    if (!"off".equals(settings.get("data_checksums"))) {
+      options.add("--data-checksums");
+    } else if (PostgresEngine.major(instance) >= 18) {
+      options.add("--no-data-checksums");
+    }
+    return options;
+  }
+}

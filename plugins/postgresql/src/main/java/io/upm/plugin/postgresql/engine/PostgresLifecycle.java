@@ -1,0 +1,137 @@
+package io.upm.plugin.postgresql.engine;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.WalArchiver;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.live.PostgresLiveSettings;
+import io.upm.plugin.postgresql.live.RolePasswords;
+import io.upm.plugin.postgresql.metric.PostgresMetrics;
+import io.upm.plugin.postgresql.upgrade.DataFitting;
+import io.upm.plugin.postgresql.upgrade.Preparation;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveAccounts;
+import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.instance.StopRequest;
+import io.upm.spi.metric.EngineMetrics;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** How a PostgreSQL server is initialised, started, stopped and probed. */
+public final class PostgresLifecycle implements EngineLifecycle {
+  private final AgentContext context;
+  private final PostgresProbe probe;
+  private final WalArchiver archiver;
+  private final PostgresMetrics metrics;
+  private final ServerUpkeep upkeep;
+  private final RolePasswords passwords;
+
+  public PostgresLifecycle(AgentContext context) {
+    this.context = context;
+    this.archiver = new WalArchiver(context);
+    this.probe = new PostgresProbe(context.accounts());
+    this.metrics = new PostgresMetrics(context, archiver::figures);
+    this.upkeep = new ServerUpkeep(context.accounts(), metrics);
+    this.passwords = new RolePasswords(context.accounts());
+  }
+
+  @Override
+  public boolean isInitialized(Instance instance) {
+    DataExchange exchange = PostgresLayout.of(instance).exchange();
+    exchange.finish();
+    return exchange.hasData();
+  }
+
+  @Override
+  public void initialize(Instance instance) {
+    if (!isInitialized(instance)) {
+      PostgresLayout.of(instance)
+          .exchange()
+          .replace(
+              DataExchange.REPLACED,
+              0,
+              context.clock(),
+              (made, _) -> {
+                Initdb.make(instance, context.processes(), context.accounts(), made);
+                if (PostgresEngine.replicates(instance.mode())) {
+                  StandbyStart.mark(made, StandbyStart.BLANK);
+                }
+                return new ActionResult("initialised", Map.of());
+              });
+    }
+  }
+
+  @Override
+  public ProcessSpec start(Instance instance) {
+    archiver.follow(instance);
+    boolean hasData = isInitialized(instance);
+    ProcessSpec server = ServerStart.prepare(instance, context.accounts());
+    if (!hasData) {
+      // It ends at once, and says why.
+      return server;
+    }
+    new DataFitting(instance, context).run();
+    return new StandbyStart(instance, context.processes()).adapt(server);
+  }
+
+  @Override
+  public Optional<Health> awaits(Instance instance) {
+    return StandbyStart.awaits(instance);
+  }
+
+  /** The fast shutdown: TERM would wait until the last client has left. */
+  @Override
+  public StopRequest stop(Instance instance, Duration budget) {
+    return new StopRequest(StopRequest.Signal.INT, budget);
+  }
+
+  @Override
+  public Health probe(Instance instance) {
+    archiver.follow(instance);
+    return archiver.tell(
+        upkeep.tell(instance, new Preparation(instance).tell(probe.run(instance))));
+  }
+
+  /** To tell a setting the server reads them all, and neither data nor locks. */
+  @Override
+  public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
+    Path included = PostgresLayout.of(instance).settings();
+    FileWork.run("a folder can't be made", () -> Files.createDirectories(included));
+    return Optional.of(
+        PostgresPrograms.of(instance)
+            .spec("postgres", List.of("-C", "port", "-D", candidate.toString())));
+  }
+
+  @Override
+  public Optional<LiveParameters> live() {
+    return Optional.of(new PostgresLiveSettings(context.accounts()));
+  }
+
+  @Override
+  public Optional<LiveAccounts> liveAccounts() {
+    return Optional.of(passwords);
+  }
+
+  @Override
+  public Optional<EngineMetrics> metrics() {
+    return Optional.of(metrics);
+  }
+
+  @Override
+  public void close() {
+    archiver.close();
+    metrics.close();
+    probe.close();
+  }
+}

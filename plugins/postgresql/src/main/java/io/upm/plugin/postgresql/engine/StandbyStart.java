@@ -1,0 +1,283 @@
+package io.upm.plugin.postgresql.engine;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A server of a set that replicates always starts as a standby: it doesn't know whether another one
+ * took over while it was away. Only the topology promotes it.
+ */
+public record StandbyStart(Instance instance, ProcessRunner processes) {
+
+  /** Setting: the epoch of the topology's last step on this server. */
+  public static final String EPOCH = "upm.epoch";
+
+  /** Setting: {@link #BLANK}, {@link #COPY}, {@link #whole}, or none for data from anybody else. */
+  public static final String STANDING = "upm.standing";
+
+  /** Data that were initialised, and never took a write. */
+  public static final String BLANK = "blank";
+
+  /** Data from another server, which may lack what this one has acknowledged. */
+  public static final String COPY = "copy";
+
+  /** Fact of a standby that is told to follow a server, and doesn't hear it. */
+  public static final String DEAF = "missesPrimary";
+
+  /** Fact of a server whose rewind was interrupted. */
+  public static final String TORN = "rewindInterrupted";
+
+  /**
+   * Whether a standby hears its primary: it asks that for a word after half of
+   * wal_receiver_timeout.
+   */
+  public static final String HEARS =
+      "EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND (clock_timestamp() - last_msg_receipt_time"
+          + " < current_setting('wal_receiver_timeout')::interval * 0.75) IS NOT FALSE"
+          + " OR status = 'streaming' AND current_setting('wal_receiver_timeout') = '0')";
+
+  /** All that is in the history file of a timeline that a promotion is to leave out. */
+  public static final String SKIPPED = "# skipped: another server may have had this timeline";
+
+  public static final String SIGNAL = "standby.signal";
+
+  /**
+   * Settings that a standby can't have smaller than its primary, with their names in pg_control.
+   */
+  public static final Map<String, String> CAPACITY =
+      Map.of(
+          "max_connections",
+          "max_connections",
+          "max_worker_processes",
+          "max_worker_processes",
+          "max_wal_senders",
+          "max_wal_senders",
+          "max_prepared_transactions",
+          "max_prepared_xacts",
+          "max_locks_per_transaction",
+          "max_locks_per_xact");
+
+  private static final Set<String> OF_ONE_SERVER =
+      Set.of(STANDING, "primary_conninfo", "primary_slot_name", "synchronous_standby_names");
+  private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
+  private static final String AUTO = "postgresql.auto.conf";
+  private static final String FAILED = "the server can't be made a standby";
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /** The standing of a server that has all that it ever acknowledged; void in a copy on another. */
+  public static String whole(String server) {
+    return "whole:" + server;
+  }
+
+  /** The note that is there while a rewind changes the data. */
+  public static Path torn(PostgresLayout layout) {
+    return layout.rewinding();
+  }
+
+  /** What has the topology look at once. */
+  static Map<String, String> facts(PostgresSession session) throws SQLException {
+    String deaf =
+        "SELECT pg_is_in_recovery() AND current_setting('primary_conninfo') <> '' AND NOT " + HEARS;
+    return session.value(deaf).equals("t") ? Map.of(DEAF, "true") : Map.of();
+  }
+
+  /** What a server waits for whose data can't be started. */
+  static Optional<Health> awaits(Instance instance) {
+    return Files.exists(torn(PostgresLayout.of(instance)))
+        ? Optional.of(
+            Health.down("it has the data of the primary, as its rewind was interrupted")
+                .withFact(TORN, "true"))
+        : Optional.empty();
+  }
+
+  /** The server's process as it has to be for its data. */
+  ProcessSpec adapt(ProcessSpec server) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    var command = new ArrayList<>(server.command());
+    boolean blank = BLANK.equals(auto(layout.data()).get(STANDING));
+    if (PostgresEngine.replicates(instance.mode())) {
+      if (blank) {
+        lower();
+      }
+      signal(layout.data());
+    } else if (blank) {
+      FileWork.run(FAILED, () -> Files.deleteIfExists(layout.data().resolve(SIGNAL)));
+      mark(layout.data(), "");
+    }
+    if (Files.exists(layout.data().resolve(SIGNAL))
+        && Files.exists(layout.data().resolve("global"))) {
+      FileWork.run(FAILED, () -> unskip(layout.data().resolve("pg_wal")));
+      command.addAll(raised(control()));
+    }
+    var environment = new HashMap<>(server.environment());
+    environment.put("PGPASSFILE", layout.passfile().toString());
+    return new ProcessSpec(command, environment, server.directory());
+  }
+
+  /**
+   * Has a primary that was shut down in order log its configuration's values, as only a primary
+   * can.
+   */
+  public void lower() {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    Map<String, String> control = control();
+    if ("shut down".equals(control.get("Database cluster state"))
+        && !Files.exists(layout.data().resolve(SIGNAL))
+        && !raised(control).isEmpty()) {
+      PostgresPrograms.of(instance)
+          .run(
+              processes,
+              "postgres",
+              List.of(
+                  "--single",
+                  "-D",
+                  layout.data().toString(),
+                  "--config_file=" + layout.configuration(),
+                  "postgres"),
+              "",
+              LIMIT);
+    }
+  }
+
+  private Map<String, String> control() {
+    return PostgresPrograms.of(instance).controlData(processes, PostgresLayout.of(instance).data());
+  }
+
+  /** Options for the values that its WAL asks for, where the configuration has less. */
+  private List<String> raised(Map<String, String> control) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    var configured =
+        new HashMap<>(
+            Map.of(
+                "max_connections",
+                "100",
+                "max_worker_processes",
+                "8",
+                "max_wal_senders",
+                "10",
+                "max_locks_per_transaction",
+                "64"));
+    configured.putAll(SettingsFile.read(layout.configuration()));
+    configured.putAll(auto(layout.data()));
+    var options = new ArrayList<String>();
+    new TreeMap<>(CAPACITY)
+        .forEach((name, there) -> {
+          int needed = Integer.parseInt(control.getOrDefault(there + " setting", "0"));
+          if (needed > Integer.decode(configured.getOrDefault(name, "0"))) {
+            options.add("--%s=%d".formatted(name, needed));
+          }
+        });
+    return options;
+  }
+
+  /** After a promotion that didn't come about: the server would take the last for its future. */
+  private static void unskip(Path wal) throws IOException {
+    try (Stream<Path> files = Files.list(wal)) {
+      for (Path history :
+          files
+              .filter(file -> file.toString().endsWith(".history"))
+              .sorted(Comparator.reverseOrder())
+              .toList()) {
+        if (!SKIPPED.startsWith(Files.readString(history).strip())) {
+          return;
+        }
+        Files.delete(history);
+      }
+    }
+  }
+
+  public static void signal(Path data) {
+    if (Files.isDirectory(data) && !Files.exists(data.resolve(SIGNAL))) {
+      FileWork.run(FAILED, () -> Directories.write(data.resolve(SIGNAL), ""));
+    }
+  }
+
+  /** 0 for data that were never in a topology. */
+  public static long epoch(Path data) {
+    return Long.parseLong(auto(data).getOrDefault(EPOCH, "0"));
+  }
+
+  /**
+   * For data that were made or restored: they follow nobody, and wait for nobody.
+   *
+   * @param standing empty for those of a restore, which are then never replaced unasked
+   */
+  public static void mark(Path data, String standing) {
+    mark(data, standing, List.of());
+  }
+
+  /**
+   * A copy receives from its donor until the topology tells it better. If it was made during a
+   * transaction with many subtransactions, it lets nobody in before it has seen that one end.
+   *
+   * @param donor connection string, without a name that commits wait for
+   */
+  public static void copied(Path data, String donor) {
+    mark(data, COPY, List.of("primary_conninfo = " + Quoted.setting(donor)));
+    signal(data);
+  }
+
+  private static void mark(Path data, String standing, List<String> more) {
+    Path file = data.resolve(AUTO);
+    FileWork.run(
+        FAILED,
+        () -> {
+          var lines =
+              new ArrayList<>(
+                  Files.exists(file)
+                      ? Files.readString(file, StandardCharsets.ISO_8859_1).lines().toList()
+                      : List.of());
+          lines.removeIf(line -> OF_ONE_SERVER.contains(line.strip().split("[ =]", 2)[0]));
+          lines.add("%s = '%s'".formatted(STANDING, standing));
+          // The file's other bytes stay as they are, whatever their encoding.
+          more.forEach(line ->
+              lines.add(
+                  new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
+          OwnerOnly.write(
+              file, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.ISO_8859_1));
+          Directories.flush(file);
+          Directories.flush(data);
+        });
+  }
+
+  private static Map<String, String> auto(Path data) {
+    var settings = new HashMap<String, String>();
+    if (Files.exists(data.resolve(AUTO))) {
+      FileWork.get(
+              FAILED, () -> Files.readAllLines(data.resolve(AUTO), StandardCharsets.ISO_8859_1))
+          .stream()
+          .map(LINE::matcher)
+          .filter(Matcher::matches)
+          .forEach(line -> settings.put(line.group(1), line.group(2)));
+    }
+    return settings;
+  }
+}

@@ -1,0 +1,105 @@
+package io.upm.plugin.postgresql.live;
+
+import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Settings that follow from the volume's size and the certificate. Both change under a server. */
+public final class FoundSettings {
+  private static final Duration RELOAD = Duration.ofMillis(700);
+
+  private FoundSettings() {}
+
+  /**
+   * Writes them, with copies of the certificate's files: the server takes no key that its group may
+   * read, unless root owns it.
+   *
+   * @return whether anything is other than it was
+   */
+  public static synchronized boolean write(Instance instance) throws IOException {
+    Path file = PostgresLayout.of(instance).foundSettings();
+    var settings =
+        new TreeMap<>(
+            forVolume(
+                instance.mode(), Files.getFileStore(instance.layout().data()).getTotalSpace()));
+    boolean changed = false;
+    Optional<CertificateFiles> files = CertificateFiles.of(instance);
+    if (files.isPresent()) {
+      Path chain = file.resolveSibling("tls.crt");
+      Path key = file.resolveSibling("tls.key");
+      changed = copy(files.get().chain(), chain);
+      changed |= copy(files.get().key(), key);
+      settings.putAll(
+          Map.of("ssl", "on", "ssl_cert_file", chain.toString(), "ssl_key_file", key.toString()));
+    }
+    if (!settings.equals(SettingsFile.read(file))) {
+      SettingsFile.write(file, settings);
+      changed = true;
+    }
+    return changed;
+  }
+
+  /** WAL must not fill the volume, whatever a slot's reader does. */
+  private static Map<String, String> forVolume(String mode, long bytes) {
+    long mib = bytes >> 20;
+    var settings = new HashMap<String, String>();
+    settings.put("max_wal_size", Math.clamp(mib / 10, 64, 16 << 10) + "MB");
+    settings.put("max_slot_wal_keep_size", Math.min(mib / 4, Integer.MAX_VALUE) + "MB");
+    if (PostgresEngine.replicates(mode)) {
+      // A rewind reads the WAL from the last checkpoint before the fork.
+      settings.put("wal_keep_size", Math.min(mib / 16, 1024) + "MB");
+      settings.putAll(Map.of("wal_receiver_timeout", "2s", "wal_retrieve_retry_interval", "500ms"));
+    }
+    return settings;
+  }
+
+  private static boolean copy(Path from, Path to) throws IOException {
+    if (Files.exists(to) && Files.mismatch(from, to) < 0) {
+      return false;
+    }
+    OwnerOnly.write(to, Files.readAllBytes(from));
+    return true;
+  }
+
+  /** Has a running server follow them. Sessions that are open stay so. */
+  public static final class Follower {
+    private final Accounts accounts;
+    private boolean due = true;
+
+    public Follower(Accounts accounts) {
+      this.accounts = accounts;
+    }
+
+    /** Why the server doesn't have the present ones; empty when it has. */
+    public synchronized Optional<String> refresh(Instance instance) {
+      try {
+        due |= write(instance);
+        if (due) {
+          try (var session = PostgresSession.beside(instance, accounts, RELOAD)) {
+            session.value("SELECT pg_reload_conf()");
+          }
+        }
+        due = false;
+        return Optional.empty();
+      } catch (IOException | SQLException | PluginException e) {
+        due = true;
+        return Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.upm.plugin.postgresql.live;
+
+import io.upm.plugin.kit.action.VariableParameters;
+import io.upm.plugin.postgresql.config.PostgresConfig;
+import io.upm.plugin.postgresql.config.PostgresParameters;
+import io.upm.plugin.postgresql.config.PostgresValues;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.instance.Instance;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The action {@code set-variable}. What is to stay belongs into {@code spec.parameters}. */
+public final class PostgresSetVariable implements AgentAction<VariableParameters> {
+  @Override
+  public ActionDescriptor<VariableParameters> descriptor() {
+    return new ActionDescriptor<>(
+        "set-variable", VariableParameters.class, false, ActionDescriptor.Engine.RUNNING, false);
+  }
+
+  @Override
+  public String description() {
+    return "Changes settings of the running server until its next start: all, or none.";
+  }
+
+  @Override
+  public ActionResult run(VariableParameters parameters, ActionContext context) {
+    Instance instance = context.instance();
+    ParameterCatalog catalog = PostgresParameters.of(instance.version());
+    Map<String, String> wanted = parameters.texts("on", "off");
+    var problems = new ArrayList<>(new PostgresConfig().check(new ConfigInput(instance, wanted)));
+    for (String name : wanted.keySet()) {
+      if (catalog.find(name).filter(known -> known.impact() != Impact.DYNAMIC).isPresent()) {
+        problems.add(
+            new Problem(
+                "spec.parameters",
+                name,
+                "a setting that a running server can change; this one belongs into the UnitSet's parameters"));
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw PluginException.user(
+          problems.stream()
+              .map(one ->
+                  new Problem(
+                          one.field().replace("spec.parameters", "spec.parameters.variables"),
+                          one.value(),
+                          one.allowed())
+                      .sentence())
+              .collect(Collectors.joining("; ")));
+    }
+    Map<String, String> values = PostgresValues.normalize(catalog, wanted);
+    new PostgresLiveSettings(context.accounts()).give(instance, values);
+    return new ActionResult(
+        values.entrySet().stream()
+            .map(one -> one.getKey() + " is " + one.getValue())
+            .collect(Collectors.joining(", ", "", ", until the server's next start")),
+        values);
+  }
+}

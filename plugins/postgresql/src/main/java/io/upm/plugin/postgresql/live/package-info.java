@@ -1,0 +1,3 @@
+/** What changes while the server runs: parameters, passwords, the certificate. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.postgresql.live;

@@ -1,0 +1,85 @@
+package io.upm.plugin.postgresql.metric;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What will harm a server that still serves, and what to do. The sentences hold no figure that
+ * moves, as each change of one is reported at once. Pure.
+ */
+final class Ailments {
+  private static final double GIB = 1 << 30;
+  private static final double HOUR = 3600;
+
+  private Ailments() {}
+
+  /**
+   * Sentences by topic.
+   *
+   * @param bloat rows of {@link FigureQuery#BLOAT} by database
+   */
+  static Map<String, String> of(
+      Map<FigureQuery, List<Map<String, String>>> answers, Map<String, Map<String, String>> bloat) {
+    var found = new TreeMap<String, String>();
+    for (Map<String, String> row : answers.getOrDefault(FigureQuery.DATABASES, List.of())) {
+      // Autovacuum begins at that age; writes end at two billion.
+      if (Math.max(number(row, "xids"), number(row, "multixacts"))
+          > Math.clamp(2 * number(row, "freeze"), 1e9, 1.5e9)) {
+        found.putIfAbsent(
+            "wraparound",
+            "database %s has used half of its transaction ids, and takes no writes when all are: end old transactions, drop unused slots, then run VACUUM in it"
+                .formatted(row.get("label")));
+      }
+      if (number(row, "checksum_failures") > 0) {
+        found.putIfAbsent(
+            "checksums",
+            "database %s has damaged pages: the log names them; fill this unit anew from another or from a backup"
+                .formatted(row.get("label")));
+      }
+    }
+    for (Map<String, String> row : answers.getOrDefault(FigureQuery.SESSIONS, List.of())) {
+      if (number(row, "longest") > HOUR) {
+        found.put(
+            "transaction",
+            "a transaction has been open for more than an hour, and keeps dead rows from being removed: end it, or run SELECT pg_terminate_backend(%s)"
+                .formatted(row.get("pid")));
+      }
+      if (number(row, "prepared") > HOUR) {
+        found.put(
+            "prepared",
+            "a transaction of pg_prepared_xacts has waited for more than an hour: run COMMIT PREPARED or ROLLBACK PREPARED");
+      }
+    }
+    answers.getOrDefault(FigureQuery.SLOTS, List.of()).stream()
+        .filter(Ailments::isAbandoned)
+        .findFirst()
+        .ifPresent(row ->
+            found.put(
+                "slot",
+                "nobody reads the replication slot %1$s, and its WAL is or will be given up: start its reader, or run SELECT pg_drop_replication_slot('%1$s')"
+                    .formatted(row.get("label"))));
+    new TreeMap<>(bloat)
+        .forEach((database, row) -> {
+          if (number(row, "waste") > Math.max(GIB, number(row, "size") / 2)) {
+            found.putIfAbsent(
+                "bloat",
+                "more than half of the tables' room in database %s is unused, most of it in %s: lower autovacuum_vacuum_scale_factor; VACUUM FULL gives it back, and locks the table meanwhile"
+                    .formatted(database, row.get("worst")));
+          }
+        });
+    return found;
+  }
+
+  private static boolean isAbandoned(Map<String, String> slot) {
+    double bearable =
+        slot.getOrDefault("safe", "").isEmpty() ? GIB : Math.min(GIB, number(slot, "safe"));
+    return number(slot, "active") == 0
+        && (number(slot, "lost") == 1 || number(slot, "kept") > bearable);
+  }
+
+  private static double number(Map<String, String> row, String column) {
+    String text = row.getOrDefault(column, "");
+    return text.isEmpty() ? 0 : Double.parseDouble(text);
+  }
+}

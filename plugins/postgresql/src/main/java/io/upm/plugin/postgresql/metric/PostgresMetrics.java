@@ -1,0 +1,115 @@
+package io.upm.plugin.postgresql.metric;
+
+import io.upm.plugin.kit.metric.MetricTable;
+import io.upm.plugin.postgresql.client.KeptSession;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.metric.EngineMetrics;
+import io.upm.spi.metric.MetricFamily;
+import io.upm.spi.metric.MetricSample;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The server's figures: as metrics, and as advice in its health. */
+public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
+  private static final MetricTable TABLE = MetricTable.read(PostgresMetrics.class);
+  private static final Duration ROUND = Duration.ofSeconds(30);
+
+  /** For each of three parts of a look, which is made within a probe. */
+  private static final Duration PART = Duration.ofMillis(400);
+
+  private final AgentContext context;
+  private final KeptSession kept;
+  private final Function<Instance, Map<String, String>> archiver;
+  private final Map<String, Map<String, String>> bloat = new ConcurrentHashMap<>();
+  private Map<String, String> advice = Map.of();
+  private Instant next = Instant.MIN;
+  private int rounds;
+
+  /**
+   * @param archiver gives the figures of archiving
+   */
+  public PostgresMetrics(AgentContext context, Function<Instance, Map<String, String>> archiver) {
+    this.archiver = archiver;
+    this.context = context;
+    this.kept = new KeptSession(context.accounts());
+  }
+
+  @Override
+  public List<MetricFamily> families() {
+    return TABLE.families();
+  }
+
+  @Override
+  public List<MetricSample> collect(Instance instance, Duration limit) {
+    List<MetricSample> samples = TABLE.samples("archiver", archiver.apply(instance));
+    try {
+      kept.use(instance, limit.dividedBy(2), limit.dividedBy(2), FigureQuery::askAll)
+          .forEach((query, rows) ->
+              rows.forEach(row ->
+                  samples.addAll(
+                      TABLE.samples(
+                          query.name().toLowerCase(Locale.ROOT),
+                          row,
+                          Stream.ofNullable(row.get("label")).toArray(String[]::new)))));
+    } catch (SQLException e) {
+      throw PostgresFailure.unanswered(e);
+    }
+    bloat.forEach((database, row) -> samples.addAll(TABLE.samples("bloat", row, database)));
+    return samples;
+  }
+
+  /** Adds what is to be done. It looks twice a minute, also where nobody collects metrics. */
+  public synchronized Health advise(Instance instance, Health health) {
+    if (health.ready() && !context.clock().instant().isBefore(next)) {
+      next = context.clock().instant().plus(ROUND);
+      look(instance);
+    }
+    var facts = new HashMap<>(health.facts());
+    advice.forEach((topic, sentence) -> facts.put(Health.ADVICE + topic, sentence));
+    return new Health(
+        health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
+  }
+
+  /** Only a session in a database sees its tables: one database has its turn in each round. */
+  private void look(Instance instance) {
+    PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
+    try {
+      var answers = kept.use(instance, PART, PART, FigureQuery::askAll);
+      List<String> databases =
+          answers.getOrDefault(FigureQuery.DATABASES, List.of()).stream()
+              .filter(row -> "t".equals(row.get("open")))
+              .map(row -> row.getOrDefault("label", ""))
+              // A session in a template keeps databases from being made of it.
+              .filter(name -> !name.equals("template1"))
+              .sorted()
+              .toList();
+      bloat.keySet().retainAll(databases);
+      advice = Ailments.of(answers, bloat);
+      String database =
+          databases.isEmpty() ? login.database() : databases.get(rounds++ % databases.size());
+      try (var session = PostgresSession.open(login.in(database), PART)) {
+        session.row(FigureQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
+      }
+    } catch (SQLException ignored) {
+      // What was last found holds until the next round.
+    }
+  }
+
+  @Override
+  public void close() {
+    kept.close();
+  }
+}

@@ -1,0 +1,3 @@
+/** Metrics, and what they say about a server's health. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.postgresql.metric;

@@ -1,0 +1,3 @@
+/** The plugin for PostgreSQL. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.postgresql;

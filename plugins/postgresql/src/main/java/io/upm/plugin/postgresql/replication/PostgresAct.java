@@ -1,0 +1,254 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.GuardedStep;
+import io.upm.plugin.kit.topology.Participant;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.Step;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Does one step. All that it sets is in {@code postgresql.auto.conf}, so it holds after a restart,
+ * and with it the step's epoch: a runtime that was frozen can't undo what its successor did.
+ */
+final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
+
+  private static final Duration LIMIT = Duration.ofSeconds(8);
+  private static final Duration ON_EACH = Duration.ofSeconds(3);
+  private static final Duration MOMENT = Duration.ofMillis(5);
+
+  /** How many moments a step waits for its effect; after that the next look tells. */
+  private static final int SHORT_WAIT = 100;
+
+  private static final int LONG_WAIT = 600;
+
+  private static final String UPSTREAM = "primary_conninfo";
+  private static final String SLOT = "primary_slot_name";
+  private static final String AWAITED = "synchronous_standby_names";
+
+  /** One step at a time on a server; the session of a frozen runtime ends by itself. */
+  private static final String LOCK =
+      "SELECT set_config('idle_session_timeout', '3s', false), pg_advisory_lock(7696493, 1)";
+
+  private final PostgresReplicationSpec spec;
+  private final long epoch;
+
+  PostgresAct(Step step, PostgresReplicationSpec spec, Nodes nodes) {
+    super(nodes, step, PostgresSteps.IDENTITY, LIMIT);
+    this.spec = spec;
+    this.epoch = Long.parseLong(step.argument(PostgresSteps.EPOCH));
+  }
+
+  @Override
+  protected PostgresSession connect(Node node) throws SQLException {
+    return PostgresReader.connect(
+        node, nodes.credential(PostgresReplicationSpec.MANAGEMENT), LIMIT);
+  }
+
+  @Override
+  protected PostgresState read(PostgresSession session) throws SQLException {
+    session.run(LOCK);
+    PostgresState state = PostgresReader.read(session, false);
+    if (state.epoch() > epoch) {
+      throw changed("it is at epoch " + state.epoch());
+    }
+    return state;
+  }
+
+  @Override
+  protected Optional<String> explain(Exception failure) {
+    return failure instanceof SQLException sql
+        ? Optional.of(PostgresFailure.sentence(sql))
+        : Optional.empty();
+  }
+
+  void run() {
+    switch (step.kind()) {
+      case PostgresSteps.FENCE -> onEach(names(PostgresSteps.NAMES), ON_EACH, this::fence);
+      case PostgresSteps.PROMOTE -> promote();
+      case PostgresSteps.FOLLOW ->
+          alter((session, state) ->
+              follow(session, state, step.node(), step.argument(PostgresSteps.UPSTREAM)));
+      case PostgresSteps.AWAIT ->
+          alter((session, _) ->
+              set(
+                  session,
+                  Map.of(
+                      AWAITED,
+                      step.argument(PostgresSteps.AWAITED),
+                      StandbyStart.STANDING,
+                      whole())));
+      case PostgresSteps.VOUCH ->
+          alter((session, _) -> set(session, Map.of(StandbyStart.STANDING, whole())));
+      case PostgresSteps.CLOSE -> close();
+      case PostgresSteps.SLOTS -> alter(this::keepSlots);
+      default -> throw noSuchStep();
+    }
+  }
+
+  private void fence(PostgresSession session) throws SQLException {
+    read(session);
+    set(session, Map.of(UPSTREAM, ""));
+    await(
+        session,
+        SHORT_WAIT,
+        "SELECT NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver')");
+  }
+
+  /** In mode rpl_sync one that is promoted by hand then acknowledges nothing. */
+  private void follow(PostgresSession session, PostgresState state, String name, String primary)
+      throws SQLException {
+    if (state.is(Flow.WRITES)) {
+      throw changed(name + " is a primary");
+    }
+    Participant source =
+        spec.members().stream().filter(one -> one.name().equals(primary)).findFirst().orElseThrow();
+    set(
+        session,
+        Map.of(
+            UPSTREAM,
+            new PostgresSteps(spec, epoch).upstream(name, source),
+            SLOT,
+            PostgresSteps.slot(name),
+            AWAITED,
+            spec.isSynchronous() ? CommitQuorum.NOBODY : ""));
+  }
+
+  /** The followers come with it: its first commit waits for one of them. */
+  private void promote() {
+    List<String> followers = names(PostgresSteps.NAMES);
+    alter((session, state) -> {
+      set(
+          session,
+          Map.of(
+              UPSTREAM,
+              "",
+              AWAITED,
+              step.argument(PostgresSteps.AWAITED),
+              StandbyStart.STANDING,
+              whole()));
+      for (String follower : followers) {
+        createSlot(session, state, PostgresSteps.slot(follower));
+      }
+      if (!state.is(Flow.WRITES)) {
+        skipTimelines(
+            session,
+            state.wal().timeline() + 1,
+            Integer.parseInt(step.argument(PostgresSteps.TIMELINE)));
+        session.run("SELECT pg_promote(false)");
+        await(session, LONG_WAIT, "SELECT NOT pg_is_in_recovery()");
+      }
+    });
+    // Whoever fails to is told again, by a step of its own.
+    nodes.readAll(
+        ON_EACH,
+        node -> {
+          if (followers.contains(node.name())) {
+            try (PostgresSession session = connect(node)) {
+              follow(session, read(session), node.name(), step.node());
+            }
+          }
+          return true;
+        });
+  }
+
+  /** A server takes the first timeline for which it finds no history file. */
+  private static void skipTimelines(PostgresSession session, int first, int taken)
+      throws SQLException {
+    for (int timeline = first; timeline < taken; timeline++) {
+      String file =
+          session.value("SHOW data_directory") + "/pg_wal/%08X.history".formatted(timeline);
+      if (session
+          .value("SELECT (pg_stat_file(%s, true)).size".formatted(Quoted.literal(file)))
+          .isEmpty()) {
+        session.run(
+            "COPY (SELECT %s) TO %s"
+                .formatted(Quoted.literal(StandbyStart.SKIPPED), Quoted.literal(file)));
+      }
+    }
+  }
+
+  /** It is killed, as the checkpoint of a shutdown would remove WAL that its rewind needs. */
+  private void close() {
+    alter((session, _) -> {
+      set(session, Map.of(AWAITED, CommitQuorum.NOBODY));
+      session.run(
+          "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type IN ('client backend', 'walsender') AND pid <> pg_backend_pid()");
+    });
+    if (nodes.find(step.node()).filter(Node::managed).isPresent()) {
+      nodes.killEngine(step.node(), step.reason());
+    }
+  }
+
+  private void keepSlots(PostgresSession session, PostgresState state) throws SQLException {
+    for (String slot : names(PostgresSteps.DROP)) {
+      session.run(
+          "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ?",
+          slot);
+    }
+    for (String slot : names(PostgresSteps.NAMES)) {
+      createSlot(session, state, slot);
+      session.run(
+          "SELECT pg_replication_slot_advance(slot_name, ?::pg_lsn) FROM pg_replication_slots WHERE slot_name = ? AND restart_lsn < ?::pg_lsn",
+          step.argument(slot),
+          slot,
+          step.argument(slot));
+    }
+  }
+
+  private static void createSlot(PostgresSession session, PostgresState state, String slot)
+      throws SQLException {
+    if (!state.slots().containsKey(slot)) {
+      session.run("SELECT pg_create_physical_replication_slot(?, true)", slot);
+    }
+  }
+
+  /** Returns when they are in force. */
+  private void set(PostgresSession session, Map<String, String> settings) throws SQLException {
+    var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
+    all.putAll(settings);
+    var inForce = new ArrayList<String>();
+    for (Map.Entry<String, String> setting : all.entrySet()) {
+      String value = Quoted.literal(setting.getValue());
+      inForce.add("current_setting('%s', true) = %s".formatted(setting.getKey(), value));
+      if (!session.value("SELECT " + inForce.getLast()).equals("t")) {
+        if (setting.getKey().contains(".")) {
+          // Before 17 ALTER SYSTEM takes only names that the session has heard of.
+          session.run("RESET " + setting.getKey());
+        }
+        session.run("ALTER SYSTEM SET %s = %s".formatted(setting.getKey(), value));
+      }
+    }
+    session.run("SELECT pg_reload_conf()");
+    if (!await(session, LONG_WAIT, "SELECT " + String.join(" AND ", inForce))) {
+      throw new SQLException(
+          "it does not take its new settings; its log says what is wrong with its configuration");
+    }
+  }
+
+  private static boolean await(PostgresSession session, int moments, String condition)
+      throws SQLException {
+    for (int moment = 0; moment < moments; moment++) {
+      if (session.value(condition).equals("t")) {
+        return true;
+      }
+      session.pause(MOMENT);
+    }
+    return false;
+  }
+
+  private String whole() {
+    return StandbyStart.whole(step.node());
+  }
+}

@@ -1,0 +1,241 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.client.FirstPassword;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Nodes;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Reads servers. */
+final class PostgresReader {
+
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+
+  /** Within the limit, so that what is wrong can still be told. */
+  private static final Duration SESSION = Duration.ofSeconds(4);
+
+  /** For one that its agent, or its standbys, don't hear either: clients wait for each look. */
+  private static final Duration DOUBTFUL = Duration.ofMillis(800);
+
+  private static final Duration MISSED = Duration.ofMillis(400);
+
+  private static final int CATCH_UP_LOOKS = 5;
+  private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(10);
+
+  private static final FirstPassword<SQLException> LOGIN =
+      new FirstPassword<>(SQLException.class, PostgresFailure::isWrongPassword);
+
+  /** Before the positions: those are final only if there was no receiver any more. */
+  private static final String ROLE =
+      """
+      SELECT pg_is_in_recovery() AS standby, %s AS hears,
+        EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver') AS listens,
+        EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryRetrieveRetryInterval') AS drained,
+        (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint AS life,
+        (pg_control_system()).system_identifier, (pg_control_init()).bytes_per_wal_segment,
+        current_setting('%s', true) AS epoch, current_setting('%s', true) AS standing,
+        current_setting('primary_conninfo') AS upstream,
+        current_setting('recovery_min_apply_delay') AS delay,
+        current_setting('synchronous_standby_names') AS awaited,
+        current_setting('synchronous_commit') IN ('on', 'remote_apply') AS durable
+      """
+          .formatted(StandbyStart.HEARS, StandbyStart.EPOCH, StandbyStart.STANDING);
+
+  private static final String OF_PRIMARY =
+      "SELECT pg_current_wal_flush_lsn() AS replayed, NULL AS received, 'f' AS paused";
+  private static final String OF_STANDBY =
+      "SELECT pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received, pg_is_wal_replay_paused() AS paused";
+
+  /** After the positions: a later timeline with an earlier position doesn't look diverged. */
+  private static final String FILES =
+      """
+      SELECT timeline, oldest, newest, pg_read_file('pg_wal/' || timeline || '.history', 0, 1000000, true) AS history
+      FROM (SELECT max(left(name, 8)) FILTER (WHERE name ~ '^[0-9A-F]{24}$') AS timeline,
+          min(substr(name, 9)) FILTER (WHERE name ~ '^[0-9A-F]{24}$') AS oldest, max(left(name, 8)) AS newest
+        FROM (SELECT name COLLATE "C" FROM pg_ls_dir('pg_wal') name WHERE name ~ '^[0-9A-F]{8}') names) files
+      """;
+
+  private static final String SENDERS =
+      """
+      SELECT application_name, flush_lsn, coalesce(extract(epoch FROM replay_lag), 0)::bigint AS lag
+      FROM pg_stat_replication WHERE state IN ('catchup', 'streaming') AND flush_lsn IS NOT NULL
+      """;
+
+  private static final String SLOTS =
+      """
+      SELECT slot_name, restart_lsn, active, restart_lsn IS NULL OR wal_status = 'lost' OR
+        (pg_is_in_recovery() AND coalesce(xmin, catalog_xmin) IS NOT NULL) AS spoilt
+      FROM pg_replication_slots WHERE slot_type = 'physical' AND starts_with(slot_name, 'upm_')
+      """;
+
+  private static final String CAPACITY =
+      "SELECT name, setting, source FROM pg_settings WHERE name IN ('%s')"
+          .formatted(String.join("', '", StandbyStart.CAPACITY.keySet()));
+
+  private PostgresReader() {}
+
+  static PostgresObservation observe(Nodes nodes) {
+    Credential credential = nodes.credential(PostgresReplicationSpec.MANAGEMENT);
+    boolean missed =
+        nodes.all().stream().anyMatch(node -> node.fact(StandbyStart.DEAF).isPresent());
+    var readings =
+        nodes.readAll(
+            LIMIT,
+            node -> {
+              try (PostgresSession session = connect(node, credential, patience(node, missed))) {
+                // One that lets UPM in isn't lost.
+                session.within(SESSION);
+                return read(session, true);
+              } catch (SQLException e) {
+                throw PluginException.retryable(PostgresFailure.sentence(e), null);
+              }
+            });
+    return new PostgresObservation(
+        nodes.now(),
+        readings,
+        names(nodes, Node::managed),
+        names(nodes, node -> node.fact(StandbyStart.TORN).isPresent()));
+  }
+
+  private static Duration patience(Node node, boolean missed) {
+    Optional<Health> health = node.health().filter(Health::alive);
+    if (missed
+        && node.managed()
+        && health.filter(said -> said.role().equals("standby")).isEmpty()) {
+      return MISSED;
+    }
+    return node.managed() && health.isEmpty() ? DOUBTFUL : SESSION;
+  }
+
+  private static Set<String> names(Nodes nodes, Predicate<Node> condition) {
+    return nodes.all().stream().filter(condition).map(Node::name).collect(Collectors.toSet());
+  }
+
+  static PostgresSession connect(Node node, Credential credential, Duration limit)
+      throws SQLException {
+    Endpoint at = node.endpoint();
+    return LOGIN.open(
+        credential,
+        limit,
+        (password, left) ->
+            PostgresSession.open(
+                new PostgresLogin(at.host(), at.port(), credential.user(), password), left));
+  }
+
+  /**
+   * @param patient whether standbys get a moment to receive what a primary has just written
+   */
+  static PostgresState read(PostgresSession session, boolean patient) throws SQLException {
+    Map<String, String> row = new HashMap<>(session.row(ROLE).orElseThrow());
+    row.putAll(session.row(is(row, "standby") ? OF_STANDBY : OF_PRIMARY).orElseThrow());
+    row.putAll(session.row(FILES).orElseThrow());
+    long replayed = WalTrail.position(text(row, "replayed"));
+    var wal =
+        new WalTrail(
+            Integer.parseInt(text(row, "timeline"), 16),
+            WalTrail.forks(text(row, "history")),
+            Math.max(replayed, WalTrail.position(text(row, "received"))),
+            replayed,
+            WalTrail.beginning(
+                "0".repeat(8) + text(row, "oldest"),
+                Long.parseLong(text(row, "bytes_per_wal_segment"))),
+            Integer.parseInt(text(row, "newest"), 16));
+    String held =
+        is(row, "paused")
+            ? "its replay is paused"
+            : text(row, "delay").equals("0")
+                ? ""
+                : "it has a recovery_min_apply_delay, and delayed standbys are not supported";
+    var slots = new HashMap<String, PostgresState.Slot>();
+    session
+        .rows(SLOTS)
+        .forEach(slot ->
+            slots.put(
+                text(slot, "slot_name"),
+                new PostgresState.Slot(
+                    WalTrail.position(text(slot, "restart_lsn")),
+                    is(slot, "active"),
+                    is(slot, "spoilt"))));
+    return new PostgresState(
+        text(row, "life"),
+        text(row, "system_identifier"),
+        Long.parseLong("0" + text(row, "epoch")),
+        text(row, "standing"),
+        wal,
+        new PostgresState.Intake(flow(row), text(row, "upstream"), held),
+        commits(session, row, patient && !is(row, "standby") ? wal.end() : 0),
+        slots,
+        capacity(session));
+  }
+
+  /** A receiver is started only once the WAL on disk is replayed, so then its position counts. */
+  private static Flow flow(Map<String, String> row) {
+    if (!is(row, "standby")) {
+      return Flow.WRITES;
+    }
+    if (is(row, "listens")) {
+      return is(row, "hears") ? Flow.HEARS : Flow.LISTENS;
+    }
+    return is(row, "drained")
+        ? Flow.DRAINED
+        : text(row, "received").isEmpty() ? Flow.REPLAYS : Flow.RESTS;
+  }
+
+  private static PostgresState.Commits commits(
+      PostgresSession session, Map<String, String> row, long written) throws SQLException {
+    var lags = new HashMap<String, Long>();
+    var current = new HashSet<String>();
+    for (int look = 0;
+        look == 0 || (look < CATCH_UP_LOOKS && current.size() < lags.size());
+        look++) {
+      session.pause(look == 0 ? Duration.ZERO : CATCH_UP_PAUSE);
+      for (Map<String, String> sender : session.rows(SENDERS)) {
+        String name = text(sender, "application_name");
+        if (name.startsWith("upm_")) {
+          lags.put(name, Long.valueOf(text(sender, "lag")));
+          if (WalTrail.position(text(sender, "flush_lsn")) >= written) {
+            current.add(name);
+          }
+        }
+      }
+    }
+    return new PostgresState.Commits(text(row, "awaited"), is(row, "durable"), lags, current);
+  }
+
+  private static PostgresState.Capacity capacity(PostgresSession session) throws SQLException {
+    var values = new HashMap<String, Integer>();
+    var raised = new HashSet<String>();
+    for (Map<String, String> setting : session.rows(CAPACITY)) {
+      values.put(text(setting, "name"), Integer.valueOf(text(setting, "setting")));
+      if (text(setting, "source").equals("command line")) {
+        raised.add(text(setting, "name"));
+      }
+    }
+    return new PostgresState.Capacity(values, raised);
+  }
+
+  private static String text(Map<String, String> row, String column) {
+    return Objects.requireNonNull(row.get(column), column);
+  }
+
+  private static boolean is(Map<String, String> row, String column) {
+    return text(row, column).equals("t");
+  }
+}

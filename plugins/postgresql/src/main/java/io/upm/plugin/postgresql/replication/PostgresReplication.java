@@ -1,0 +1,152 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.AesKeyRef;
+import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.kit.topology.NodeReports;
+import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.kit.topology.SpecProblems;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Failover;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Service;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Users;
+import io.upm.spi.Problem;
+import io.upm.spi.engine.Account;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.SetView;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyDescriptor;
+import io.upm.spi.topology.TopologyManager;
+import io.upm.spi.topology.TopologyReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Keeps one primary and its standbys, by streaming replication. */
+public final class PostgresReplication
+    implements TopologyManager<PostgresReplicationSpec, PostgresObservation> {
+
+  private static final int LONGEST_USER = 63;
+
+  @Override
+  public TopologyDescriptor<PostgresReplicationSpec> descriptor() {
+    return new TopologyDescriptor<>(
+        PostgresEngine.REPLICATION_KIND,
+        "postgresreplications",
+        "pr",
+        PostgresReplicationSpec.class,
+        "compose-operator/postgres-replication",
+        List.of(PostgresReport.PRIMARY, PostgresReport.STANDBY, NodeReports.NO_ROLE),
+        List.of(
+            new TopologyDescriptor.Column("MODE", ".spec.mode"),
+            new TopologyDescriptor.Column("PRIMARY", ".status.source")));
+  }
+
+  @Override
+  public List<Problem> validate(PostgresReplicationSpec spec) {
+    var problems = new SpecProblems();
+    problems.require(
+        PostgresEngine.replicates(spec.mode()), "spec.mode", spec.mode(), "rpl_async or rpl_sync");
+    problems.servers(
+        spec.members(),
+        place -> place == 0 ? "spec.primary" : "spec.standby[%d]".formatted(place - 1));
+    String user = spec.secret().replication();
+    problems.require(
+        user.length() <= LONGEST_USER && user.chars().noneMatch(Character::isISOControl),
+        "spec.secret.replication",
+        user,
+        "a user name of at most 63 characters");
+    problems.serviceType(spec.service().type());
+    return problems.list();
+  }
+
+  @Override
+  public PostgresObservation observe(PostgresReplicationSpec spec, Nodes nodes) {
+    return PostgresReader.observe(nodes);
+  }
+
+  @Override
+  public Decision decide(
+      PostgresReplicationSpec spec, PostgresObservation observed, Memory memory) {
+    return new PostgresDecide(new PostgresSight(spec, observed, memory)).decide();
+  }
+
+  @Override
+  public void act(Step step, PostgresReplicationSpec spec, Nodes nodes) {
+    new PostgresAct(step, spec, nodes).run();
+  }
+
+  @Override
+  public TopologyReport report(
+      PostgresReplicationSpec spec, PostgresObservation observed, Memory memory) {
+    return new PostgresReport(new PostgresSight(spec, observed, memory)).report();
+  }
+
+  @Override
+  public Optional<PostgresReplicationSpec> specFor(
+      SetView set, Optional<PostgresReplicationSpec> current) {
+    return specFor(set, current, Memory.EMPTY);
+  }
+
+  /** A server that took over is what its set prefers from then on; nothing fails back by itself. */
+  @Override
+  public Optional<PostgresReplicationSpec> specFor(
+      SetView set, Optional<PostgresReplicationSpec> current, Memory memory) {
+    if (!PostgresEngine.replicates(set.mode()) || set.units().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Standby> members = current.map(PostgresReplicationSpec::members).orElse(List.of());
+    Predicate<String> isolated =
+        name -> members.stream().anyMatch(one -> one.isolated() && one.name().equals(name));
+    // Not in the middle of it: each change of the spec has everybody looked at anew.
+    Optional<String> chosen =
+        current
+            .map(spec -> spec.primary().name())
+            .map(wished ->
+                new SourceWish(memory)
+                    .standing(wished)
+                    .filter(_ -> memory.intent().isEmpty())
+                    .orElse(wished));
+    Endpoint primary =
+        SourceWish.preferred(
+            set,
+            chosen,
+            name ->
+                members.stream()
+                    .filter(Standby::belongs)
+                    .map(Standby::name)
+                    .filter(other -> !other.equals(name))
+                    .findFirst());
+    return Optional.of(
+        new PostgresReplicationSpec(
+            set.mode(),
+            new Users(
+                set.secret(),
+                user(set, PostgresEngine.ADMIN),
+                user(set, PostgresEngine.REPLICATION)),
+            AesKeyRef.of(set),
+            new ListedServer(primary.name(), primary.host(), primary.port()),
+            set.units().stream()
+                .filter(unit -> !unit.equals(primary))
+                .map(unit ->
+                    new Standby(unit.name(), unit.host(), unit.port(), isolated.test(unit.name())))
+                .toList(),
+            new Service(
+                set.serviceType(),
+                current.map(spec -> spec.service().maxLagSeconds()).orElse(Service.USUAL_LAG)),
+            current.map(PostgresReplicationSpec::failover).orElse(Failover.USUAL),
+            current.flatMap(PostgresReplicationSpec::promotion)));
+  }
+
+  @Override
+  public Optional<String> successor(PostgresReplicationSpec spec, String node) {
+    return SourceWish.successor(spec.members(), node);
+  }
+
+  private static String user(SetView set, Account account) {
+    return set.users().getOrDefault(account.purpose(), account.defaultUser());
+  }
+}

@@ -1,0 +1,101 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.Lagging;
+import io.upm.plugin.kit.topology.NodeReports;
+import io.upm.plugin.kit.topology.Participant;
+import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.NodeReport.Route;
+import io.upm.spi.topology.TopologyReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What users are told, and where clients are sent. Pure. */
+record PostgresReport(PostgresSight sight) {
+
+  static final String PRIMARY = "Primary";
+  static final String STANDBY = "Standby";
+
+  TopologyReport report() {
+    List<NodeReport> nodes = sight.reports(this::of);
+    Optional<String> problem =
+        NodeReports.firstProblem(nodes)
+            .or(() ->
+                sight.memory().intent().map(intent -> "a %s is under way".formatted(intent.kind())))
+            .or(() ->
+                new SourceWish(sight.memory()).isContent(sight.wished(), sight.source())
+                    ? Optional.empty()
+                    : Optional.of(sight.wished() + " is to take over"));
+    return new TopologyReport(
+        nodes, problem.isEmpty(), problem.orElse(sight.source() + " takes writes"));
+  }
+
+  private NodeReport of(Seen server) {
+    Optional<Seen> primary = sight.serving();
+    if (primary.isEmpty()) {
+      // Readers go on with what there is.
+      boolean reads =
+          server.belongs()
+              && server.isWhole()
+              && !server.isPrimary()
+              && !server.name().equals(sight.source());
+      return told(
+          server,
+          "there is no primary",
+          OptionalLong.empty(),
+          reads ? Optional.of(Route.READONLY) : Optional.empty());
+    }
+    if (server.equals(primary.get())) {
+      return told(server, unsafe(server), OptionalLong.empty(), Optional.of(Route.READWRITE));
+    }
+    if (!server.belongs()) {
+      return told(server, "", OptionalLong.empty(), Optional.empty());
+    }
+    String problem = new StandbyCare(sight, primary.get()).problem(server);
+    if (!problem.isEmpty()) {
+      return told(server, problem, OptionalLong.empty(), Optional.empty());
+    }
+    OptionalLong lag = OptionalLong.of(PostgresSight.lag(server, primary.get()));
+    Lagging lagging = sight.lagging();
+    return told(
+        server,
+        lagging.problem(server.name(), lag),
+        lag,
+        lagging.names().contains(server.name()) ? Optional.empty() : Optional.of(Route.READONLY));
+  }
+
+  private String unsafe(Seen primary) {
+    if (!sight.wantsPromise()) {
+      return "";
+    }
+    CommitQuorum known = CommitQuorum.in(sight.memory());
+    CommitQuorum wanted =
+        CommitQuorum.wanted(
+            sight, sight.members().stream().map(Participant::name).toList(), primary.name());
+    if (!primary.state().commits().durable()) {
+      return "its synchronous_commit is neither on nor remote_apply, so nobody can take over by itself";
+    }
+    if (sight.where(one -> sight.streams(one, primary)).size() < known.needed()) {
+      return "its commits wait for standbys that are away";
+    }
+    return known.equals(wanted) ? "" : "not all of its standbys acknowledge commits yet";
+  }
+
+  private NodeReport told(Seen server, String problem, OptionalLong lag, Optional<Route> route) {
+    long behind =
+        sight.serving().map(primary -> primary.wal().end()).orElse(server.wal().end())
+            - server.wal().replayed();
+    return new NodeReport(
+        server.name(),
+        server.isPrimary() ? PRIMARY : STANDBY,
+        problem.isEmpty(),
+        problem,
+        lag,
+        WalTrail.lsn(server.wal().end()),
+        route,
+        Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, behind)));
+  }
+}

@@ -1,0 +1,161 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.Lagging;
+import io.upm.plugin.kit.topology.Participant;
+import io.upm.plugin.kit.topology.Respondent;
+import io.upm.plugin.kit.topology.Survey;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.spi.topology.Memory;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The spec, one look at its servers, and what is remembered. Pure. */
+final class PostgresSight
+    extends Survey<PostgresReplicationSpec.Standby, PostgresState, PostgresSight.Seen> {
+
+  /** Fact: the identifier of the set's data. */
+  static final String SYSTEM = "system";
+
+  /** Fact: the one before an upgrade, or before the user chose other data. */
+  static final String FORMER_SYSTEM = "formerSystem";
+
+  /** Fact: the highest timeline that was given out. */
+  static final String TIMELINE = "timeline";
+
+  /** A server that answered. */
+  record Seen(PostgresReplicationSpec.Standby member, PostgresState state)
+      implements Respondent<PostgresReplicationSpec.Standby, PostgresState> {
+
+    boolean isPrimary() {
+      return state.is(Flow.WRITES);
+    }
+
+    /** Whether it still has whatever it acknowledged. */
+    boolean isWhole() {
+      return state.standing().equals(StandbyStart.whole(name()));
+    }
+
+    boolean isBlank() {
+      return state.standing().equals(StandbyStart.BLANK);
+    }
+
+    /** Whether somebody else gave it its data, as by a restore: they are never replaced unasked. */
+    boolean isStranger() {
+      return state.standing().isEmpty();
+    }
+
+    WalTrail wal() {
+      return state.wal();
+    }
+  }
+
+  private final PostgresReplicationSpec spec;
+  private final PostgresObservation seen;
+
+  PostgresSight(PostgresReplicationSpec spec, PostgresObservation seen, Memory memory) {
+    super(spec.members(), seen.servers(), seen.at(), memory, Seen::new);
+    this.spec = spec;
+    this.seen = seen;
+  }
+
+  PostgresReplicationSpec spec() {
+    return spec;
+  }
+
+  PostgresObservation seen() {
+    return seen;
+  }
+
+  PostgresSteps steps() {
+    return new PostgresSteps(spec, memory().epoch());
+  }
+
+  String wished() {
+    return spec.primary().name();
+  }
+
+  String source() {
+    return memory().source().orElse("");
+  }
+
+  int timeline() {
+    return memory().fact(TIMELINE).map(Integer::valueOf).orElse(0);
+  }
+
+  /** The remembered primary, if it takes writes, and with the data that it is remembered for. */
+  Optional<Seen> serving() {
+    return known(source())
+        .filter(Seen::isPrimary)
+        .filter(one -> one.isWhole() || (isKin(one) && one.wal().timeline() == timeline()));
+  }
+
+  /** Whether its data are a copy of the set's, of whatever age. */
+  boolean isKin(Seen server) {
+    return memory().fact(SYSTEM).filter(server.state().system()::equals).isPresent();
+  }
+
+  boolean isManaged(Seen server) {
+    return seen.managed().contains(server.name());
+  }
+
+  /** Whether it is told to receive from the remembered primary. */
+  boolean follows(Seen server) {
+    return member(source())
+        .map(source -> steps().upstream(server.name(), source))
+        .filter(server.state().intake().upstream()::equals)
+        .isPresent();
+  }
+
+  boolean streams(Seen server, Seen primary) {
+    return server.belongs()
+        && follows(server)
+        && primary.state().commits().lags().containsKey(PostgresSteps.slot(server.name()));
+  }
+
+  boolean isCurrent(Seen server, Seen primary) {
+    return streams(server, primary)
+        && primary.state().commits().current().contains(PostgresSteps.slot(server.name()));
+  }
+
+  boolean wantsPromise() {
+    return spec.isSynchronous() && members().stream().filter(Participant::belongs).count() > 1;
+  }
+
+  Optional<PostgresReplicationSpec.Promotion> demand() {
+    return spec.promotion().filter(asked -> asked.epoch() == memory().epoch());
+  }
+
+  /** The memory with that server's data as the set's; a promise doesn't hold for other data. */
+  Memory withDataOf(Seen server) {
+    if (isKin(server)) {
+      return memory()
+          .with(TIMELINE, Integer.toString(Math.max(timeline(), server.wal().timeline())));
+    }
+    return new CommitQuorum(Set.of(server.name()), 0)
+        .into(memory())
+        .with(
+            Map.of(
+                SYSTEM,
+                server.state().system(),
+                FORMER_SYSTEM,
+                memory().fact(SYSTEM).orElse(""),
+                TIMELINE,
+                Integer.toString(server.wal().timeline())));
+  }
+
+  Lagging lagging() {
+    var lags = new HashMap<String, Long>();
+    serving()
+        .ifPresent(primary ->
+            where(one -> one.isWhole() && streams(one, primary))
+                .forEach(one -> lags.put(one.name(), lag(one, primary))));
+    return Lagging.of(spec.service().maxLagSeconds(), lags, memory());
+  }
+
+  static long lag(Seen server, Seen primary) {
+    return primary.state().commits().lags().getOrDefault(PostgresSteps.slot(server.name()), 0L);
+  }
+}

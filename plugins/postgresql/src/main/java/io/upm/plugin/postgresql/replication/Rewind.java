@@ -1,0 +1,160 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.engine.ServerStart;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Turns a stopped server's data back to where they left those of the primary. The WAL after that is
+ * kept first. Until the data are consistent again a note beside them keeps the server from
+ * starting.
+ */
+record Rewind(ActionContext context, PostgresLogin primary, InstantSource clock) {
+
+  /** Of a connection string: a program ends when its server is lost. */
+  static final String BOUNDS =
+      " connect_timeout=10 keepalives_idle=10 keepalives_interval=5 keepalives_count=4";
+
+  private static final Duration CHECKPOINT = Duration.ofMinutes(15);
+  private static final Duration REPLAY = Duration.ofMinutes(30);
+
+  /** Where a page's header has the position of the page. */
+  private static final int PAGE_ADDRESS = 8;
+
+  ActionResult run() {
+    PostgresLayout layout = PostgresLayout.of(context.instance());
+    WalTrail theirs = checkpoint();
+    return FileWork.get(
+        "the data can't be rewound",
+        () -> {
+          List<Path> segments = segments(layout.data().resolve("pg_wal"));
+          int timeline = Integer.parseInt(segments.getLast().getFileName().toString(), 0, 8, 16);
+          if (timeline >= theirs.timeline()) {
+            throw PluginException.user(
+                "its timeline %d is not before the primary's".formatted(timeline));
+          }
+          Path history = segments.getLast().resolveSibling("%08X.history".formatted(timeline));
+          Map<Integer, Long> forks =
+              WalTrail.forks(Files.exists(history) ? Files.readString(history) : "");
+          long parting =
+              new WalTrail(timeline, forks, Long.MAX_VALUE, 0, 0, timeline).parting(theirs);
+          String kept = keep(segments, parting, layout.data());
+          Directories.write(StandbyStart.torn(layout), kept + "\n");
+          rewind(layout);
+          Files.delete(StandbyStart.torn(layout));
+          return new ActionResult(
+              "it is rewound to %s; the WAL that only it had, up to timeline %d, is in %s until discard-replaced"
+                  .formatted(WalTrail.lsn(parting), timeline, kept),
+              Map.of("replaced", kept, "divergedAt", WalTrail.lsn(parting)));
+        });
+  }
+
+  /** Before 16 pg_rewind takes the primary's timeline from its last checkpoint. */
+  private WalTrail checkpoint() {
+    try (var session = PostgresSession.open(primary, CHECKPOINT)) {
+      if (session.inRecovery()) {
+        throw PluginException.user("the donor is no primary");
+      }
+      session.run("CHECKPOINT");
+      return PostgresReader.read(session, false).wal();
+    } catch (SQLException e) {
+      throw PostgresFailure.unanswered(e);
+    }
+  }
+
+  private static List<Path> segments(Path wal) throws IOException {
+    try (Stream<Path> files = Files.list(wal)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("[0-9A-F]{24}"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  private String keep(List<Path> segments, long parting, Path data) throws IOException {
+    String name = DataExchange.asideName(DataExchange.REPLACED, clock.instant()) + "-wal";
+    Path kept = Files.createDirectories(data.resolveSibling(name));
+    for (Path segment : segments) {
+      long bytes = Files.size(segment);
+      long begins = WalTrail.beginning(segment.getFileName().toString(), bytes);
+      // Files that lie ready for later have the pages of their former use.
+      if (begins + bytes > parting && address(segment) == begins) {
+        Files.copy(
+            segment, kept.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    Directories.flushFiles(kept);
+    Directories.flush(kept);
+    return name;
+  }
+
+  private static long address(Path segment) throws IOException {
+    try (var in = Files.newInputStream(segment)) {
+      byte[] head =
+          Arrays.copyOf(in.readNBytes(PAGE_ADDRESS + Long.BYTES), PAGE_ADDRESS + Long.BYTES);
+      return ByteBuffer.wrap(head).order(ByteOrder.nativeOrder()).getLong(PAGE_ADDRESS);
+    }
+  }
+
+  private void rewind(PostgresLayout layout) throws IOException {
+    PostgresPrograms programs = PostgresPrograms.of(context.instance());
+    // After a crash pg_rewind has the server recover in single-user mode, which a standby refuses.
+    Files.deleteIfExists(layout.data().resolve(StandbyStart.SIGNAL));
+    ServerStart.prepare(context.instance(), context.accounts());
+    String said =
+        programs.run(
+            context.processes(),
+            "pg_rewind",
+            List.of(
+                "--target-pgdata=" + layout.data(),
+                "--source-server=" + primary.conninfo(layout.passfile()) + BOUNDS,
+                "--config-file=" + layout.configuration()),
+            "",
+            CloneStandby.LONGEST);
+    if (!Files.exists(layout.data().resolve("backup_label"))) {
+      throw PluginException.user(
+          "pg_rewind found nothing to do: " + PostgresPrograms.lastWords(said));
+    }
+    StandbyStart.copied(layout.data(), CloneStandby.streaming(context, primary));
+    // The data are consistent at a position that the primary may not have flushed yet.
+    checkpoint();
+    // Nobody could tell it whom to follow before that, as it would take no connections.
+    programs.run(
+        context.processes(),
+        "postgres",
+        List.of(
+            "-D",
+            layout.data().toString(),
+            "--config_file=" + layout.configuration(),
+            "--hot_standby=off",
+            "--logging_collector=off",
+            "--recovery_target=immediate",
+            "--recovery_target_action=shutdown",
+            "--primary_conninfo=" + CloneStandby.streaming(context, primary)),
+        "",
+        REPLAY);
+  }
+}

@@ -1,0 +1,219 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.Participant;
+import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Decision.WaitFor;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Keeps the other servers as standbys of a primary that serves. Pure. */
+record StandbyCare(PostgresSight sight, Seen primary) {
+
+  /** How much more WAL than is needed a slot on a standby may keep, so that it moves seldom. */
+  private static final long SLACK = 128 << 20;
+
+  /** Why a server can't follow with the data that it has. */
+  enum Flaw {
+    BLANK("it has no data yet", CloneStandby.Former.DELETE),
+    FOREIGN("it has the data of another database", CloneStandby.Former.KEEP),
+    DIVERGED("it has WAL that the primary has not", CloneStandby.Former.REWIND),
+    LEFT_BEHIND("the WAL that it needs is gone", CloneStandby.Former.DELETE);
+
+    private final String words;
+    private final CloneStandby.Former former;
+
+    Flaw(String words, CloneStandby.Former former) {
+      this.words = words;
+      this.former = former;
+    }
+  }
+
+  Optional<Flaw> flaw(Seen server) {
+    WalTrail wal = server.wal();
+    if (!sight.isKin(server)) {
+      return Optional.of(server.isBlank() ? Flaw.BLANK : Flaw.FOREIGN);
+    }
+    if (server.isPrimary() || !wal.leadsTo(primary.wal(), wal.replayed())) {
+      return Optional.of(Flaw.DIVERGED);
+    }
+    boolean gone =
+        server.state().is(Flow.DRAINED)
+            && wal.end() < primary.wal().oldest()
+            && !sight.streams(server, primary);
+    return gone ? Optional.of(Flaw.LEFT_BEHIND) : Optional.empty();
+  }
+
+  /** What is wrong with a server, and what comes of it; empty when nothing is. */
+  String problem(Seen server) {
+    return flaw(server)
+        .map(flaw ->
+            flaw.words + (isMended(server, flaw) ? "; it gets the data of " + primary.name() : ""))
+        .orElseGet(() ->
+            !sight.streams(server, primary)
+                ? "it does not receive from " + primary.name()
+                : !server.isWhole() ? "it is catching up" : server.state().intake().held());
+  }
+
+  Optional<Decision> step() {
+    return sight.others(primary).stream().flatMap(one -> step(one).stream()).findFirst();
+  }
+
+  private Optional<Decision> step(Seen server) {
+    if (!sight.isKin(server) || server.isPrimary()) {
+      return Optional.empty();
+    }
+    // One that has diverged would tell the primary a position of its own timeline as received.
+    if (!server.belongs() || flaw(server).equals(Optional.of(Flaw.DIVERGED))) {
+      return server.state().intake().upstream().isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              sight
+                  .steps()
+                  .fence(
+                      List.of(server), server.belongs() ? Flaw.DIVERGED.words : "it is isolated"));
+    }
+    if (!sight.follows(server)) {
+      return redirect(server);
+    }
+    return !server.isWhole() && sight.isCurrent(server, primary)
+        ? Optional.of(sight.steps().vouch(server))
+        : slots(server);
+  }
+
+  /** On an earlier timeline it may yet pass the fork, by what it receives or hasn't replayed. */
+  private Optional<Decision> redirect(Seen server) {
+    WalTrail wal = server.wal();
+    boolean stopped = server.state().intake().upstream().isEmpty();
+    boolean within =
+        server.state().is(Flow.DRAINED)
+            || (server.state().rests() && wal.leadsTo(primary.wal(), wal.end()));
+    if (wal.timeline() == primary.wal().timeline() || (stopped && within)) {
+      return Optional.of(sight.steps().follow(server, primary.name()));
+    }
+    return stopped
+        ? Optional.empty()
+        : Optional.of(
+            sight.steps().fence(List.of(server), "it follows another than " + primary.name()));
+  }
+
+  /**
+   * Each server has a slot for each other one, so that whoever takes over has their WAL. On a
+   * standby nobody reads from them: they are moved up to those of the primary.
+   */
+  Optional<Decision> slots(Seen server) {
+    Map<String, PostgresState.Slot> slots = server.state().slots();
+    var kept = new TreeMap<String, Long>();
+    var wanted = new HashSet<String>();
+    for (Participant other : sight.members()) {
+      String name = PostgresSteps.slot(other.name());
+      if (other.belongs() && !other.name().equals(server.name())) {
+        wanted.add(name);
+        PostgresState.Slot slot = slots.get(name);
+        long needed = server.isPrimary() ? 0 : needed(name, server);
+        if (slot == null
+            ? sight.known(other.name()).isPresent()
+            : !slot.spoilt() && !slot.active() && needed - slot.kept() > SLACK) {
+          kept.put(name, needed);
+        }
+      }
+    }
+    List<String> dropped =
+        slots.entrySet().stream()
+            .filter(slot ->
+                !slot.getValue().active()
+                    && (slot.getValue().spoilt() || !wanted.contains(slot.getKey())))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    return kept.isEmpty() && dropped.isEmpty()
+        ? Optional.empty()
+        : Optional.of(sight.steps().slots(server, kept, dropped));
+  }
+
+  private long needed(String slot, Seen server) {
+    PostgresState.Slot original = primary.state().slots().get(slot);
+    return Math.min(server.wal().replayed(), original == null ? Long.MAX_VALUE : original.kept());
+  }
+
+  Optional<Decision> call() {
+    return standbys()
+        .flatMap(one -> call(one).stream())
+        .findFirst()
+        .or(() ->
+            sight.unknown().stream()
+                .filter(sight.seen().torn()::contains)
+                .findFirst()
+                .map(name ->
+                    sight
+                        .steps()
+                        .refill(
+                            name,
+                            primary.state().life(),
+                            primary,
+                            CloneStandby.Former.KEEP,
+                            "its rewind was interrupted")));
+  }
+
+  private Optional<Decision> call(Seen server) {
+    Optional<Flaw> flaw = flaw(server);
+    if (flaw.isPresent()) {
+      return flaw.filter(one -> isMended(server, one))
+          .map(one ->
+              sight
+                  .steps()
+                  .refill(server.name(), server.state().life(), primary, one.former, one.words));
+    }
+    PostgresState.Capacity own = server.state().capacity();
+    PostgresState.Capacity needed = primary.state().capacity();
+    boolean paused =
+        !server.state().intake().held().isEmpty() && needed.exceeds(own, needed.values().keySet());
+    boolean spare =
+        own.exceeds(needed, own.raised())
+            && PostgresSight.lag(server, primary) == 0
+            && sight.unknown().isEmpty()
+            && standbys().allMatch(one -> sight.isCurrent(one, primary));
+    return sight.isManaged(server) && (paused || spare)
+        ? Optional.of(
+            sight.steps().restart(server, false, "it is to take the settings of the primary"))
+        : Optional.empty();
+  }
+
+  Optional<Decision> awaitUser() {
+    return standbys()
+        .filter(one -> !problem(one).isEmpty())
+        .findFirst()
+        .map(one ->
+            flaw(one).isEmpty()
+                ? new WaitFor(
+                    "%s is a standby like any other; %s".formatted(one.name(), problem(one)),
+                    sight.at().plusSeconds(1),
+                    "if this lasts, its log says why")
+                : sight.waitFor(
+                    "%s has the data of %s; %s".formatted(one.name(), primary.name(), problem(one)),
+                    sight.isManaged(one)
+                        ? "upm rebuild %s replaces its data; upm promote --to %<s --accept-data-loss has them replace all others"
+                            .formatted(one.name())
+                        : "fill it with pg_basebackup or pg_rewind, and start it with standby.signal"));
+  }
+
+  /** Whether its data are replaced unasked: only those that UPM gave it, for this very set. */
+  private boolean isMended(Seen server, Flaw flaw) {
+    boolean ours =
+        flaw != Flaw.FOREIGN
+            || sight
+                .memory()
+                .fact(PostgresSight.FORMER_SYSTEM)
+                .equals(Optional.of(server.state().system()));
+    return ours && sight.isManaged(server) && !server.isStranger();
+  }
+
+  private Stream<Seen> standbys() {
+    return sight.others(primary).stream().filter(Seen::belongs);
+  }
+}

@@ -1,0 +1,360 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.kit.topology.WriteQuorum;
+import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Decision.Remember;
+import io.upm.spi.topology.Decision.WaitFor;
+import io.upm.spi.topology.Intent;
+import io.upm.spi.topology.Memory;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides while no primary serves, or another one is to. Failover, switchover and the restart of a
+ * primary all go the same way, as a server that starts is a standby. Pure.
+ *
+ * <ol>
+ *   <li>An intent raises the epoch.
+ *   <li>The standbys stop receiving, and refuse steps of earlier epochs.
+ *   <li>They are proof if the former primary is among them, or enough of the {@link CommitQuorum}.
+ *   <li>The one with the most is remembered, with a timeline that nobody has had. Left to itself a
+ *       server takes the next that it doesn't know, which a lost primary may have written on.
+ *   <li>It is promoted, and the others follow it.
+ * </ol>
+ */
+record Takeover(PostgresSight sight) {
+
+  static final String FAILOVER = "failover";
+  static final String SWITCHOVER = "switchover";
+  static final String PROMOTION = "promotion";
+  static final String RESTART = "restart";
+
+  /** Note: the life of the server that was chosen. */
+  static final String CHOSEN = "chosen";
+
+  static final Duration LIMIT = Duration.ofSeconds(60);
+
+  /** For a primary whose successor would have too few standbys to acknowledge anything. */
+  private static final Duration LAST_RESORT = Duration.ofSeconds(10);
+
+  Decision decide() {
+    Optional<Intent> intent = sight.memory().intent();
+    Optional<Decision> demanded = sight.demand().flatMap(this::obey);
+    if (demanded.isPresent() || intent.isEmpty()) {
+      return demanded.orElseGet(this::suspect);
+    }
+    if (!Set.of(FAILOVER, SWITCHOVER, PROMOTION, RESTART).contains(intent.get().kind())) {
+      return sight.awaitForeign("the " + intent.get().kind());
+    }
+    if (intent.get().notes().containsKey(CHOSEN)) {
+      return open(intent.get());
+    }
+    return sight
+        .serving()
+        .map(primary -> relieve(intent.get(), primary))
+        .orElseGet(() -> elect(intent.get()));
+  }
+
+  private Optional<Decision> obey(PostgresReplicationSpec.Promotion asked) {
+    boolean lossy = asked.acceptDataLoss();
+    // While the primary serves, only data that the user has put there are a reason.
+    return sight
+        .known(asked.to())
+        .filter(Seen::belongs)
+        .filter(one ->
+            sight.serving().isEmpty()
+                || (lossy && one.isStranger() && !one.name().equals(sight.source())))
+        .filter(one -> lossy || isProven(witnesses(), true))
+        .map(one ->
+            begin(
+                PROMOTION,
+                one.name(),
+                lossy
+                    ? Map.of(
+                        Intent.LOSS,
+                        "whatever %s has acknowledged beyond %s"
+                            .formatted(sight.source(), one.wal()))
+                    : Map.of(),
+                "the user has %s take over".formatted(one.name())));
+  }
+
+  private Decision suspect() {
+    String source = sight.source();
+    if (isBack(witnesses())) {
+      return begin(RESTART, source, Map.of(), source + " has started anew, as a standby");
+    }
+    Optional<Seen> hearer = sight.first(this::hearsSource);
+    if (hearer.isPresent()) {
+      return sight.waitFor(
+          "UPM reaches %s; %s still hears it".formatted(source, hearer.get().name()),
+          "see to the network and the password");
+    }
+    if (isProven(witnesses(), sight.spec().failover().automatic())) {
+      return begin(FAILOVER, "", Map.of(), "neither UPM nor a standby hears " + source);
+    }
+    // Those that stopped receiving in vain: the primary may be waiting for them.
+    return sight
+        .first(one ->
+            witnesses().contains(one)
+                && !sight.follows(one)
+                && one.wal().timeline() == sight.timeline())
+        .map(one -> sight.steps().follow(one, source))
+        .orElseGet(this::awaitProof);
+  }
+
+  private Decision awaitProof() {
+    WriteQuorum quorum = CommitQuorum.in(sight.memory()).of(sight.source());
+    Set<String> unheard = quorum.unheard(witnesses().stream().map(Seen::name).toList());
+    boolean provable = quorum.needed() > 0;
+    String why =
+        !provable
+            ? "it may have commits that no standby has"
+            : isProven(witnesses(), true)
+                ? "spec.failover.automatic is false"
+                : "only %s may have its last commits".formatted(String.join(", ", unheard));
+    return sight.waitFor(
+        "%s is back with its data; %s".formatted(sight.source(), why),
+        "bring it back, or choose another one: upm promote --to UNIT"
+            + (isProven(witnesses(), true) ? "" : " --accept-data-loss"));
+  }
+
+  private Decision begin(String kind, String target, Map<String, String> notes, String reason) {
+    Duration limit =
+        LIMIT.plusSeconds(kind.equals(FAILOVER) ? sight.spec().failover().patienceSeconds() : 0);
+    return new Remember(
+        sight.memory().withIntent(sight.intent(kind, target, limit, notes)), reason);
+  }
+
+  /** The primary serves: either it is to stop, or there was no need. */
+  private Decision relieve(Intent intent, Seen primary) {
+    boolean wanted =
+        switch (intent.kind()) {
+          case SWITCHOVER -> intent.target().equals(sight.wished());
+          case RESTART -> !primary.state().capacity().raised().isEmpty();
+          default ->
+              intent.notes().containsKey(Intent.LOSS)
+                  && sight.known(intent.target()).filter(Seen::isStranger).isPresent();
+        };
+    if (!wanted || isOver(intent)) {
+      return abandon(intent, primary.name() + " still takes writes");
+    }
+    return sight.isManaged(primary)
+        ? sight
+            .steps()
+            .restart(
+                primary,
+                intent.kind().equals(RESTART),
+                "a primary that shuts down hands its last WAL to its standbys")
+        : new WaitFor(
+            primary.name() + " is a standby",
+            intent.deadline(),
+            "create standby.signal in its data directory, and restart it");
+  }
+
+  private Decision elect(Intent intent) {
+    if (isOver(intent)) {
+      return abandon(intent, "no server was shown to have everything in time");
+    }
+    List<Seen> fenced = witnesses().stream().filter(this::isFenced).toList();
+    Optional<Seen> target = sight.known(intent.target());
+    if (intent.notes().containsKey(Intent.LOSS)) {
+      return target.map(this::impose).orElseGet(() -> await(intent, intent.target() + " answers"));
+    }
+    boolean byQuorum = !intent.kind().equals(RESTART) && !isEarly(intent);
+    if (!isProven(witnesses(), byQuorum)) {
+      return await(intent, "%s is back, or enough standbys have lost it".formatted(sight.source()));
+    }
+    boolean complete =
+        target.filter(one -> witnesses().contains(one) && !fenced.contains(one)).isEmpty();
+    Optional<Seen> best = fenced.stream().max(preference(intent));
+    if (complete && isProven(fenced, byQuorum) && best.filter(Seen::belongs).isPresent()) {
+      return choose(best.get(), intent, sight.withDataOf(best.get()));
+    }
+    return fence()
+        .orElseGet(() ->
+            await(
+                intent,
+                "the standbys have stopped receiving, and the one with the most is not fenced"));
+  }
+
+  /** Whether the former primary still has time: to send its last WAL, or to come back. */
+  private boolean isEarly(Intent intent) {
+    if (!intent.kind().equals(FAILOVER)) {
+      return intent.kind().equals(SWITCHOVER)
+          && sight.known(intent.target()).filter(this::hearsSource).isPresent();
+    }
+    Duration patience = Duration.ofSeconds(sight.spec().failover().patienceSeconds());
+    boolean few = witnesses().size() <= CommitQuorum.in(sight.memory()).needed();
+    return sight
+        .at()
+        .isBefore(
+            intent
+                .began()
+                .plus(few && patience.compareTo(LAST_RESORT) < 0 ? LAST_RESORT : patience));
+  }
+
+  private Comparator<Seen> preference(Intent intent) {
+    return Comparator.comparing(Seen::wal, WalTrail.ORDER)
+        .thenComparing(Seen::belongs)
+        .thenComparing(one -> one.name().equals(intent.target()))
+        .thenComparing(one -> one.name().equals(sight.source()))
+        .thenComparing(one -> one.name().equals(sight.wished()))
+        .thenComparingLong(one -> one.wal().replayed());
+  }
+
+  /** The user's choice needs no proof, but whoever can be reached is stopped first. */
+  private Decision impose(Seen target) {
+    Intent intent = sight.memory().intent().orElseThrow();
+    Memory memory = sight.withDataOf(target);
+    return PostgresDecide.closeOthers(sight, target.name())
+        .or(this::fence)
+        .orElseGet(() ->
+            choose(
+                target, intent, new CommitQuorum(CommitQuorum.in(memory).group(), 0).into(memory)));
+  }
+
+  private Optional<Decision> fence() {
+    List<Seen> open = sight.where(one -> sight.isKin(one) && !one.isPrimary() && !isStopped(one));
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            sight
+                .steps()
+                .fence(open, "the former primary is to get no commit acknowledged any more"));
+  }
+
+  /** The point without return. */
+  Decision choose(Seen server, Intent intent, Memory memory) {
+    int timeline = Integer.parseInt(memory.fact(PostgresSight.TIMELINE).orElseThrow());
+    for (Seen one : sight.where(one -> one.state().system().equals(server.state().system()))) {
+      timeline = Math.max(timeline, one.wal().newest());
+    }
+    var notes = new HashMap<>(intent.notes());
+    notes.put(CHOSEN, server.state().life());
+    sight.known().forEach(one -> notes.put("position." + one.name(), one.wal().toString()));
+    Memory next = memory;
+    if (intent.kind().equals(SWITCHOVER) && !intent.target().equals(server.name())) {
+      next =
+          ((Remember)
+                  new SourceWish(memory)
+                      .abandon(intent, server.name() + " had more WAL", sight.at()))
+              .memory();
+    } else if (!server.name().equals(sight.source())) {
+      next = new SourceWish(memory).settled(sight.wished());
+    }
+    return new Remember(
+        next.withSource(server.name())
+            .with(
+                PostgresSight.TIMELINE,
+                Integer.toString(server.isPrimary() ? timeline : timeline + 1))
+            .withIntent(
+                new Intent(
+                    intent.kind(),
+                    server.name(),
+                    memory.epoch() + 1,
+                    intent.began(),
+                    sight.at().plus(LIMIT),
+                    notes)),
+        "%s is to be the primary; it is at %s".formatted(server.name(), server.wal()));
+  }
+
+  private Decision open(Intent intent) {
+    Optional<Seen> chosen =
+        sight
+            .known(sight.source())
+            .filter(one -> one.state().life().equals(intent.notes().get(CHOSEN)));
+    if (chosen.filter(one -> !one.isPrimary()).isEmpty()) {
+      return new Remember(
+          sight.memory().withoutIntent(),
+          sight.source() + (chosen.isPresent() ? " takes writes" : " was lost while it took over"));
+    }
+    Seen server = chosen.orElseThrow();
+    List<Seen> followers =
+        sight.others(server).stream()
+            .filter(one ->
+                one.belongs()
+                    && sight.isKin(one)
+                    && !one.isStranger()
+                    && one.state().rests()
+                    && isStopped(one, sight.memory().epoch() - 1))
+            .filter(one ->
+                WalTrail.ORDER.compare(one.wal(), server.wal()) <= 0
+                    && one.wal().leadsTo(server.wal(), one.wal().end()))
+            .toList();
+    String awaited =
+        CommitQuorum.wanted(sight, CommitQuorum.in(sight.memory()).group(), server.name())
+            .setting(server.name());
+    CommitQuorum promised = CommitQuorum.in(sight.memory());
+    return sight
+        .steps()
+        .promote(
+            server,
+            sight.timeline(),
+            promised.needed() > 0 ? promised.setting(server.name()) : awaited,
+            followers);
+  }
+
+  /** At a new epoch, so that a restart that hasn't begun is called off. */
+  private Decision abandon(Intent intent, String why) {
+    Memory next = sight.memory().withEpoch(sight.memory().epoch() + 1);
+    return intent.kind().equals(SWITCHOVER)
+        ? new SourceWish(next).abandon(intent, why, sight.at())
+        : new Remember(next.withoutIntent(), "the %s ends: %s".formatted(intent.kind(), why));
+  }
+
+  /**
+   * Standbys that still have whatever they acknowledged, and weren't promoted by hand since. Blank
+   * data that are the set's are those of a first primary that was never opened.
+   */
+  private List<Seen> witnesses() {
+    return sight.where(one ->
+        sight.isKin(one)
+            && !one.isPrimary()
+            && (one.isWhole() || one.isBlank())
+            && one.wal().timeline() <= sight.timeline());
+  }
+
+  private boolean isProven(List<Seen> servers, boolean byQuorum) {
+    WriteQuorum quorum = CommitQuorum.in(sight.memory()).of(sight.source());
+    return isBack(servers)
+        || (byQuorum
+            && !servers.isEmpty()
+            && quorum.isProvenBy(servers.stream().map(Seen::name).toList()));
+  }
+
+  private boolean isBack(List<Seen> servers) {
+    return servers.stream().anyMatch(one -> one.name().equals(sight.source()));
+  }
+
+  private boolean hearsSource(Seen server) {
+    return sight.follows(server) && server.state().is(Flow.HEARS);
+  }
+
+  private boolean isFenced(Seen server) {
+    return isStopped(server) && server.state().rests();
+  }
+
+  private boolean isStopped(Seen server) {
+    return isStopped(server, sight.memory().epoch());
+  }
+
+  private static boolean isStopped(Seen server, long epoch) {
+    return server.state().epoch() >= epoch && server.state().intake().upstream().isEmpty();
+  }
+
+  private boolean isOver(Intent intent) {
+    return !sight.at().isBefore(intent.deadline());
+  }
+
+  private static Decision await(Intent intent, String predicate) {
+    return new WaitFor(predicate, intent.deadline(), "nothing needs to be done");
+  }
+}

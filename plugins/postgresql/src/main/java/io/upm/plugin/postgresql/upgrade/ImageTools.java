@@ -1,0 +1,95 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Runs any program of the image while the server is stopped, in the surroundings of PostgreSQL's.
+ *
+ * @param environment what they get beside those
+ */
+record ImageTools(Instance instance, ProcessRunner processes, Map<String, String> environment)
+    implements ProcessRunner {
+  /** A copy or an index takes as long as the data are large. */
+  private static final Duration LIMIT = Duration.ofDays(7);
+
+  ImageTools(Instance instance, ProcessRunner processes) {
+    this(instance, processes, Map.of());
+  }
+
+  @Override
+  public Result run(ProcessSpec spec, byte[] input, Duration limit) {
+    var all = new HashMap<>(spec.environment());
+    all.putAll(environment);
+    return processes.run(new ProcessSpec(spec.command(), all, spec.directory()), input, limit);
+  }
+
+  /** What it wrote; throws with its last words when it fails. */
+  String run(List<String> command) {
+    return succeeded(Path.of(command.getFirst()).getFileName().toString(), attempt(command));
+  }
+
+  Result attempt(List<String> command) {
+    return attempt(command, "");
+  }
+
+  private Result attempt(List<String> command, String input) {
+    ProcessSpec usual = PostgresPrograms.of(instance).spec("postgres", List.of());
+    var spec = new ProcessSpec(command, usual.environment(), usual.directory());
+    return run(spec, input.getBytes(StandardCharsets.UTF_8), LIMIT);
+  }
+
+  /**
+   * Runs statements in a server that no client can reach, and that waits for no replica.
+   *
+   * @param name of the database, as the server keeps it. It goes by a file, as Java spoils
+   *     arguments that aren't in the agent's own character set.
+   */
+  void alone(Server server, byte[] name, List<String> statements) throws IOException {
+    Path file = Files.write(instance.layout().run().resolve("database"), name);
+    var command = new ArrayList<>(List.of("xargs", "-0", "-a", file.toString()));
+    command.addAll(List.of(server.programs().resolve("postgres").toString(), "--single"));
+    command.addAll(List.of("-D", server.data().toString(), "--config_file=" + server.settings()));
+    command.addAll(
+        List.of("--exit_on_error=on", "--search_path=pg_catalog", "--statement_timeout=0"));
+    command.addAll(List.of("--default_transaction_read_only=off", "--log_checkpoints=off"));
+    command.addAll(List.of("--log_min_error_statement=panic", "--"));
+    String lines =
+        statements.stream().map(one -> one.replace('\n', ' ') + "\n").collect(Collectors.joining());
+    succeeded("database " + new String(name, StandardCharsets.UTF_8), attempt(command, lines));
+  }
+
+  /** The one column of a query, which is of type bytea; as {@link #alone}. */
+  List<byte[]> ask(Server server, byte[] name, String query) throws IOException {
+    Path answer = instance.layout().run().resolve("answer");
+    String copy = "COPY (SELECT encode(one, 'hex') FROM (%s) asked(one)) TO %s";
+    alone(server, name, List.of(copy.formatted(query, Quoted.literal(answer.toString()))));
+    return Files.readAllLines(answer).stream().map(HexFormat.of()::parseHex).toList();
+  }
+
+  /** A data directory, with the folder of its programs and the file of its settings. */
+  record Server(Path programs, Path data, Path settings) {}
+
+  private static String succeeded(String what, Result result) {
+    if (!result.succeeded()) {
+      String words = PostgresPrograms.lastWords(result.output().replace("backend> ", ""));
+      throw PluginException.retryable(what + ": " + words, null);
+    }
+    return result.output();
+  }
+}

@@ -1,0 +1,253 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes data of the instance's series out of a former one's, beside them. They take their place
+ * when each database has worked with the unit's own settings. pg_upgrade's hard links are not used:
+ * the new server's first start would spoil the former data.
+ */
+final class MajorUpgrade {
+  private static final Logger LOG = LoggerFactory.getLogger(MajorUpgrade.class);
+
+  /** In new data: the digests of their control file and of the former one's when they were made. */
+  private static final String UNSERVED = "upm_unserved";
+
+  /** Above all files. WAL of the former life is kept for its archive, and nothing is sent. */
+  private static final String PRIVATE =
+      "-c config_file='%s' -c hba_file='%s' -c ssl=off -c synchronous_standby_names="
+          + " -c archive_command= -c archive_library= -c default_transaction_read_only=off"
+          + " -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0";
+
+  private static final String EXTENSIONS =
+      "SELECT format('ALTER EXTENSION %I UPDATE', name) FROM pg_available_extensions"
+          + " WHERE installed_version <> default_version";
+
+  private final Instance instance;
+  private final ImageTools tools;
+  private final InstantSource clock;
+  private final PostgresLayout layout;
+  private final Preparation preparation;
+  private final Path programs;
+  private final Path sockets;
+
+  MajorUpgrade(ImageTools tools, InstantSource clock) {
+    this.instance = tools.instance();
+    this.tools = tools;
+    this.clock = clock;
+    this.layout = PostgresLayout.of(instance);
+    this.preparation = new Preparation(instance);
+    this.programs = PostgresPrograms.of(instance).folder();
+    this.sockets = instance.layout().run().resolve("upgrade");
+  }
+
+  /** Whether files can be copied without taking room. */
+  static boolean clones(ImageTools tools) throws IOException {
+    Path trial = tools.instance().layout().data().resolve(Preparation.FOLDERS + "trial");
+    Path file = PostgresLayout.of(tools.instance()).data().resolve("PG_VERSION");
+    try {
+      return tools
+          .attempt(List.of("cp", "--reflink=always", file.toString(), trial.toString()))
+          .succeeded();
+    } finally {
+      Files.deleteIfExists(trial);
+    }
+  }
+
+  void run() throws IOException {
+    stopLeftover();
+    LOG.info("the data are upgraded to PostgreSQL {}", instance.version());
+    ActionResult result =
+        layout
+            .exchange()
+            .replace(
+                DataExchange.REPLACED,
+                0,
+                clock,
+                (made, staging) -> {
+                  convert(made, staging);
+                  prove(made);
+                  Directories.write(
+                      made.resolve(UNSERVED), digest(made) + "\n" + digest(layout.data()) + "\n");
+                  return new ActionResult("the data are upgraded", Map.of());
+                });
+    LOG.info("{}", result.message());
+  }
+
+  private void convert(Path made, Path staging) throws IOException {
+    ImageTools both = preparation.tools(staging, tools.processes());
+    Path former = settings(staging.resolve("former.conf"), preparation.settings(), true);
+    Path later =
+        settings(staging.resolve("later.conf"), SettingsFile.read(layout.configuration()), false);
+    Path hba = Files.writeString(staging.resolve("hba.conf"), "local all all trust\n");
+    // It recovers, if the server was killed; pg_upgrade takes only data that were shut down.
+    both.alone(
+        new ImageTools.Server(preparation.programs(), layout.data(), former),
+        PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8),
+        List.of());
+    initdb(
+        made,
+        new PostgresPrograms(instance, preparation.programs()).controlData(both, layout.data()));
+    Files.createDirectories(
+        sockets,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    // It leaves scripts where it runs, one of which deletes what is then the upgraded data.
+    var command =
+        new ArrayList<>(List.of("env", "-C", staging.toString(), programs + "/pg_upgrade"));
+    command.addAll(List.of("-b", preparation.programs().toString(), "-B", programs.toString()));
+    command.addAll(List.of("-d", layout.data().toString(), "-D", made.toString(), "--no-sync"));
+    command.addAll(
+        List.of("-o", PRIVATE.formatted(former, hba), "-O", PRIVATE.formatted(later, hba)));
+    command.addAll(List.of("-U", preparation.noted("superuser"), "-s", sockets.toString()));
+    command.addAll(clones(tools) ? List.of("--clone") : List.of());
+    ProcessRunner.Result result = both.attempt(command);
+    stopLeftover();
+    if (!result.succeeded()) {
+      LOG.warn("pg_upgrade said:\n{}", result.output());
+      throw PluginException.user("pg_upgrade failed: " + reasons(result.output(), made));
+    }
+    Path altered = layout.data().resolve("postgresql.auto.conf");
+    if (Files.exists(altered)) {
+      Files.copy(altered, made.resolve(altered.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private static Path settings(Path file, Map<String, String> rendered, boolean keepsWal) {
+    var settings = new HashMap<>(rendered);
+    // The former programs may look for time zones in a folder that went with their image.
+    settings.keySet().removeAll(Set.of("TimeZone", "log_timezone"));
+    settings.put(
+        "archive_mode", keepsWal && !"minimal".equals(rendered.get("wal_level")) ? "on" : "off");
+    SettingsFile.write(file, settings);
+    return file;
+  }
+
+  /** Encoding and locale come with the databases; these three have to be the same beforehand. */
+  private void initdb(Path made, Map<String, String> control) {
+    var command =
+        new ArrayList<>(List.of(programs.resolve("initdb").toString(), "-D", made.toString()));
+    command.addAll(List.of("-U", preparation.noted("superuser"), "--auth=reject", "--no-sync"));
+    long segment = Long.parseLong(control.getOrDefault("Bytes per WAL segment", "0"));
+    command.addAll(List.of("--encoding=UTF8", "--locale=C", "--wal-segsize=" + (segment >> 20)));
+    if (!"0".equals(control.get("Data page checksum version"))) {
+      command.add("--data-checksums");
+    } else if (PostgresEngine.major(instance) >= 18) {
+      command.add("--no-data-checksums");
+    }
+    tools.run(command);
+  }
+
+  /** Its output names the check that failed, and files with the reasons; these go with the data. */
+  private static String reasons(String output, Path made) throws IOException {
+    var reasons = new LinkedHashSet<String>();
+    output.lines().filter(line -> line.endsWith(" fatal")).forEach(reasons::add);
+    try (Stream<Path> all = Files.walk(made)) {
+      for (Path file :
+          all.filter(one -> one.toString().matches(".*pg_upgrade_output.*\\.(txt|log)"))
+              .sorted()
+              .toList()) {
+        new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> file.toString().endsWith(".txt") || line.matches(".*(ERROR|FATAL): .*"))
+            .limit(4)
+            .forEach(reasons::add);
+      }
+    }
+    return reasons.isEmpty()
+        ? PostgresPrograms.lastWords(output)
+        : reasons.stream().limit(6).collect(Collectors.joining("; ")).replaceAll("\\s+", " ");
+  }
+
+  /** Statistics are no reason to give up, and without them the first queries are slow. */
+  private void prove(Path made) throws IOException {
+    var server = new ImageTools.Server(programs, made, layout.configuration());
+    SortRules present = SortRules.present(tools);
+    present.rebuild(SortRules.of(layout.data()).orElse(SortRules.UNKNOWN), tools, server);
+    for (byte[] database : SortRules.databases(tools, server)) {
+      tools.alone(
+          server,
+          database,
+          List.of(SortRules.each(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
+    }
+  }
+
+  /** pg_upgrade's servers outlive it when it is killed. The folder is empty in a new container. */
+  private void stopLeftover() throws IOException {
+    Path lock = sockets.resolve(".s.PGSQL.50432.lock");
+    if (Files.exists(lock)) {
+      String data = Files.readAllLines(lock).get(1);
+      tools.attempt(
+          List.of(programs.resolve("pg_ctl").toString(), "stop", "-D", data, "-m", "fast"));
+      Files.deleteIfExists(lock);
+    }
+  }
+
+  /**
+   * Puts the former data back, if no server has started with the upgraded ones: it writes its
+   * control file before it lets anybody in. They are linked, so that a crash leaves them whole.
+   */
+  boolean undo() throws IOException {
+    Path note = layout.data().resolve(UNSERVED);
+    List<String> digests = Files.exists(note) ? Files.readAllLines(note) : List.of();
+    if (digests.size() != 2 || !digests.getFirst().equals(digest(layout.data()))) {
+      return false;
+    }
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(instance.layout().data(), DataExchange.REPLACED + "*")) {
+      for (Path aside : all) {
+        Path former = aside.resolve(layout.data().getFileName());
+        if (digest(former).equals(digests.getLast())) {
+          layout
+              .exchange()
+              .replace(
+                  DataExchange.REPLACED,
+                  0,
+                  clock,
+                  (made, _) -> {
+                    tools.run(List.of("cp", "-al", former.toString(), made.toString()));
+                    return new ActionResult("the former data are back", Map.of());
+                  });
+          Directories.delete(aside);
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static String digest(Path data) throws IOException {
+    Path control = data.resolve("global/pg_control");
+    return Files.exists(control)
+        ? UUID.nameUUIDFromBytes(Files.readAllBytes(control)).toString()
+        : "";
+  }
+}

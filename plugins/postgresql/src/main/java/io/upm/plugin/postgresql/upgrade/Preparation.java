@@ -1,0 +1,159 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a server leaves on its volume for the image that comes after it. An image has the programs
+ * of one series, and pg_upgrade needs those of two, so the former ones are among it. They find
+ * their other files wherever they lie, as long as the folders keep their places to each other.
+ */
+public record Preparation(Instance instance) {
+  /** How the names of its folders begin; {@code discard-replaced} takes a preparation back. */
+  public static final String FOLDERS = "upgrade-";
+
+  private static final List<String> PROGRAMS =
+      List.of("postgres", "pg_ctl", "pg_controldata", "pg_resetwal");
+  private static final Pattern LIBRARY = Pattern.compile("(\\S+) => (/\\S+|not found)");
+  private static final String NOTE = "note";
+  private static final String LIBRARIES = "libraries";
+
+  /** Adds to a primary's health what it is ready for; that lets {@code spec.version} go there. */
+  public Health tell(Health health) {
+    return Optional.of(health)
+        .filter(one -> one.role().equals("primary"))
+        .flatMap(_ -> version())
+        .map(version -> health.withFact(Health.PREPARED_FOR, version))
+        .orElse(health);
+  }
+
+  private Optional<String> version() {
+    return Optional.ofNullable(SettingsFile.read(folder().resolve(NOTE)).get("version"));
+  }
+
+  boolean isForThisVersion() {
+    return version().equals(Optional.of(instance.version().toString()));
+  }
+
+  String noted(String name) {
+    return SettingsFile.read(folder().resolve(NOTE)).getOrDefault(name, "");
+  }
+
+  /** The settings that the former series ran with. */
+  Map<String, String> settings() {
+    return SettingsFile.read(folder().resolve(PostgresLayout.MAIN));
+  }
+
+  /** Makes it, all or nothing. The note has {@code version}, and the folders of pg_config. */
+  void make(Map<String, String> note, boolean withPrograms, ProcessRunner processes)
+      throws IOException {
+    discard();
+    try (StagingFolder staging = StagingFolder.make(instance.layout().data(), FOLDERS)) {
+      Path made = Files.createDirectory(staging.path().resolve("made"));
+      if (withPrograms) {
+        copyPrograms(note, made, new ImageTools(instance, processes));
+      }
+      Files.copy(PostgresLayout.of(instance).configuration(), made.resolve(PostgresLayout.MAIN));
+      SettingsFile.write(made.resolve(NOTE), note);
+      Directories.flushFiles(made);
+      Directories.flushAll(made);
+      Files.move(made, folder(), StandardCopyOption.ATOMIC_MOVE);
+      Directories.flush(instance.layout().data());
+    }
+  }
+
+  private static void copyPrograms(Map<String, String> note, Path made, ImageTools tools)
+      throws IOException {
+    String modules = note.getOrDefault("pkglibdir", "");
+    var copy = new ArrayList<>(List.of("cp", "-R", "--parents", "-t", made.toString(), modules));
+    copy.add(note.getOrDefault("sharedir", ""));
+    PROGRAMS.forEach(program -> copy.add(note.get("bindir") + "/" + program));
+    tools.run(copy);
+    // The compiler for queries is larger than all the rest, and pg_upgrade does without it.
+    Path copied = Path.of(made + modules);
+    Directories.deleteAll(copied, "bitcode");
+    Directories.deleteAll(copied, "llvmjit");
+    Path libraries = Files.createDirectory(made.resolve(LIBRARIES));
+    var more = new ArrayList<>(List.of("cp", "-L", "-t", libraries.toString()));
+    libraries(made, note, tools).values().stream()
+        .filter(path -> path.startsWith("/") && !path.startsWith(made.toString()))
+        .forEach(more::add);
+    tools.run(more);
+  }
+
+  /** Where the loader finds what programs and modules need, by the names that they ask for. */
+  private static Map<String, String> libraries(
+      Path root, Map<String, String> note, ImageTools tools) throws IOException {
+    var files = new ArrayList<String>();
+    PROGRAMS.forEach(program -> files.add(root + note.get("bindir") + "/" + program));
+    var found = new TreeMap<String, String>();
+    try (Stream<Path> all = Files.list(Path.of(root + note.get("pkglibdir")))) {
+      all.filter(file -> file.toString().endsWith(".so") && !Files.isSymbolicLink(file))
+          .map(Path::toString)
+          .forEach(files::add);
+    }
+    // Only the last 64 KiB of an output are kept.
+    for (int from = 0; from < files.size(); from += 20) {
+      var some = new ArrayList<>(List.of("ldd"));
+      some.addAll(files.subList(from, Math.min(from + 20, files.size())));
+      LIBRARY
+          .matcher(tools.attempt(some).output())
+          .results()
+          .forEach(line -> found.put(line.group(1), line.group(2)));
+    }
+    return found;
+  }
+
+  /** Folder of the former programs. */
+  Path programs() {
+    return Path.of(folder() + noted("bindir"));
+  }
+
+  /**
+   * Tools with which the former programs run in this image. They get only those of their libraries
+   * that it lacks: the others, the C library first of all, must be the ones that its loader fits.
+   */
+  ImageTools tools(Path staging, ProcessRunner processes) throws IOException {
+    Path lent = Files.createDirectory(staging.resolve(LIBRARIES));
+    var tools = new ImageTools(instance, processes, Map.of("LD_LIBRARY_PATH", lent.toString()));
+    Map<String, String> note = SettingsFile.read(folder().resolve(NOTE));
+    for (boolean more = true; more; ) {
+      more = false;
+      for (Map.Entry<String, String> each : libraries(folder(), note, tools).entrySet()) {
+        Path kept = folder().resolve(LIBRARIES).resolve(each.getKey());
+        Path link = lent.resolve(each.getKey());
+        if (!each.getValue().startsWith("/") && Files.exists(kept) && !Files.exists(link)) {
+          Files.createSymbolicLink(link, kept);
+          more = true;
+        }
+      }
+    }
+    return tools;
+  }
+
+  /** The note goes first, so that half of it is never taken for all. */
+  void discard() throws IOException {
+    Files.deleteIfExists(folder().resolve(NOTE));
+    Directories.delete(folder());
+  }
+
+  private Path folder() {
+    return instance.layout().data().resolve(FOLDERS + "prepared");
+  }
+}

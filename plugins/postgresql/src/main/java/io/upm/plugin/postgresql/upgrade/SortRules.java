@@ -1,0 +1,149 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The libraries that sort texts: the C library and ICU. An index that was built with other ones
+ * misses rows without a word. The server's own versions of collations won't do as a witness, since
+ * it only warns, and pg_upgrade forgets most of them. So the data have a note, as do their copies.
+ *
+ * @param libc as {@code getconf} says it; {@link #UNKNOWN} while indexes are being rebuilt
+ * @param icu its major version
+ */
+record SortRules(String libc, String icu) {
+  static final String NOTE = "upm_sort_rules";
+  static final SortRules UNKNOWN = new SortRules("unknown", "unknown");
+
+  private static final Logger LOG = LoggerFactory.getLogger(SortRules.class);
+  private static final Pattern ICU = Pattern.compile("libicuuc\\.so\\.(\\d+)");
+
+  /**
+   * Indexes that sort by a provider in the list. Expressions, jsonb and rows compare texts by the
+   * database's collation (100) without naming it.
+   */
+  private static final String INDEXES =
+      """
+      WITH changed AS (SELECT array_agg(c.oid) AS ids FROM pg_collation c, pg_database d,
+        LATERAL (SELECT CASE c.oid WHEN 100 THEN datlocprovider ELSE collprovider END::text AS provider,
+          CASE c.oid WHEN 100 THEN datcollate ELSE collcollate END AS locale) l
+        WHERE datname = current_database() AND strpos('%s', provider) > 0
+          AND NOT (provider = 'c' AND locale ~* '^(C|POSIX|C[.].*)$'))
+      SELECT indexrelid::regclass AS name FROM pg_index JOIN pg_class r ON r.oid = indexrelid, changed
+      WHERE relkind = 'i' AND relpersistence <> 't' AND indisvalid AND (indcollation::oid[] && ids
+        OR EXISTS (SELECT FROM pg_depend WHERE classid = r.tableoid AND objid = r.oid
+          AND refclassid = 'pg_collation'::regclass AND refobjid = ANY (ids))
+        OR 100 = ANY (ids) AND (indexprs IS NOT NULL OR indpred IS NOT NULL
+          OR EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+            WHERE attrelid = r.oid AND (typtype = 'c' OR typname = 'jsonb'))))\
+      """;
+
+  private static final String REFRESH =
+      """
+      SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
+      WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
+      UNION ALL SELECT format('ALTER COLLATION %s REFRESH VERSION', oid::regcollation) FROM pg_collation
+      WHERE oid <> 100 AND (pg_collation_is_visible(oid) OR collnamespace <> 11)
+        AND collversion <> pg_collation_actual_version(oid)\
+      """;
+
+  /** Those of the image; asked once in a container. */
+  static SortRules present(ImageTools tools) throws IOException {
+    Instance instance = tools.instance();
+    Path known = instance.layout().run().resolve(NOTE + PostgresEngine.major(instance));
+    if (!Files.exists(known)) {
+      String server = PostgresPrograms.of(instance).folder().resolve("postgres").toString();
+      Matcher icu = ICU.matcher(tools.run(List.of("ldd", server)));
+      ProcessRunner.Result libc = tools.attempt(List.of("getconf", "GNU_LIBC_VERSION"));
+      var found =
+          new SortRules(
+              libc.succeeded() ? libc.output().strip() : "other",
+              icu.find() ? icu.group(1) : "none");
+      Directories.write(known, found.text());
+    }
+    return parse(Files.readString(known));
+  }
+
+  /** Those that the data were sorted by; empty for new data. */
+  static Optional<SortRules> of(Path data) throws IOException {
+    Path note = data.resolve(NOTE);
+    return Files.exists(note) ? Optional.of(parse(Files.readString(note))) : Optional.empty();
+  }
+
+  static SortRules parse(String text) {
+    List<String> lines = text.lines().toList();
+    return lines.size() < 2 ? UNKNOWN : new SortRules(lines.get(0), lines.get(1));
+  }
+
+  void note(Path data) throws IOException {
+    Directories.write(data.resolve(NOTE), text());
+  }
+
+  private String text() {
+    return libc + "\n" + icu + "\n";
+  }
+
+  /** A query for the indexes of one database that are wrong under other rules, as {@code name}. */
+  String indexes(SortRules other) {
+    return INDEXES.formatted(
+        (libc.equals(other.libc) ? "" : "c") + (icu.equals(other.icu) ? "" : "i"));
+  }
+
+  static List<byte[]> databases(ImageTools tools, ImageTools.Server server) throws IOException {
+    String query =
+        "SELECT namesend(datname) FROM pg_database WHERE datname <> 'template0' AND datconnlimit <> -2";
+    return tools.ask(server, PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8), query);
+  }
+
+  /**
+   * Names and rebuilds what was sorted by former rules. Should that be interrupted, some indexes
+   * have the one order and some the other, so whichever image comes next rebuilds all.
+   */
+  void rebuild(SortRules former, ImageTools tools, ImageTools.Server server) throws IOException {
+    for (byte[] database : databases(tools, server)) {
+      String query =
+          "SELECT textsend(name::oid || ' ' || name) FROM (%s) i".formatted(indexes(former));
+      var statements = new ArrayList<>(List.of("SET search_path = pg_catalog, public"));
+      for (byte[] row : tools.ask(server, database, query)) {
+        String[] index = new String(row, StandardCharsets.UTF_8).split(" ", 2);
+        LOG.warn(
+            "index {} of database {} is rebuilt: it was sorted with {}, and this image has {}",
+            index[1],
+            new String(database, StandardCharsets.UTF_8),
+            former,
+            this);
+        statements.add(each("SELECT 'REINDEX INDEX ' || %s::regclass".formatted(index[0])));
+      }
+      statements.addAll(List.of("SET search_path = pg_catalog", each(REFRESH)));
+      UNKNOWN.note(server.data());
+      tools.alone(server, database, statements);
+    }
+    note(server.data());
+  }
+
+  /** A statement that runs those which a query gives. */
+  static String each(String query) {
+    return "DO $$DECLARE one text; BEGIN FOR one IN %s LOOP EXECUTE one; END LOOP; END$$"
+        .formatted(query);
+  }
+
+  @Override
+  public String toString() {
+    return libc + " and ICU " + icu;
+  }
+}

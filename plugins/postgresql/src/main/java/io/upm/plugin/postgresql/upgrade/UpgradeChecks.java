@@ -1,0 +1,136 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What would stop pg_upgrade, or be lost by it, asked of the server that still serves. Its own
+ * checks need the later series' programs, which come only with the next Pod; it repeats them there.
+ */
+final class UpgradeChecks {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final int NAMED = 8;
+
+  /** The extensions of the official image that all series have. */
+  private static final String CONTRIB =
+      """
+      amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn earthdistance \
+      file_fdw fuzzystrmatch hstore insert_username intagg intarray isn lo ltree moddatetime pageinspect \
+      pg_buffercache pg_freespacemap pg_prewarm pg_stat_statements pg_surgery pg_trgm pg_visibility \
+      pg_walinspect pgcrypto pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc \
+      tcn tsm_system_rows tsm_system_time unaccent uuid-ossp xml2\
+      """;
+
+  /** Types whose stored values mean something else afterwards; aclitem has another form from 16. */
+  private static final String COLUMNS =
+      """
+      SELECT attrelid::regclass || '.' || quote_ident(attname) AS name FROM pg_attribute
+      JOIN pg_class r ON r.oid = attrelid JOIN pg_type t ON t.oid = atttypid
+      WHERE r.oid >= 16384 AND relkind IN ('r', 'm') AND NOT attisdropped AND t.oid < 16384 AND
+        (typname ~ '^_?reg(collation|config|dictionary|namespace|oper|operator|proc|procedure)$'
+        OR typname ~ '^_?aclitem$' AND current_setting('server_version_num')::int < 160000)\
+      """;
+
+  private static final String SUBSCRIPTIONS =
+      """
+      SELECT subname AS name FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
+      WHERE datname = current_database() AND current_setting('server_version_num')::int < 170000\
+      """;
+
+  private UpgradeChecks() {}
+
+  /**
+   * One sentence for each obstacle.
+   *
+   * @param promised extensions that the user says the later image has, between commas
+   */
+  static List<String> obstacles(PostgresLogin login, int major, String promised)
+      throws SQLException {
+    String known =
+        CONTRIB + (major < 17 ? " adminpack old_snapshot " : " ") + promised.replace(',', ' ');
+    String extensions =
+        "SELECT extname AS name FROM pg_extension WHERE extname <> ALL (regexp_split_to_array(%s, '\\s+'))";
+    var found = new ArrayList<String>();
+    add(
+        found,
+        "the official image of %d lacks the extensions %%s: drop them, or name them in the parameter extensions if your image has them"
+            .formatted(major),
+        everywhere(login, extensions.formatted(Quoted.literal(known))));
+    add(
+        found,
+        "pg_upgrade can't take over the columns %s: give them the type text",
+        everywhere(login, COLUMNS));
+    add(
+        found,
+        "the subscriptions %s would forget how far they are, as pg_upgrade keeps that only from 17 on: drop them, and make them anew afterwards",
+        everywhere(login, SUBSCRIPTIONS));
+    found.addAll(ofTheServer(login));
+    return found;
+  }
+
+  private static List<String> ofTheServer(PostgresLogin login) throws SQLException {
+    var found = new ArrayList<String>();
+    try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
+      add(
+          found,
+          "the transactions %s are prepared: commit them, or roll them back",
+          names(session, "SELECT gid AS name FROM pg_prepared_xacts"));
+      add(
+          found,
+          "the databases %s take no connections: allow them, or drop them",
+          names(
+              session,
+              "SELECT datname AS name FROM pg_database WHERE datname <> 'template0' AND (NOT datallowconn OR datconnlimit = -2)"));
+      add(
+          found,
+          "the tablespaces %s are outside of the data directory: move their tables, and drop them",
+          names(session, "SELECT spcname AS name FROM pg_tablespace WHERE oid >= 16384"));
+      add(
+          found,
+          "the logical slots %s would be lost, as pg_upgrade keeps them only from 17 on: drop them when they are read to their end",
+          names(
+              session,
+              "SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND current_setting('server_version_num')::int < 170000"));
+    }
+    return found;
+  }
+
+  private static void add(List<String> found, String sentence, List<String> names) {
+    if (!names.isEmpty()) {
+      found.add(sentence.formatted(some(names)));
+    }
+  }
+
+  /** The column {@code name} of a query in all databases, each with its database. */
+  static List<String> everywhere(PostgresLogin login, String query) throws SQLException {
+    List<String> databases;
+    try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
+      databases =
+          names(
+              session,
+              "SELECT datname AS name FROM pg_database WHERE datallowconn AND datconnlimit <> -2");
+    }
+    var all = new ArrayList<String>();
+    for (String database : databases) {
+      try (PostgresSession session = PostgresSession.open(login.in(database), LIMIT)) {
+        names(session, query).forEach(name -> all.add(name + " in " + database));
+      }
+    }
+    return all;
+  }
+
+  private static List<String> names(PostgresSession session, String query) throws SQLException {
+    return session.rows(query).stream().map(row -> row.getOrDefault("name", "")).sorted().toList();
+  }
+
+  /** As many as fit into a sentence. */
+  static String some(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+        + (names.size() > NAMED ? " and %d more".formatted(names.size() - NAMED) : "");
+  }
+}

@@ -1,0 +1,18 @@
+package io.upm.plugin.postgresql;
+
+import io.upm.spi.EnginePlugin;
+import io.upm.testkit.PackageContract;
+import java.util.List;
+
+/** That part of the contract which takes the plugin's zip. */
+class PostgresPackageIT implements PackageContract {
+  @Override
+  public EnginePlugin plugin() {
+    return new PostgresPlugin();
+  }
+
+  @Override
+  public List<String> documentedManifests() {
+    return List.of(PostgresContractTest.MANIFEST);
+  }
+}

@@ -1,0 +1,45 @@
+package io.upm.plugin.postgresql.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DeclaredNamesTest {
+  @Test
+  void readsListsAsPeopleWriteThem() {
+    assertThat(DeclaredNames.list("f", " sales,Two Words , \"a,\"\"b\"\" \",,uuid-ossp,sales,\n"))
+        .containsExactly("sales", "Two Words", "a,\"b\" ", "uuid-ossp");
+    assertThat(DeclaredNames.list("f", "")).isEmpty();
+    assertThatThrownBy(() -> DeclaredNames.list("options.schemas", "a, \"b"))
+        .hasMessageStartingWith("spec.options.schemas: \"a, \"b\" is not allowed: names between");
+  }
+
+  @Test
+  void countsBytesAndNotLetters() {
+    assertThat(DeclaredNames.checked("name", "ü".repeat(31) + "a")).hasSize(32);
+    assertThatThrownBy(() -> DeclaredNames.checked("name", "ü".repeat(32)))
+        .hasMessageEndingWith("at most 63 bytes in UTF-8");
+  }
+
+  @Test
+  void leavesTheServersOwnNamesAlone() {
+    assertThat(List.of("pg_monitor", "public", "none", "upm:ALL:shop", ""))
+        .noneMatch(name -> name.matches(DeclaredNames.ROLE));
+    assertThat(List.of("PUBLIC", "publicity", "a-b", "none\n"))
+        .allMatch(name -> name.matches(DeclaredNames.ROLE));
+    assertThat(List.of("postgres", "template0", "template1"))
+        .noneMatch(name -> name.matches(DeclaredNames.DATABASE));
+  }
+
+  @Test
+  void longNamesThatBeginAlikeHaveCarriersOfTheirOwn() {
+    assertThat(
+            Stream.of("a", "b")
+                .map(end -> Carriers.of(DatabasePrivilege.REFERENCES, "x".repeat(62) + end)))
+        .doesNotHaveDuplicates()
+        .allMatch(DeclaredNames::fits);
+  }
+}

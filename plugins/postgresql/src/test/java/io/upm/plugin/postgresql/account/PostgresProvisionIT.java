@@ -1,0 +1,268 @@
+package io.upm.plugin.postgresql.account;
+
+import static io.upm.plugin.postgresql.account.DatabasePrivilege.ALL;
+import static io.upm.plugin.postgresql.account.DatabasePrivilege.INSERT;
+import static io.upm.plugin.postgresql.account.DatabasePrivilege.SELECT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.plugin.postgresql.account.ApplyPostgresUser.Grant;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.spi.Password;
+import io.upm.testkit.engine.BenchContext;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Declared databases and users at a real server; each test has names of its own. */
+@Tag("side-by-side")
+@ParameterizedClass(allowZeroInvocations = true)
+@MethodSource("images")
+@SuppressWarnings("NullAway.Init")
+class PostgresProvisionIT {
+  private static final String PASSWORD = "it's a \\secret? ü";
+  private static PostgresUnit unit;
+
+  @Parameter String image;
+
+  static List<String> images() {
+    return PostgresUnit.IMAGES.oldestUnlessLong();
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void start(String image) {
+    unit = new PostgresUnit(image);
+    unit.start()
+        .sql(
+            "ALTER ROLE ALL SET log_statement = 'all'",
+            "ALTER ROLE ALL SET log_min_duration_statement = 0");
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stop() {
+    unit.close();
+  }
+
+  @Test
+  void grantsWaitForTheirDatabaseAndCoverWhatIsMadeLater() throws SQLException {
+    user("clerk", new Grant("shop", List.of(SELECT, INSERT)));
+    user("builder", new Grant("shop", List.of(ALL)));
+    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("is made");
+    user("shop-owner");
+    user("stranger");
+
+    as("shop-owner", "shop", "CREATE TABLE sales.orders (id serial, what text)");
+    as("builder", "shop", "CREATE SCHEMA later; CREATE TABLE later.notes (id serial)");
+    as(
+        "clerk",
+        "shop",
+        "INSERT INTO sales.orders (what) VALUES ('tea'); INSERT INTO later.notes DEFAULT VALUES");
+    assertThat(ask("clerk", "shop", "SELECT public.similarity(what, 'tea') FROM sales.orders"))
+        .isEqualTo("1");
+    assertThatThrownBy(() -> as("clerk", "shop", "DELETE FROM sales.orders"))
+        .hasMessageContaining("permission denied");
+    assertThatThrownBy(() -> as("stranger", "shop", "SELECT"))
+        .hasMessageContaining("permission denied for database");
+
+    database("shop", "shop-owner", "sales", "pg_trgm");
+    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("as it is declared");
+    assertThat(user("clerk", new Grant("shop", List.of(SELECT, INSERT))))
+        .endsWith("as it is declared");
+  }
+
+  @Test
+  void takesAwayWhatIsDeclaredNoLongerAndLeavesWhatWasMadeByHand() throws SQLException {
+    unit.sql(
+        "CREATE DATABASE old",
+        "CREATE ROLE friends",
+        "CREATE ROLE ann IN ROLE friends CONNECTION LIMIT 7");
+    try (PostgresSession inside = unit.session("old")) {
+      inside.run(
+          "CREATE TABLE public.a (x int); CREATE TABLE public.b (x int); GRANT SELECT ON public.b TO ann");
+    }
+    database("old", null, null, null);
+    apply(
+        "ann",
+        PASSWORD,
+        new ApplyPostgresUser.Options("pg_monitor, staff", null, null),
+        new Grant("old", List.of(SELECT)));
+    as("ann", "old", "TABLE public.a");
+    String roles =
+        "SELECT concat(pg_has_role('pg_monitor', 'USAGE'), pg_has_role('staff', 'USAGE'), pg_has_role('friends', 'USAGE'))";
+    assertThat(ask("ann", "old", roles)).isEqualTo("ttt");
+
+    user("ann");
+
+    assertThatThrownBy(() -> as("ann", "old", "TABLE public.a"))
+        .hasMessageContaining("permission denied for table");
+    as("ann", "old", "TABLE public.b");
+    assertThat(ask("ann", "old", roles)).isEqualTo("fft");
+    assertThat(unit.value("SELECT rolconnlimit FROM pg_roles WHERE rolname = 'ann'"))
+        .isEqualTo("7");
+  }
+
+  @Test
+  void takesAnyNameThatTheServerTakes() throws SQLException {
+    String odd = "-A \"b\"; 'c'\\ ?{d} %s $$/+ü";
+    String name = odd + "x".repeat(63 - odd.getBytes(StandardCharsets.UTF_8).length);
+    String schema = Quoted.identifier(name);
+    database(name, odd, schema, "uuid-ossp");
+    user(name, new Grant(name, List.of(ALL)));
+
+    as(name, name, "CREATE TABLE " + schema + "." + schema + " (x int)");
+    user("reader", new Grant(name, List.of(SELECT)));
+    as("reader", name, "TABLE " + schema + "." + schema);
+
+    assertThat(dropUser(name)).contains("can't log in any more");
+    unit.run("drop-database", new DropPostgresDatabase.Wanted(name));
+    assertThat(dropUser(name)).startsWith("there is no user");
+    assertThat(unit.value("SELECT count(*) FROM pg_database WHERE datname LIKE '-A%'"))
+        .isEqualTo("0");
+  }
+
+  @Test
+  void twoLoginsOfOneRoleChangeItsPasswordWithoutARefusal() throws SQLException {
+    var asOwner = new ApplyPostgresUser.Options(null, "books", "5");
+    database("books", "books", null, null);
+    apply("books-1", PASSWORD, asOwner);
+    as("books-1", "books", "CREATE TABLE public.titles (x int)");
+
+    apply("books-2", PASSWORD, asOwner);
+    as("books-1", "books", "INSERT INTO public.titles VALUES (1)");
+    assertThat(dropUser("books-1")).startsWith("there is no user");
+
+    as("books-2", "books", "ALTER TABLE public.titles ADD y int");
+    assertThat(apply("books-2", PASSWORD, asOwner)).endsWith("as it is declared");
+    user("books-2");
+    assertThat(ask("books-2", "postgres", "SELECT current_user")).isEqualTo("books-2");
+  }
+
+  @Test
+  void aNewPasswordLeavesSessionsOpenAndIsInNoLog() throws SQLException {
+    user("bob");
+    try (PostgresSession open = login("bob", "postgres", PASSWORD)) {
+      assertThat(apply("bob", "the-next-one", null)).endsWith("is changed");
+
+      assertThat(open.value("SELECT 1")).isEqualTo("1");
+    }
+    login("bob", "postgres", "the-next-one").close();
+    assertThatThrownBy(() -> as("bob", "postgres", "SELECT"))
+        .hasMessageContaining("password authentication failed");
+    assertThat(unit.box().log())
+        .contains("SELECT 1")
+        .doesNotContain("the-next-one", "\\secret?", "SCRAM-SHA-256$");
+  }
+
+  @Test
+  void dropsAUserWhoMightHaveMadeTablesAndKeepsThoseOfOneWhoHas() throws SQLException {
+    database("lab", null, null, null);
+    user("idle", new Grant("lab", List.of(ALL)));
+    user("busy", new Grant("lab", List.of(ALL)));
+    as("busy", "lab", "CREATE TABLE public.results AS SELECT 42 AS x");
+
+    assertThat(dropUser("busy")).contains("the role stays");
+    assertThat(ask("idle", "lab", "TABLE public.results")).isEqualTo("42");
+    assertThatThrownBy(() -> as("busy", "lab", "SELECT"))
+        .hasMessageContaining("authentication failed");
+    assertThat(dropUser("idle")).startsWith("there is no user");
+    assertThat(unit.value("SELECT to_regrole('idle')")).isEmpty();
+  }
+
+  @Test
+  void aDatabaseKeepsTheLocaleThatItWasMadeWith() {
+    boolean icu = !unit.value("SELECT 1 FROM pg_collation WHERE collprovider = 'i'").isEmpty();
+    String provider = icu ? "icu" : "libc";
+    String locale = icu ? "en-US" : "en_US.UTF-8";
+    var english =
+        new ApplyPostgresDatabase.Options(null, null, null, "9", "utf-8", provider, locale);
+    var wanted = new ApplyPostgresDatabase.Wanted("en", english);
+    unit.run("apply-database", wanted);
+    assertThat(unit.run("apply-database", wanted).message()).endsWith("as it is declared");
+    String found =
+        "SELECT concat(datlocprovider, datconnlimit) FROM pg_database WHERE datname = 'en'";
+    assertThat(unit.value(found)).isEqualTo(icu ? "i9" : "c9");
+
+    var french = new ApplyPostgresDatabase.Options(null, null, null, null, null, null, "fr-FR");
+    assertThatThrownBy(
+            () -> unit.run("apply-database", new ApplyPostgresDatabase.Wanted("en", french)))
+        .hasMessageStartingWith("spec.options.locale: \"fr-FR\" is not allowed: " + locale);
+  }
+
+  @Test
+  void refusesInOneSentenceAndLeavesNothingHalfMade() {
+    assertThatThrownBy(() -> database("maps", null, null, "postgis"))
+        .hasMessageStartingWith("spec.options.extensions: \"postgis\" is not allowed");
+    assertThatThrownBy(() -> user("replication")).hasMessageContaining("the UnitSet's own");
+    assertThatThrownBy(() -> dropUser("postgres")).hasMessageContaining("the UnitSet's own");
+    unit.sql("CREATE ROLE admins IN ROLE pg_read_server_files");
+    assertThatThrownBy(
+            () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null)))
+        .hasMessageStartingWith("spec.options.roles: \"admins\" is not allowed");
+    assertThat(
+            unit.value(
+                "SELECT concat(to_regrole('eve'), (SELECT oid FROM pg_database WHERE datname = 'maps'))"))
+        .isEmpty();
+  }
+
+  private static String database(
+      String name, @Nullable String owner, @Nullable String schemas, @Nullable String extensions) {
+    var options =
+        new ApplyPostgresDatabase.Options(owner, schemas, extensions, null, null, null, null);
+    return unit.run("apply-database", new ApplyPostgresDatabase.Wanted(name, options)).message();
+  }
+
+  private static String user(String name, Grant... grants) {
+    return apply(name, PASSWORD, null, grants);
+  }
+
+  private static String apply(
+      String name, String password, ApplyPostgresUser.@Nullable Options options, Grant... grants) {
+    var context =
+        new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(password));
+          }
+        };
+    return unit.run(
+            "apply-user",
+            new ApplyPostgresUser.Wanted(name, "key", List.of(grants), options, null),
+            context)
+        .message();
+  }
+
+  private static String dropUser(String name) {
+    return unit.run("drop-user", new DropPostgresUser.Wanted(name)).message();
+  }
+
+  private static PostgresSession login(String user, String database, String password)
+      throws SQLException {
+    return PostgresSession.open(
+        PostgresLogin.beside(unit.instance(), user, Password.of(password)).in(database),
+        PostgresUnit.PATIENCE);
+  }
+
+  private static void as(String user, String database, String statements) throws SQLException {
+    try (PostgresSession session = login(user, database, PASSWORD)) {
+      session.run(statements);
+    }
+  }
+
+  private static String ask(String user, String database, String query) throws SQLException {
+    try (PostgresSession session = login(user, database, PASSWORD)) {
+      return session.value(query);
+    }
+  }
+}

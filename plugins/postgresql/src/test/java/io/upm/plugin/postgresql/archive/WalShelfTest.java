@@ -1,0 +1,94 @@
+package io.upm.plugin.postgresql.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Encoding;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoredObject;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Archives of more WAL than a test can write: their manifests are all that is looked at. */
+class WalShelfTest {
+  private final Map<String, Object> manifests = new TreeMap<>();
+  private final WalShelf shelf =
+      new WalShelf(Place.of("set", "s3://backups/shop/pg/"), "life", store());
+
+  private ObjectStore store() {
+    return (ObjectStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ObjectStore.class},
+            (_, method, given) -> {
+              String prefix = (String) given[0];
+              return switch (method.getName()) {
+                case "publish" -> manifests.put(prefix + BackupManifest.NAME, given[1]);
+                case "list" ->
+                    manifests.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+                case "remove" -> manifests.keySet().removeIf(key -> key.startsWith(prefix));
+                default -> throw new UnsupportedOperationException(method.getName());
+              };
+            });
+  }
+
+  private void archive(String name, String content) {
+    var object = new StoredObject(name, 1, "", 1, content.repeat(64));
+    shelf.publish(
+        name,
+        new BackupManifest(
+            1,
+            "postgresql",
+            "17.10",
+            "wal",
+            "",
+            "",
+            "",
+            "",
+            "",
+            Map.of(),
+            Encoding.Compression.ZSTD,
+            "",
+            List.of(object)));
+  }
+
+  private WalRoute from(String lsn) {
+    return shelf.route(new BasePoint("life", 1, BasePoint.lsn(lsn), Instant.EPOCH, 16 << 20));
+  }
+
+  @Test
+  void findsAGapOfAnyLength() {
+    archive("000000010000000000000003", "a");
+    archive("000000010000000900000000", "a");
+
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("000000010000000000000004");
+  }
+
+  @Test
+  void sameFileTwiceIsOneAndAnotherReplacesNothing() {
+    archive("000000010000000000000003", "a");
+    archive("000000010000000000000003", "a");
+    assertThat(from("0/3000028").files()).isOne();
+
+    archive("000000010000000000000003", "b");
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("different WAL");
+  }
+
+  @Test
+  void removesOnlyWhatEndsBeforeTheOldestBackup() {
+    List.of("0000000100000000000000FF", "000000010000000100000000", "000000010000000100000001")
+        .forEach(name -> archive(name, "a"));
+
+    shelf.removeBefore(BasePoint.lsn("0/FFFFFFF8"));
+    assertThat(from("0/FFFFFFF8").files()).isEqualTo(3);
+
+    shelf.removeBefore(BasePoint.lsn("1/0"));
+    assertThat(from("1/0").files()).isEqualTo(2);
+    assertThat(manifests.keySet()).noneMatch(key -> key.contains("0000000100000000/"));
+  }
+}

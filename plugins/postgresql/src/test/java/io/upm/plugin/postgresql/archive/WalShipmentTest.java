@@ -1,0 +1,110 @@
+package io.upm.plugin.postgresql.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
+import io.upm.spi.store.StoredObject;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** pg_rewind empties each WAL file at once, and fills it later; its mark is there meanwhile. */
+class WalShipmentTest implements AgentContext {
+  private static final String NAME = "000000010000000000000003";
+
+  private final List<String> asked = new ArrayList<>();
+  private Runnable whileStoring = () -> {};
+  private ReadyWal ready;
+  private WalShipment shipment;
+  private Path rewinding;
+
+  @BeforeEach
+  void oneFileIsReady(@TempDir Path root) throws IOException {
+    var instance =
+        new Instance(
+            new Instance.Identity("shop", "pg", "pg-0", 0, "host"),
+            EngineVersion.parse("17.10"),
+            "",
+            new Limits(0, 0),
+            new Layout(root, root, root, Map.of()),
+            Map.of(ArchiveSettings.DESTINATION, "s3://backups/pg/"),
+            Map.of(),
+            List.of());
+    ready = ReadyWal.of(instance);
+    rewinding = PostgresLayout.of(instance).rewinding();
+    Path global = Files.createDirectories(ready.data().resolve("global"));
+    Files.write(global.resolve("pg_control"), new byte[Long.BYTES]);
+    Files.createFile(
+        Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
+    Files.writeString(ready.file(NAME), "half");
+    shipment = new WalShipment(new ArchiveSettings(instance), ready, this);
+  }
+
+  @Test
+  void waitsUntilARewindIsOver() throws IOException {
+    Files.createFile(rewinding);
+    assertThat(shipment.ship(NAME)).isFalse();
+    assertThat(asked).isEmpty();
+
+    Files.delete(rewinding);
+    assertThat(shipment.ship(NAME)).isTrue();
+    assertThat(asked).contains("publish");
+    assertThat(ready.names()).isEmpty();
+  }
+
+  @Test
+  void publishesNothingWhenARewindBeginsMeanwhile() {
+    whileStoring = () -> FileWork.run("note", () -> Files.createFile(rewinding));
+
+    assertThatThrownBy(() -> shipment.ship(NAME)).hasMessageContaining("replaced meanwhile");
+    assertThat(asked).containsExactly("put");
+    assertThat(ready.names()).containsExactly(NAME);
+  }
+
+  @Override
+  public ObjectStore store(StoreLocation location) {
+    return (ObjectStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ObjectStore.class},
+            (_, method, _) -> {
+              asked.add(method.getName());
+              whileStoring.run();
+              return new ObjectStore.Stored(new StoredObject(NAME, 4, "", 4, "a".repeat(64)), "");
+            });
+  }
+
+  @Override
+  public Clock clock() {
+    return Clock.systemUTC();
+  }
+
+  @Override
+  public ProcessRunner processes() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Accounts accounts() {
+    throw new UnsupportedOperationException();
+  }
+}

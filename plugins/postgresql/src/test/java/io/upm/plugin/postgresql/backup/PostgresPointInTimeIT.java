@@ -1,0 +1,246 @@
+package io.upm.plugin.postgresql.backup;
+
+import static io.upm.plugin.postgresql.backup.StoreBench.awaitArchived;
+import static io.upm.plugin.postgresql.backup.StoreBench.rows;
+import static io.upm.plugin.postgresql.backup.StoreBench.switchWal;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.archive.ReadyWal;
+import io.upm.plugin.postgresql.archive.WalArchiver;
+import io.upm.plugin.postgresql.client.Passfile;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.spi.action.ActionResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Backups, the archive and restores, with real servers, the real mover and a real store. */
+class PostgresPointInTimeIT {
+  @TempDir private Path directory;
+
+  static List<String> images() {
+    return PostgresUnit.IMAGES.newestUnlessLong();
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void restoreEndsAtItsTargetOrLeavesTheDataAlone(String image) throws Exception {
+    try (var bench = new StoreBench(image, directory)) {
+      PostgresUnit source = bench.archiving(bench.unit()).start();
+      source.sql("CREATE TABLE t (n int PRIMARY KEY)", "INSERT INTO t VALUES (0)");
+      Map<String, String> full = bench.backUp(source, "full");
+      source.sql("INSERT INTO t VALUES (1)");
+      String time = source.value("SELECT clock_timestamp()");
+      source.sql("INSERT INTO t VALUES (2)");
+      String lsn = source.value("SELECT pg_current_wal_lsn()");
+      String xid = source.value("INSERT INTO t VALUES (3) RETURNING pg_current_xact_id()");
+      source.sql("INSERT INTO t VALUES (4)", "SELECT pg_create_restore_point('it''s four')");
+      String middle = switchWal(source);
+      source.sql("INSERT INTO t VALUES (5)");
+      switchWal(source);
+      awaitArchived(source);
+      assertThat(bench.on("verify", source, full).values().get("walFiles")).isIn("3", "4");
+
+      PostgresUnit copy = bench.unit();
+      copy.passwords().put("postgres", "of another set");
+      List<String> points = List.of("", time, lsn, "xid:" + xid, "name:it's four", "latest");
+      for (int last = 0; last < points.size(); last++) {
+        bench.restore(copy, full, points.get(last));
+        assertThat(rows(copy.start()))
+            .as(points.get(last))
+            .isEqualTo("0,1,2,3,4,5".substring(0, 2 * last + 1));
+      }
+      assertThat(copy.run("check-data", new CheckRelations.Wanted()).values())
+          .containsOnlyKeys("relations", "pages");
+
+      assertThatThrownBy(() -> bench.restore(copy, full, "2999-01-01T00:00:00Z"))
+          .hasMessageContainingAll("last commit: ", "or latest");
+      Path object =
+          bench.files(requireNonNull(full.get("archive")), ".*/" + middle + "\\.\\w+").getFirst();
+      Files.write(object, new byte[(int) Files.size(object)]);
+      assertThatThrownBy(() -> bench.restore(copy, full, "latest")).hasMessageContaining(middle);
+      Directories.delete(
+          requireNonNull(
+              bench
+                  .files(requireNonNull(full.get("archive")), ".*/" + middle + "-.*")
+                  .getFirst()
+                  .getParent()));
+      String gap = "the WAL file " + middle + " is missing";
+      assertThatThrownBy(() -> bench.restore(copy, full, "latest")).hasMessageContaining(gap);
+      assertThatThrownBy(() -> bench.restore(copy, full, time)).hasMessageContaining(gap);
+      assertThat(rows(copy.start())).isEqualTo("0,1,2,3,4,5");
+      try (var archiver = new WalArchiver(source.agent())) {
+        archiver.follow(source.instance());
+        await()
+            .atMost(PostgresUnit.PATIENCE)
+            .until(() -> archiver.figures(source.instance()).containsKey("restorable"));
+        assertThat(archiver.figures(source.instance())).containsEntry("restorable", "0");
+        assertThat(archiver.tell(source.probe()).facts().get(WalArchiver.FACT)).contains(gap);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void replicaArchivesWhatItsLostPrimaryCouldNot(String image) throws Exception {
+    try (var bench = new StoreBench(image, directory)) {
+      PostgresUnit primary = bench.archiving(bench.unit()).start();
+      primary.sql("CREATE TABLE t (n int)", "INSERT INTO t VALUES (0)");
+      PostgresUnit replica = replica(bench.archiving(bench.unit()), primary);
+      Map<String, String> full = bench.backUp(replica, "full");
+      awaitArchived(primary);
+
+      bench.mount(primary, "secretKey", "revoked");
+      primary.sql("INSERT INTO t VALUES (1)");
+      String owed = switchWal(primary);
+      primary.sql("INSERT INTO t VALUES (2)", "CHECKPOINT");
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(primary.probe().facts().get(WalArchiver.FACT))
+                  .contains("WAL can't be archived"));
+      assertThat(ReadyWal.of(primary.instance()).names()).contains(owed);
+      await().atMost(PostgresUnit.PATIENCE).until(() -> rows(replica).equals("0,1,2"));
+      primary.kill();
+      // As the topology does: the archive then has timeline 4, and neither 2 nor 3.
+      for (String skipped : List.of("00000002.history", "00000003.history")) {
+        Files.writeString(
+            replica.layout().data().resolve("pg_wal").resolve(skipped), StandbyStart.SKIPPED);
+      }
+      replica.sql("SELECT pg_promote()", "INSERT INTO t VALUES (3)");
+      assertThat(replica.value("SELECT pg_walfile_name(pg_current_wal_lsn())"))
+          .startsWith("00000004");
+
+      // In place: its last row is in a file that only its shutdown ends.
+      ActionResult restored = bench.restore(replica, full, "latest");
+      assertThat(rows(replica.start())).isEqualTo("0,1,2,3");
+      assertThat(restored.values()).containsKey("replaced");
+
+      switchWal(replica);
+      Map<String, String> anew = bench.backUp(replica, "full");
+      assertThat(anew.get("life"))
+          .isEqualTo(restored.values().get("life"))
+          .isNotEqualTo(requireNonNull(full.get("life")));
+      awaitArchived(replica);
+      bench.on("discard-backup", replica, full);
+      assertThat(bench.files(requireNonNull(full.get("archive")), ".*")).isEmpty();
+      assertThat(bench.on("verify", replica, anew).values().get("walFiles")).isNotEqualTo("0");
+    }
+  }
+
+  private static PostgresUnit replica(PostgresUnit unit, PostgresUnit primary) {
+    unit.configure();
+    Path passwords = Passfile.write(unit.instance(), unit.agent().accounts());
+    String from =
+        "host=%s port=%d user=replication passfile=%s"
+            .formatted(primary.box().address(), primary.box().port(), passwords);
+    List<String> arguments =
+        List.of("-D", unit.layout().data().toString(), "-d", from, "-R", "-N", "-c", "fast");
+    PostgresPrograms.of(unit.instance())
+        .run(unit.box(), "pg_basebackup", arguments, "", PostgresUnit.PATIENCE);
+    return unit.start();
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void recoveryTakesTheSettingsThatTheWalAsksFor(String image) {
+    try (var bench = new StoreBench(image, directory)) {
+      PostgresUnit unit = bench.archiving(bench.unit()).start();
+      unit.sql(
+          "CREATE TABLE t (n int)",
+          "CREATE SUBSCRIPTION s CONNECTION 'host=/nowhere' PUBLICATION p WITH (connect = false)",
+          "ALTER SUBSCRIPTION s ENABLE");
+      Map<String, String> full = bench.backUp(unit, "full");
+      Map<String, String> last = full;
+      unit.sql("INSERT INTO t VALUES (0)");
+      if (PostgresEngine.major(unit.instance()) >= 17) {
+        last = bench.backUp(unit, "incremental");
+        assertThat(last).containsEntry("base", requireNonNull(full.get("backup")));
+        assertThat(Long.parseLong(last.get("bytes")))
+            .isLessThan(Long.parseLong(requireNonNull(full.get("bytes"))));
+        assertThatThrownBy(() -> bench.on("discard-backup", unit, full))
+            .hasMessageContaining(last.get("backup"));
+      } else {
+        assertThatThrownBy(() -> bench.backUp(unit, "incremental"))
+            .hasMessageContaining("full before PostgreSQL 17");
+      }
+      unit.stop();
+      unit.parameters().putAll(Map.of("max_connections", "300", "max_prepared_transactions", "5"));
+      unit.start()
+          .sql(
+              "BEGIN",
+              "INSERT INTO t VALUES (1)",
+              "PREPARE TRANSACTION 'one'",
+              "COMMIT PREPARED 'one'");
+      unit.parameters().keySet().removeAll(List.of("max_connections", "max_prepared_transactions"));
+
+      bench.restore(unit, last, "latest");
+
+      assertThat(rows(unit.start())).isEqualTo("0,1");
+      assertThat(unit.value("SHOW max_connections")).isEqualTo("100");
+      assertThat(unit.value("SELECT subenabled FROM pg_subscription")).isEqualTo("f");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void dumpBecomesANewDatabaseWholeOrNotAtAll(String image) throws Exception {
+    try (var bench = new StoreBench(image, directory)) {
+      PostgresUnit unit = bench.unit().start();
+      unit.sql(
+          "CREATE ROLE \"the-shop\"",
+          "CREATE ROLE reader",
+          "CREATE DATABASE \"a=b \"\"c\"\"\" OWNER \"the-shop\" TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'sv'");
+      try (PostgresSession session = unit.session("a=b \"c\"")) {
+        session.run(
+            "CREATE TABLE public.t AS SELECT unnest('{z,ä,a}'::text[]) w; GRANT SELECT ON public.t TO reader");
+      }
+      var wanted =
+          new DatabaseDump.Wanted(
+              StoreBench.DESTINATION, bench.endpoint(unit), null, null, "AES256", "a=b \"c\"");
+      String dump =
+          requireNonNull(
+              unit.run("logical-backup", wanted, bench.context(unit)).values().get("backup"));
+      Function<String, ActionResult> restore =
+          name ->
+              unit.run(
+                  "restore-database",
+                  new DumpRestore.Wanted(dump, bench.endpoint(unit), null, name),
+                  bench.context(unit));
+
+      assertThatThrownBy(() -> restore.apply("")).hasMessageContaining("that no database has");
+      assertThat(restore.apply("as it was?").message()).isNotBlank();
+      try (PostgresSession session = unit.session("as it was?")) {
+        assertThat(session.value("SELECT string_agg(w, '' ORDER BY w) FROM public.t"))
+            .isEqualTo("azä");
+      }
+      assertThat(
+              unit.value(
+                  "SELECT datdba::regrole || ' ' || datconnlimit FROM pg_database WHERE datname = 'as it was?'"))
+          .isEqualTo("\"the-shop\" -1");
+
+      unit.sql(
+          "DROP DATABASE \"as it was?\" WITH (FORCE)",
+          "DROP DATABASE \"a=b \"\"c\"\"\" WITH (FORCE)",
+          "DROP ROLE reader");
+      assertThatThrownBy(() -> restore.apply(""))
+          .hasMessageContaining("role \"reader\" does not exist");
+      assertThat(unit.value("SELECT count(*) FROM pg_database")).isEqualTo("3");
+      bench.on("discard-backup", unit, Map.of("backup", dump));
+      assertThat(bench.files(dump, ".*")).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.upm.plugin.postgresql.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.Problem;
+import io.upm.spi.config.ConfigInput;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PostgresConfigTest {
+  private static Instance instance(String version, long memoryMiB) {
+    return new Instance(
+        new Instance.Identity("shop", "pg", "pg-0", 0, "pg-0.svc"),
+        EngineVersion.parse(version),
+        PostgresEngine.SYNC,
+        new Limits(memoryMiB << 20, 2000),
+        new Layout(Path.of("/d"), Path.of("/d/conf"), Path.of("/run"), Map.of()),
+        Map.of("ADM_USER", "my-admin"),
+        Map.of(),
+        List.of());
+  }
+
+  private static Map<String, String> rendered(long memoryMiB, Map<String, String> parameters) {
+    var input = new ConfigInput(instance("17.10", memoryMiB), parameters);
+    assertThat(new PostgresConfig().check(input)).isEmpty();
+    return SettingsFile.parse(new PostgresConfig().render(input).getFirst().content());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          shared_buffers | 256Mi | 256MB
+          shared_buffers | 1 g | 1GB
+          shared_buffers | 16384 | 16384
+          work_mem | 512KB | 512kB
+          statement_timeout | 5m | 5min
+          log_min_duration_statement | -1 | -1
+          huge_pages | false | OFF
+          jit | Yes | on
+          TimeZone | Europe/Berlin | Europe/Berlin
+          log_line_prefix | it's \\n $1 # | it's \\n $1 #
+          """)
+  void writesValuesAsTheServerReadsThem(String name, String typed, String written) {
+    assertThat(rendered(4096, Map.of(name.toLowerCase(Locale.ROOT), typed)))
+        .containsEntry(name, written);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          shared_buffers | 4GB | at most 624MB
+          shared_buffers | 25% | kB, MB, GB or TB
+          work_mem | 1kB | from 64 to
+          statement_timeout | 5MB | ms, s, min, h or d
+          max_connections | 3 | at least 10
+          wal_level | minimal | replica or logical
+          synchronous_commit | local | on or remote_apply
+          locale_provider | builtin | libc or icu
+          require_tls | on | no certificate
+          client_networks | 10.0.0.0/33 | networks with commas
+          client_networks | 010.0.0.0/8 | networks with commas
+          client_networks | all trust | networks with commas
+          """)
+  void refusesWithTheFieldAndWhatIsAllowed(String name, String value, String allowed) {
+    var input = new ConfigInput(instance("16.14", 1024), Map.of(name, value));
+
+    assertThat(new PostgresConfig().check(input))
+        .singleElement()
+        .extracting(Problem::sentence)
+        .asString()
+        .contains(name, value, allowed);
+  }
+
+  @Test
+  void sizesFromMemoryCpuAndConnections() {
+    assertThat(rendered(4288, Map.of("max_connections", "256")))
+        .containsEntry("shared_buffers", "1024MB")
+        .containsEntry("work_mem", "4096kB")
+        .containsEntry("max_parallel_workers", "2");
+  }
+
+  @Test
+  void knowsEachSeriesOwnSettings() {
+    assertThat(PostgresParameters.of(EngineVersion.parse("18.6")).find("io_method")).isPresent();
+    assertThat(PostgresParameters.of(EngineVersion.parse("17.10")).find("io_method")).isEmpty();
+    assertThat(PostgresParameters.of(EngineVersion.parse("17.10")).find("fsync")).isEmpty();
+    assertThat(PostgresParameters.insteadOf("fsync")).isPresent();
+  }
+
+  @Test
+  void letsClientsInFromTheirNetworksOnly() {
+    var settings = Map.of("client_networks", "10.0.0.0/8, fd00::1", "require_tls", "on");
+
+    assertThat(HostRules.lines(instance("17.10", 1024), settings))
+        .allMatch(line -> line.endsWith(" scram-sha-256"))
+        .endsWith(
+            "hostssl all,replication \"my-admin\",\"replication\" all scram-sha-256",
+            "hostssl all,replication all 10.0.0.0/8 scram-sha-256",
+            "hostssl all,replication all fd00::1/128 scram-sha-256");
+  }
+}

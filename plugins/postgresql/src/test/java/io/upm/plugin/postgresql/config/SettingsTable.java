@@ -1,0 +1,126 @@
+package io.upm.plugin.postgresql.config;
+
+import static java.util.Objects.requireNonNull;
+
+import io.upm.plugin.postgresql.client.PostgresSession;
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Makes {@code parameters.table} of what servers say in {@code pg_settings}. */
+public final class SettingsTable {
+  private static final String QUERY =
+      """
+      SELECT name, vartype, unit, min_val, max_val, array_to_string(enumvals, ',') AS words, boot_val, context, short_desc
+      FROM pg_settings WHERE context <> 'internal' AND category NOT IN ('Developer Options') ORDER BY lower(name) COLLATE "C"
+      """;
+
+  private static final String HEAD =
+      """
+      # Made from the servers' pg_settings by PostgresAssumptionsIT, with -Dupm.golden.update=true.
+      # name | type | unit | range | default | impact | served | description
+      client_networks | STRING |  | - | all | DYNAMIC | - | Where clients may log in from: all, or networks with commas between.
+      require_tls | BOOLEAN |  | - | off | DYNAMIC | - | Refuses logins from other hosts that come without TLS.
+      encoding | STRING |  | - | UTF8 | IMMUTABLE | - | Encoding of new databases; it has to fit the locale.
+      locale | STRING |  | - | C.UTF-8 | IMMUTABLE | - | How new databases sort and classify text.
+      locale_provider | ENUMERATION |  | libc icu builtin | libc | IMMUTABLE | - | Whose locale that is; builtin needs PostgreSQL 17.
+      data_checksums | BOOLEAN |  | - | on | IMMUTABLE | - | Has each page carry a checksum, so that damage is noticed.
+      """;
+
+  private static final Map<String, String> FOUND =
+      Map.of(
+          "shared_buffers", "(a quarter of the memory)",
+          "effective_cache_size", "(three quarters of the memory)",
+          "maintenance_work_mem", "(a sixteenth of the memory, 16MB to 2GB)",
+          "work_mem", "(a quarter of the memory by max_connections, 1MB to 256MB)",
+          "max_parallel_workers", "(the CPUs, at most 8)",
+          "max_parallel_workers_per_gather", "(half the CPUs, at most 4)",
+          "max_parallel_maintenance_workers", "(half the CPUs, at most 4)",
+          "max_wal_size", "(a tenth of the volume, 64MB to 16GB)",
+          "max_slot_wal_keep_size", "(a quarter of the volume)");
+
+  /** By name, then by what its line says: the series that say so. */
+  private final Map<String, Map<String, List<Integer>>> lines =
+      new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** Adds a server's settings; the oldest series first. */
+  public void add(int major, PostgresSession session) throws SQLException {
+    for (Map<String, String> row : session.rows(QUERY)) {
+      String name = cell(row, "name");
+      if (PostgresParameters.insteadOf(name).isEmpty()) {
+        String about = cell(row, "short_desc").replace('|', '/').replaceFirst("\\.?$", ".");
+        lines
+            .computeIfAbsent(name, _ -> new LinkedHashMap<>())
+            .computeIfAbsent(
+                columns(row) + " | %s | " + about.replace("%", "%%"), _ -> new ArrayList<>())
+            .add(major);
+      }
+    }
+  }
+
+  private static String columns(Map<String, String> row) {
+    String name = cell(row, "name");
+    String range =
+        cell(row, "min_val").isEmpty()
+            ? "-"
+            : plain(cell(row, "min_val")) + ".." + plain(cell(row, "max_val"));
+    String type =
+        switch (cell(row, "vartype")) {
+          case "bool" -> "BOOLEAN";
+          case "integer" -> cell(row, "unit").isEmpty() ? "INTEGER" : "STRING";
+          case "real" -> cell(row, "unit").isEmpty() ? "DECIMAL" : "STRING";
+          // The table can't hold words with blanks; the server checks those.
+          case "enum" -> cell(row, "words").contains(" ") ? "STRING" : "ENUMERATION";
+          default -> "STRING";
+        };
+    if (type.equals("ENUMERATION")) {
+      // In capitals the catalogue knows true and false for them, which YAML makes of on and off.
+      range =
+          cell(row, "words")
+              .replace(',', ' ')
+              .replaceAll("\\bon\\b", "ON")
+              .replaceAll("\\boff\\b", "OFF");
+    }
+    // The official images have all methods; the stand-ins of some series don't.
+    range =
+        Map.of("wal_compression", "pglz lz4 zstd ON OFF", "default_toast_compression", "pglz lz4")
+            .getOrDefault(name, range);
+    String boot =
+        cell(row, "vartype").equals("real") ? plain(cell(row, "boot_val")) : cell(row, "boot_val");
+    String usual =
+        FOUND.getOrDefault(
+            name, PostgresConfig.DEFAULTS.getOrDefault(name, name.startsWith("krb_") ? "" : boot));
+    // Sessions that are open keep those of the context backend.
+    String impact = cell(row, "context").equals("postmaster") ? "RESTART" : "DYNAMIC";
+    return String.join(
+        " | ", name, type, cell(row, "unit"), range, usual.replace("%", "%%"), impact);
+  }
+
+  /** The largest double has 309 digits. */
+  private static String plain(String number) {
+    return new BigDecimal(number).min(new BigDecimal("1e18")).stripTrailingZeros().toPlainString();
+  }
+
+  public String text() {
+    var text = new StringBuilder(HEAD);
+    lines
+        .values()
+        .forEach(kinds ->
+            kinds.forEach((line, series) -> {
+              String served =
+                  (series.getFirst() == 15 ? "" : series.getFirst() + ".0")
+                      + ".."
+                      + (series.getLast() == 18 ? "" : series.getLast() + 1 + ".0");
+              text.append(line.formatted(served.equals("..") ? "-" : served)).append('\n');
+            }));
+    return text.toString();
+  }
+
+  private static String cell(Map<String, String> row, String column) {
+    return requireNonNull(row.get(column));
+  }
+}

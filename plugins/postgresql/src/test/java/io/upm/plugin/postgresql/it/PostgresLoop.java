@@ -1,0 +1,111 @@
+package io.upm.plugin.postgresql.it;
+
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.plugin.postgresql.replication.PostgresReplication;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec;
+import io.upm.plugin.postgresql.replication.RestartAsStandby;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.SetView;
+import io.upm.testkit.engine.DecisionLoop;
+import io.upm.testkit.engine.LiveNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Units of one set, with what the runtime and their agents do for its topology. */
+public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
+    implements AutoCloseable {
+  private final List<PostgresUnit> units;
+  private final List<ActionResult> results = new ArrayList<>();
+
+  /** The units are not started by this. */
+  public PostgresLoop(List<PostgresUnit> units) {
+    super(new PostgresReplication(), set(units));
+    this.units = units;
+  }
+
+  public static SetView set(List<PostgresUnit> units) {
+    return SetView.of(
+            "pg",
+            units.getFirst().instance().mode(),
+            units.stream().map(PostgresUnit::endpoint).toList())
+        .build();
+  }
+
+  public PostgresUnit unit(String name) {
+    return units.stream()
+        .filter(one -> one.endpoint().name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public PostgresUnit primary() {
+    return unit(memory().source().orElseThrow());
+  }
+
+  public List<PostgresUnit> standbys() {
+    return units.stream().filter(one -> !one.equals(primary())).toList();
+  }
+
+  /** Of the actions that were called. */
+  public List<ActionResult> results() {
+    return results;
+  }
+
+  @Override
+  protected Nodes nodes(List<Endpoint> endpoints) {
+    var login =
+        PostgresLogin.administrator(
+            units.getFirst().instance(), units.getFirst().agent().accounts());
+    return new LiveNodes(
+        endpoints.stream()
+            .map(at -> new Node(at, true, Optional.of(health(unit(at.name())))))
+            .toList(),
+        Map.of(PostgresReplicationSpec.MANAGEMENT, new Credential(login.user(), login.password())),
+        name -> {
+          unit(name).kill();
+          unit(name).start();
+        });
+  }
+
+  private static Health health(PostgresUnit unit) {
+    return unit.lifecycle().awaits(unit.instance()).orElseGet(unit::probe);
+  }
+
+  @Override
+  protected void call(Decision.Call call) {
+    PostgresUnit unit = unit(call.node());
+    Map<String, String> given = call.parameters();
+    Record wanted =
+        call.action().equals(ActionDescriptor.CLONE)
+            ? new CloneStandby.Wanted(
+                given.get("donor"),
+                given.get("overwrite"),
+                given.get("host"),
+                given.get("port"),
+                given.get("former"),
+                given.get("epoch"))
+            : new RestartAsStandby.Wanted(given.get("lower"));
+    try {
+      results.add(unit.run(call.action(), wanted));
+    } catch (PluginException e) {
+      throw new AssertionError(this + "\n" + unit.log(), e);
+    }
+    unit.start();
+  }
+
+  @Override
+  public void close() {
+    units.parallelStream().forEach(PostgresUnit::close);
+  }
+}

@@ -1,0 +1,193 @@
+package io.upm.plugin.postgresql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kit.topology.NodeReports;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.replication.CloneStandby;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The life of one set of three in mode rpl_sync, in stories that each leave it well. */
+class PostgresReplicationIT {
+  private PostgresLoop loop;
+  private List<PostgresUnit> units;
+  private int rows;
+
+  static List<String> images() {
+    return PostgresUnit.IMAGES.oldestUnlessLong();
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void losesNothing(String image) throws Exception {
+    units =
+        IntStream.range(0, 3)
+            .parallel()
+            .mapToObj(one -> new PostgresUnit(image, PostgresEngine.SYNC, one, 0))
+            .toList();
+    try (var made = new PostgresLoop(units)) {
+      loop = made;
+      units.forEach(unit ->
+          unit.parameters()
+              .putAll(
+                  Map.of(
+                      "wal_keep_size",
+                      "48MB",
+                      "max_slot_wal_keep_size",
+                      "64MB",
+                      "max_connections",
+                      "40")));
+      units.parallelStream().forEach(PostgresUnit::start);
+      loop.settle();
+      loop.primary().sql("CREATE TABLE t (id int)");
+      isWell("new");
+      switchesOver();
+      rewindsAPrimaryThatWasKilledWithACommitOfItsOwn();
+      skipsATimelineThatALostPrimaryMayHaveHad();
+      lowersASettingOnThePrimaryFirst();
+      fillsAStandbyWhoseWalIsGone();
+      deletesNothingForADonorThatIsNoPrimary();
+      fillsAStandbyDuringManySubtransactions();
+    }
+  }
+
+  private void isWell(String story) {
+    loop.settle();
+    loop.primary().sql("INSERT INTO t VALUES (%d)".formatted(++rows));
+    for (PostgresUnit unit : units) {
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .ignoreExceptions()
+          .untilAsserted(() ->
+              assertThat(unit.value("SELECT count(*) FROM t"))
+                  .as(story + "\n" + loop)
+                  .isEqualTo("" + rows));
+    }
+    System.out.println(story + ": " + loop.journal());
+    loop.journal().clear();
+  }
+
+  private void switchesOver() {
+    loop.follow(PostgresLoop.set(units).withRestarting("pg-0"));
+    loop.settle();
+    loop.follow(PostgresLoop.set(units));
+
+    assertThat(loop.memory().source()).as(loop::toString).contains("pg-1");
+    assertThat(loop.journal()).doesNotContain("clone pg-0");
+    isWell("switchover");
+  }
+
+  private void rewindsAPrimaryThatWasKilledWithACommitOfItsOwn() {
+    PostgresUnit old = loop.primary();
+    List<PostgresUnit> others = loop.standbys();
+    // The pg_rewind of 15 takes a server's timeline from its last checkpoint.
+    old.sql("CHECKPOINT");
+    others.parallelStream().forEach(PostgresUnit::stop);
+    var commit = CompletableFuture.runAsync(() -> old.sql("INSERT INTO t VALUES (-1)"));
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .until(() ->
+            old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                .equals("1"));
+    old.kill();
+    assertThat(commit).failsWithin(PostgresUnit.PATIENCE);
+
+    others.getFirst().start();
+    loop.settleWaiting(
+        "only %s may have its last commits".formatted(others.getLast().endpoint().name()));
+    others.getLast().start();
+    loop.until(_ -> NodeReports.anyTakesWrites(loop.lastReport().nodes()));
+    old.start();
+    assertThat(old.value("SELECT pg_is_in_recovery()")).as("it starts as a standby").isEqualTo("t");
+    isWell("failover");
+
+    Map<String, String> told = loop.results().getLast().values();
+    assertThat(told).as(loop.results().toString()).containsKey("divergedAt");
+    assertThat(old.layout().data().resolveSibling(told.get("replaced"))).isNotEmptyDirectory();
+  }
+
+  private void skipsATimelineThatALostPrimaryMayHaveHad() {
+    PostgresUnit old = loop.primary();
+    int before = Integer.parseInt(loop.memory().fact("timeline").orElseThrow());
+    old.kill();
+    old.start();
+    loop.until(_ -> loop.memory().fact("timeline").equals(Optional.of("" + (before + 1))));
+    old.sql("SELECT pg_promote()");
+    old.box().signal("STOP");
+    loop.until(
+        _ -> !loop.primary().equals(old) && NodeReports.anyTakesWrites(loop.lastReport().nodes()));
+    old.box().signal("CONT");
+
+    assertThat(loop.report(loop.memory().source().orElseThrow()).details())
+        .containsEntry("timeline", before + 2);
+    isWell("frozen");
+  }
+
+  private void lowersASettingOnThePrimaryFirst() {
+    units.forEach(unit -> unit.parameters().put("max_connections", "30"));
+    for (PostgresUnit unit :
+        Stream.concat(loop.standbys().stream(), Stream.of(loop.primary())).toList()) {
+      unit.stop();
+      assertThat(unit.start().value("SHOW max_connections")).isEqualTo("40");
+    }
+    loop.until(
+        _ -> units.stream().allMatch(unit -> unit.value("SHOW max_connections").equals("30")));
+    isWell("lowered");
+  }
+
+  private void fillsAStandbyWhoseWalIsGone() {
+    PostgresUnit away = loop.standbys().getFirst();
+    away.stop();
+    for (int file = 0; file < 7; file++) {
+      loop.primary()
+          .sql(
+              "SELECT pg_logical_emit_message(false, 'a', 'b')",
+              "SELECT pg_switch_wal()",
+              "CHECKPOINT");
+    }
+    away.start();
+    loop.settle();
+
+    assertThat(loop.journal()).contains("clone " + away.endpoint().name());
+    isWell("WAL gone");
+  }
+
+  private CloneStandby.Wanted dataOf(PostgresUnit donor) {
+    var at = donor.endpoint();
+    return new CloneStandby.Wanted(
+        at.name(), "true", at.host(), "" + at.port(), "delete", "" + loop.memory().epoch());
+  }
+
+  private void deletesNothingForADonorThatIsNoPrimary() {
+    List<PostgresUnit> standbys = loop.standbys();
+
+    assertThatThrownBy(() -> standbys.getFirst().run("clone", dataOf(standbys.getLast())))
+        .hasMessageContaining("is not the primary any more");
+  }
+
+  private void fillsAStandbyDuringManySubtransactions() throws SQLException {
+    PostgresUnit filled = loop.standbys().getFirst();
+    try (var session = loop.primary().session("postgres")) {
+      session.run("BEGIN");
+      for (int one = 0; one < 70; one++) {
+        session.run("SAVEPOINT s");
+        session.run("INSERT INTO public.t VALUES (-2)");
+      }
+      filled.run("clone", dataOf(loop.primary()));
+      session.run("ROLLBACK");
+    }
+    loop.primary().sql("CHECKPOINT");
+    filled.start();
+    isWell("subtransactions");
+  }
+}

@@ -1,0 +1,131 @@
+package io.upm.plugin.postgresql.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Promotion;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Decision.Call;
+import io.upm.spi.topology.Decision.Perform;
+import io.upm.spi.topology.Decision.Remember;
+import io.upm.spi.topology.Decision.WaitFor;
+import io.upm.spi.topology.Intent;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Reading;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the simulation's user never does. */
+class PostgresDecideTest {
+  private final ModelPostgres primary = new ModelPostgres("a");
+  private final ModelPostgres other = new ModelPostgres("b");
+  private Optional<Promotion> promotion = Optional.empty();
+  private boolean isolated;
+
+  @BeforeEach
+  void replicate() {
+    primary.log.add(1);
+    primary.promote(2);
+    primary.standing = StandbyStart.whole("a");
+    primary.slots.add("upm_b");
+    other.copy(primary);
+    other.replayed = 1;
+    other.slots.add("upm_a");
+  }
+
+  private PostgresReplicationSpec spec() {
+    return new PostgresReplicationSpec(
+        PostgresEngine.ASYNC,
+        new PostgresReplicationSpec.Users("s", "postgres", "replication"),
+        Optional.empty(),
+        new ListedServer("a", "a", 1),
+        List.of(new Standby("b", "b", 1, isolated)),
+        new PostgresReplicationSpec.Service("ClusterIP", 30),
+        PostgresReplicationSpec.Failover.USUAL,
+        promotion);
+  }
+
+  private Decision decide() {
+    Instant now = Instant.EPOCH.plusSeconds(60);
+    var seen =
+        new PostgresObservation(
+            now,
+            Map.of(
+                "a", Reading.of(primary.state(now), now), "b", Reading.of(other.state(now), now)),
+            Set.of("a", "b"),
+            Set.of());
+    var facts =
+        Map.of("system", primary.system, "timeline", "2", "wish", "a", "acknowledgers", "a");
+    return new PostgresReplication()
+        .decide(spec(), seen, new Memory(3, Optional.of("a"), Optional.empty(), facts));
+  }
+
+  @Test
+  void leavesAnotherSetsServerAloneThatIsNamedByMistake() {
+    other.system = "another";
+    other.standing = StandbyStart.whole("b");
+    other.primary = true;
+
+    assertThat(decide())
+        .isInstanceOfSatisfying(
+            WaitFor.class, wait -> assertThat(wait.predicate()).contains("another database"));
+  }
+
+  @Test
+  void rewindsOnlyDataThatItHasGiven() {
+    other.promote(3);
+    other.restart();
+    assertThat(decide())
+        .isInstanceOfSatisfying(
+            Call.class, call -> assertThat(call.parameters()).containsEntry("former", "rewind"));
+
+    other.standing = "";
+    assertThat(decide())
+        .isInstanceOfSatisfying(
+            WaitFor.class, wait -> assertThat(wait.unblock()).startsWith("upm rebuild b"));
+
+    promotion = Optional.of(new Promotion("b", 3, true));
+    assertThat(decide())
+        .isInstanceOfSatisfying(
+            Remember.class,
+            next ->
+                assertThat(next.memory().intent().orElseThrow().notes()).containsKey(Intent.LOSS));
+  }
+
+  @Test
+  void voidsAPromotionWhileThePrimaryServes() {
+    promotion = Optional.of(new Promotion("b", 3, true));
+
+    assertThat(decide())
+        .isInstanceOfSatisfying(Remember.class, next -> assertThat(next.reason()).contains("void"));
+  }
+
+  @Test
+  void keepsNoWalForAFencedStandbyAndHasItReceiveNone() {
+    isolated = true;
+    other.upstream = "host=a";
+    assertThat(((Perform) decide()).step().arguments()).containsEntry(PostgresSteps.DROP, "upm_b");
+
+    primary.slots.clear();
+    assertThat(((Perform) decide()).step().kind()).isEqualTo(PostgresSteps.FENCE);
+  }
+
+  @Test
+  void givesEachNameASlotOfItsOwn() {
+    assertThat(
+            Stream.of("a-b", "a.b", "A-b", "a_b", "x".repeat(60) + 1, "x".repeat(60) + 2)
+                .map(PostgresSteps::slot))
+        .startsWith("upm_a_b")
+        .doesNotHaveDuplicates()
+        .allMatch(slot -> slot.matches("[a-z0-9_]{1,63}"));
+  }
+}

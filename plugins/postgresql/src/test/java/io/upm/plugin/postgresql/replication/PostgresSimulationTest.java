@@ -1,0 +1,71 @@
+package io.upm.plugin.postgresql.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.testkit.simulation.Decider;
+import io.upm.testkit.simulation.Outcome;
+import io.upm.testkit.simulation.Simulation;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Replication under faults: nothing acknowledged is lost, no former primary acknowledges, and all
+ * is well once the faults have ended. {@code -Dupm.simulation.histories=100000} tries more of them.
+ */
+class PostgresSimulationTest {
+  private static final long FIRST = Long.getLong("upm.simulation.seed", 1);
+  private static final long HISTORIES = Long.getLong("upm.simulation.histories", 600);
+  private static final long MOST_FOR_A_MUTANT = Long.getLong("upm.simulation.mutant", 20_000);
+
+  static Outcome run(
+      String mode,
+      int units,
+      Decider<PostgresReplicationSpec, PostgresObservation> decider,
+      long first,
+      long count) {
+    // A history stays on its thread.
+    var model = new ThreadLocal<ModelPostgresSet>();
+    return new Simulation<PostgresReplicationSpec, PostgresState, PostgresObservation>(
+            world -> {
+              model.set(new ModelPostgresSet(world, mode, units));
+              return model.get();
+            },
+            (spec, seen, memory) -> {
+              model.get().sees(memory);
+              return decider.decide(spec, seen, memory);
+            },
+            Duration.ofSeconds(90))
+        .run(first, count);
+  }
+
+  @Test
+  void keepsItsPromises() {
+    Outcome outcome =
+        run(PostgresEngine.SYNC, 3, new PostgresReplication()::decide, FIRST, HISTORIES);
+
+    assertThat(outcome.failure()).isEmpty();
+    assertThat(outcome.tally())
+        .containsKeys(
+            PostgresSteps.FENCE, PostgresSteps.CLOSE, RestartAsStandby.NAME, "rewind", "data lost");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rpl_sync,2", "rpl_sync,5", "rpl_async,3"})
+  void keepsThemInOtherSets(String mode, int units) {
+    assertThat(run(mode, units, new PostgresReplication()::decide, FIRST, HISTORIES / 3).failure())
+        .isEmpty();
+  }
+
+  /** Those left out take three faults in one moment: {@link PostgresWitnessTest} has them. */
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"FORGETS_WHO_IS_AWAY", "TRUSTS_A_COPY"})
+  void noticesAMistake(PostgresMutant mutant) {
+    assertThat(run(mutant.mode(), 3, mutant::decide, 1, MOST_FOR_A_MUTANT).failure()).isPresent();
+  }
+}

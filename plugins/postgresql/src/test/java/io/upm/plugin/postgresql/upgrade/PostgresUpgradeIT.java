@@ -1,0 +1,254 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
+import io.upm.testkit.engine.LocalImages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A volume goes from one image to another, each of which has the programs of one series only. */
+@Tag("side-by-side")
+class PostgresUpgradeIT {
+  private static final String ODD = "-größe 'x'";
+  private static final String CHECK = "SELECT bt_index_check('words_word_idx', true)";
+
+  private final List<PostgresUnit> units = new ArrayList<>();
+
+  /** The longest way; in a long run also each step of it. */
+  static Stream<Arguments> ways() {
+    List<String> all = PostgresUnit.IMAGES.all();
+    var ways = new ArrayList<Arguments>();
+    for (int at = 1; Boolean.getBoolean("upm.long") && at < all.size(); at++) {
+      ways.add(Arguments.of(all.get(at - 1), all.get(at)));
+    }
+    return Stream.concat(
+        all.size() < 2 ? Stream.empty() : Stream.of(Arguments.of(all.getFirst(), all.getLast())),
+        ways.stream());
+  }
+
+  @AfterEach
+  void close() {
+    units.forEach(PostgresUnit::close);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("ways")
+  void upgradesWhatWasPreparedAndGoesBackUntilItHasServed(String from, String to) throws Exception {
+    PostgresUnit former = unit(from);
+    PostgresUnit later = unit(to);
+    former.parameters().put("data_checksums", "off");
+    former
+        .start()
+        .sql(
+            "CREATE DATABASE " + Quoted.identifier(ODD),
+            "CREATE EXTENSION pg_stat_statements",
+            "CREATE EXTENSION amcheck",
+            "ALTER SYSTEM SET work_mem = '7MB'",
+            "CREATE TABLE hooks (run regproc)");
+    missort(former);
+    assertThatThrownBy(() -> prepare(former, to))
+        .hasMessage(
+            "pg_upgrade can't take over the columns public.hooks.run in postgres: give them the type text");
+    assertThat(former.probe().facts()).doesNotContainKey(Health.PREPARED_FOR);
+    former.sql("DROP TABLE hooks");
+    assertThat(prepare(former, to)).contains("public.words_word_idx in postgres");
+    assertThat(former.probe().facts())
+        .containsEntry(Health.PREPARED_FOR, later.instance().version().toString());
+
+    // What only pg_upgrade finds, in data of a server that was killed.
+    former.sql("CREATE TABLE hooks (run regproc)");
+    former.kill();
+    move(former, later);
+    leadToCopy(former, later);
+    assertThatThrownBy(later::launch)
+        .hasMessageContainingAll("public.hooks.run", "set spec.version back");
+    move(later, former);
+    former.start().sql("DROP TABLE hooks", "INSERT INTO words VALUES ('last')");
+    former.stop();
+
+    // Upgraded, but no server has started.
+    move(former, later);
+    later.lifecycle().start(later.instance());
+    Path upgraded = later.box().root().resolve("upgraded");
+    copy(later.instance().layout().data(), upgraded);
+    move(later, former);
+    assertThat(former.start().value("SELECT count(*) FROM words")).isEqualTo("2001");
+    former.stop();
+
+    move(upgraded, later);
+    isUpgraded(later.start());
+    later.stop();
+    move(later, former);
+    assertThatThrownBy(former::launch)
+        .hasMessageContaining("can't read: set spec.version to one of");
+  }
+
+  /**
+   * The stand-in's programs look for their files only where they were installed: conda-forge's
+   * compiler has fixed the length of its own prefix in make_relative_path. Debian's find them.
+   */
+  private static void leadToCopy(PostgresUnit former, PostgresUnit later) {
+    Path home = PostgresPrograms.of(former.instance()).folder().getParent();
+    Path copy = new Preparation(later.instance()).programs().getParent();
+    later.box().exec("0:0", List.of("ln", "-s", copy.toString(), home.toString()));
+  }
+
+  private static void isUpgraded(PostgresUnit later) throws SQLException {
+    assertThat(later.value("SELECT count(*) FROM words")).isEqualTo("2001");
+    later.value(CHECK);
+    later.session(ODD).close();
+    assertThat(
+            later.value(
+                "SELECT count(*) FROM pg_available_extensions WHERE installed_version <> default_version"))
+        .isEqualTo("0");
+    assertThat(later.value("SELECT count(*) FROM pg_stats WHERE tablename = 'words'"))
+        .isEqualTo("1");
+    assertThat(later.value("SHOW work_mem")).isEqualTo("7MB");
+    assertThat(later.probe().facts()).doesNotContainKey(Health.PREPARED_FOR);
+    assertThat(later.instance().layout().data()).isDirectoryContaining("glob:**/replaced-*");
+  }
+
+  @Test
+  void rebuildsIndexesBeforeAnImageThatSortsOtherwiseServes() throws Exception {
+    PostgresUnit unit = unit(series().getLast()).start();
+    unit.sql(
+        "CREATE EXTENSION amcheck",
+        "CREATE TABLE plain (id int PRIMARY KEY, code text COLLATE \"C\" UNIQUE)");
+    missort(unit);
+    String untouched =
+        "SELECT concat(pg_relation_filenode('plain_pkey'), pg_relation_filenode('plain_code_key'))";
+    String before = unit.value(untouched);
+    unit.kill();
+
+    unit.start().value(CHECK);
+
+    assertThat(unit.value(untouched)).isEqualTo(before);
+    assertThat(unit.value("SELECT collversion FROM pg_collation WHERE collname = 'shifting'"))
+        .isNotEqualTo("2.17");
+  }
+
+  @Test
+  void aStandbyWaitsForItsPrimaryAndAnUnpreparedUnitForItsUser() throws Exception {
+    PostgresUnit standby = unit(series().getFirst()).start();
+    PostgresUnit later = unit(series().getLast());
+    PostgresUnit primary = unit(series().getLast());
+    standby.sql(
+        "CREATE EXTENSION adminpack",
+        "CREATE SUBSCRIPTION feed CONNECTION 'host=/nowhere' PUBLICATION p WITH (connect = false)");
+    assertThatThrownBy(() -> prepare(standby, series().getLast()))
+        .hasMessageContainingAll(
+            "lacks the extensions adminpack in postgres", "subscriptions feed");
+    standby.stop();
+    move(standby, later);
+    assertThatThrownBy(later::launch).hasMessageContaining("then run prepare-upgrade for version");
+
+    Files.createFile(later.layout().data().resolve("standby.signal"));
+    Runnable fit = () -> new DataFitting(beside(later, primary), later.agent()).run();
+    assertThatThrownBy(fit::run).hasMessageContaining("it waits until the primary has");
+    // A unit that is added meanwhile has the later series, and none of the data.
+    primary.configure();
+    primary.lifecycle().initialize(primary.instance());
+    StandbyStart.signal(primary.layout().data());
+    primary.start();
+    assertThatThrownBy(fit::run).hasMessageContaining("it waits until the primary has");
+    primary.sql("SELECT pg_promote()");
+    assertThatThrownBy(fit::run).hasMessageContaining("it is filled anew");
+    assertThat(later.lifecycle().isInitialized(later.instance())).isFalse();
+
+    later.lifecycle().initialize(later.instance());
+    Files.createFile(later.layout().data().resolve("standby.signal"));
+    SortRules present = SortRules.of(primary.layout().data()).orElseThrow();
+    SortRules.UNKNOWN.note(later.layout().data());
+    primary.sql("CREATE EXTENSION amcheck");
+    missort(primary);
+    assertThatThrownBy(fit::run)
+        .hasMessageContaining("concerns the indexes public.words_word_idx in postgres");
+    primary.stop();
+    primary.start();
+    fit.run();
+    assertThat(SortRules.of(later.layout().data())).contains(present);
+  }
+
+  /** The unit as a peer of another one; the units of a set have one port. */
+  private static Instance beside(PostgresUnit unit, PostgresUnit other) {
+    Instance own = unit.instance();
+    return new Instance(
+        own.identity(),
+        own.version(),
+        own.mode(),
+        own.limits(),
+        own.layout(),
+        own.settings(),
+        other.instance().ports(),
+        List.of(new Peer("pg-1", 1, other.box().address())));
+  }
+
+  /** Leaves an index in an order that its collation doesn't have, as another C library does. */
+  private static void missort(PostgresUnit unit) throws IOException {
+    unit.sql(
+        "CREATE COLLATION shifting (locale = 'C.UTF-8')",
+        "CREATE TABLE words (word text COLLATE shifting)",
+        "INSERT INTO words SELECT CASE WHEN n % 2 = 0 THEN md5(n::text) ELSE upper(md5(n::text)) END FROM generate_series(1, 2000) n",
+        "CREATE INDEX ON words (word)",
+        "UPDATE pg_collation SET collcollate = 'en_US.utf8', collctype = 'en_US.utf8', collversion = '2.17' WHERE collname = 'shifting'");
+    assertThatThrownBy(() -> unit.value(CHECK)).hasMessageContaining("invariant violated");
+    Path data = unit.layout().data();
+    new SortRules("glibc 2.17", SortRules.of(data).orElseThrow().icu()).note(data);
+    unit.box().own();
+  }
+
+  private static String prepare(PostgresUnit unit, String image) {
+    return unit.run(
+            "prepare-upgrade",
+            new PrepareUpgrade.Wanted(LocalImages.version(image).toString(), null))
+        .message();
+  }
+
+  private static List<String> series() {
+    List<String> all = PostgresUnit.IMAGES.all();
+    assumeTrue(all.size() > 1, "there are no images of two series");
+    return all;
+  }
+
+  private PostgresUnit unit(String image) {
+    units.add(new PostgresUnit(image));
+    return units.getLast();
+  }
+
+  private static void move(PostgresUnit from, PostgresUnit to) throws IOException {
+    move(from.instance().layout().data(), to);
+  }
+
+  private static void move(Path volume, PostgresUnit to) throws IOException {
+    Path mount = to.instance().layout().data();
+    Directories.delete(mount);
+    Files.move(volume, mount);
+    to.configure();
+  }
+
+  private static void copy(Path from, Path to) throws IOException, InterruptedException {
+    assertThat(new ProcessBuilder("cp", "-a", from.toString(), to.toString()).start().waitFor())
+        .isZero();
+  }
+}

@@ -1,0 +1,33 @@
+package io.upm.runtime.unit;
+
+import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.spi.instance.Health;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What a plugin says will harm its engine, which may well be ready. Pure. */
+public final class EngineAdvice {
+  public static final String TYPE = "Healthy";
+
+  private EngineAdvice() {}
+
+  /** There only while it isn't so. */
+  static Optional<Wanted> condition(UnitView view) {
+    return view.agent()
+        .filter(_ -> AgentState.of(view) == AgentState.REPORTING)
+        .flatMap(AgentView::report)
+        .map(report -> sentences(report.health()))
+        .filter(sentences -> !sentences.isEmpty())
+        .map(sentences -> Wanted.not(TYPE, "NeedsAttention", sentences));
+  }
+
+  private static String sentences(Health health) {
+    return new TreeMap<>(health.facts())
+        .entrySet().stream()
+            .filter(fact -> fact.getKey().startsWith(Health.ADVICE))
+            .map(fact -> fact.getValue())
+            .collect(Collectors.joining("; and "));
+  }
+}
