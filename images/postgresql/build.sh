@@ -4,26 +4,21 @@
 
 declare -A POSTGRESQL_VERSIONS=([15]=15.18 [16]=16.14 [17]=17.10 [18]=18.6)
 
-# build_postgresql SERIES|all: "all" has the programs of every series, which pg_upgrade needs.
+# build_postgresql SERIES
 build_postgresql() {
-  local digest name=postgres series=("$1")
-  if [[ $1 == all ]]; then name=postgres-all series=(15 16 17 18); fi
+  local digest
   digest=$(fingerprint "$IMAGES"/postgresql/{build.sh,Containerfile} "$IMAGES"/lib/{rootfs,image}.sh)
-  publish "postgresql-$1" "$digest" make_postgresql "$name" "$UPM_CACHE/rootfs/postgresql-$digest" "${series[@]}"
+  publish "postgresql-$1" "$digest" make_postgresql "$UPM_CACHE/rootfs/postgresql-$digest" "$1"
 }
 
-# make_postgresql WORK NAME PARTS SERIES…: the last series is the one on the PATH.
+# make_postgresql WORK SYSTEM SERIES
 make_postgresql() {
-  local work=$1 name=$2 parts=$3 series
-  shift 3
-  once "$parts.tar" make_postgresql_system
+  local work=$1 system=$2.tar series=$3
+  once "$system" make_postgresql_system
   mkdir "$work/context"
-  ln "$parts.tar" "$work/context/root.tar"
-  for series; do
-    once "$parts-$series.tar" make_postgresql_programs "$series"
-    tar --concatenate -f "$work/context/programs.tar" "$parts-$series.tar"
-  done
-  image "$work" "$IMAGES/postgresql/Containerfile" "upm.local/$name:${POSTGRESQL_VERSIONS[$series]}" --build-arg "MAJOR=$series" --layers=false
+  ln "$system" "$work/context/root.tar"
+  make_postgresql_programs "$work" "$series"
+  image "$work" "$IMAGES/postgresql/Containerfile" "upm.local/postgres:${POSTGRESQL_VERSIONS[$series]}" --build-arg "MAJOR=$series" --layers=false
 }
 
 make_postgresql_system() {
@@ -45,5 +40,5 @@ make_postgresql_programs() {
   MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$work/root/$home" --relocate-prefix "/$home" -c conda-forge --override-channels \
     "postgresql=${POSTGRESQL_VERSIONS[$series]}" >&2
   (cd "$work/root/$home" && rm -rf conda-meta include sbin lib/{*.a,pgxs,pkgconfig,cmake} share/{doc,gtk-doc,info,locale,man,terminfo})
-  tar --numeric-owner --sort=name -C "$work/root" -cf "$work/out" "$home"
+  tar --numeric-owner --sort=name -C "$work/root" -cf "$work/context/programs.tar" "$home"
 }

@@ -47,9 +47,6 @@ public final class PostgresUnit implements AutoCloseable {
   /** One image of each series. */
   public static final LocalImages IMAGES = new LocalImages("postgres");
 
-  /** The image with the programs of all series. */
-  public static final LocalImages ALL_SERIES = new LocalImages("postgres-all");
-
   /** For a busy machine. */
   public static final Duration PATIENCE = Duration.ofMinutes(2);
 
