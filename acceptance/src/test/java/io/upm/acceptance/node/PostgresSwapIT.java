@@ -2,6 +2,7 @@ package io.upm.acceptance.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Lengthy
 class PostgresSwapIT {
   private static final String ENGINE = "postgresql";
+  private static final String OLD = "0.1.9";
   private static final String NEW = "0.2.0";
 
   @Test
@@ -16,14 +18,18 @@ class PostgresSwapIT {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-swap")) {
       var set = new ReplicatedSet(cluster, "shop", Replicated.POSTGRESQL);
       PostgresStandbysIT.apply(set, 3);
-      PluginZip.built(ENGINE).version(NEW).write(zips.resolve(ENGINE + "-" + NEW + ".zip"));
+      for (String version : List.of(OLD, NEW)) {
+        PluginZip.built(ENGINE)
+            .version(version)
+            .write(zips.resolve(ENGINE + "-" + version + ".zip"));
+      }
       RuntimePods.ofClusterUnderTest(cluster).put(zips);
       var exchange = new PluginExchange(set);
       try {
-        Object before =
-            Cluster.at(
-                cluster.find("Unit", set.unitName(0)).orElseThrow(), "status", "agent", "plugin");
-        exchange.underWrites(String.valueOf(before), NEW);
+        // A Plugin tells only of its own versions, not of the one that came with the runtime.
+        exchange.plugin().want(OLD);
+        exchange.awaitEverywhere(OLD);
+        exchange.underWrites(OLD, NEW);
       } finally {
         exchange.plugin().remove();
       }

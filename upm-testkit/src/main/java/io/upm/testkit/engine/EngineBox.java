@@ -38,6 +38,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   private final String address;
   private final String gateway;
   private @Nullable Path volume;
+  private volatile List<ProcessHandle> signalled = List.of();
 
   /**
    * Starts it.
@@ -164,11 +165,18 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
 
   /** Sends a signal, such as TERM, to the engine's server. */
   public void signal(String name) {
-    servers().forEach(server -> outside("kill", "-" + name, server.pid()));
+    signalled = servers().toList();
+    signalled.forEach(server -> outside("kill", "-" + name, server.pid()));
   }
 
   public boolean isRunning() {
-    return servers().findAny().isPresent();
+    return servers().findAny().isPresent() || signalled.stream().anyMatch(EngineBox::hasThreads);
+  }
+
+  /** A process that ends keeps its files and their locks until its last thread is gone. */
+  private static boolean hasThreads(ProcessHandle process) {
+    String[] threads = Path.of("/proc/%d/task".formatted(process.pid())).toFile().list();
+    return process.isAlive() && threads != null && threads.length > 1;
   }
 
   /** Processes of the server; not those that are over, which nobody reaps here. */
