@@ -5,6 +5,7 @@ import io.upm.plugin.postgresql.account.ApplyPostgresDatabase;
 import io.upm.plugin.postgresql.account.ApplyPostgresUser;
 import io.upm.plugin.postgresql.account.DropPostgresDatabase;
 import io.upm.plugin.postgresql.account.DropPostgresUser;
+import io.upm.plugin.postgresql.archive.DiscardOnceArchived;
 import io.upm.plugin.postgresql.backup.BaseBackup;
 import io.upm.plugin.postgresql.backup.CheckRelations;
 import io.upm.plugin.postgresql.backup.DatabaseDump;
@@ -91,7 +92,7 @@ public final class PostgresPlugin implements EnginePlugin {
         new ApplyPostgresUser(),
         new DropPostgresUser(),
         new PrepareUpgrade(),
-        new DiscardReplaced(Preparation.FOLDERS));
+        new DiscardOnceArchived(new DiscardReplaced(Preparation.FOLDERS)));
   }
 
   private void initialize(Instance instance, AgentContext context) {

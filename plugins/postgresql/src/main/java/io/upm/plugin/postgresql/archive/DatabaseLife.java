@@ -16,7 +16,8 @@ import java.util.UUID;
  * restore keeps that, so it leaves a note, which replicas get with their copy.
  */
 public final class DatabaseLife {
-  private static final String NOTE = "upm.life";
+  static final String NOTE = "upm.life";
+  static final String CONTROL = "global/pg_control";
 
   private DatabaseLife() {}
 
@@ -37,7 +38,7 @@ public final class DatabaseLife {
 
   /** The first field of ControlFileData in pg_control.h, in every series. */
   private static String identifier(Path data) throws IOException {
-    try (InputStream control = Files.newInputStream(data.resolve("global/pg_control"))) {
+    try (InputStream control = Files.newInputStream(data.resolve(CONTROL))) {
       byte[] first = control.readNBytes(Long.BYTES);
       if (first.length < Long.BYTES) {
         throw new IOException("pg_control is empty");

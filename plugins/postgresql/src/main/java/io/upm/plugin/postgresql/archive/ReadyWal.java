@@ -1,6 +1,8 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
@@ -20,9 +22,75 @@ import java.util.stream.Stream;
  */
 public record ReadyWal(Path data) {
   private static final String READY = ".ready";
+  private static final String STANDBY = "standby.signal";
 
   public static ReadyWal of(Instance instance) {
     return new ReadyWal(PostgresLayout.of(instance).data());
+  }
+
+  /**
+   * Those of data that were moved aside while some waited. They are archived from there, so neither
+   * a rewind nor a new copy has to wait for the store.
+   */
+  public static List<ReadyWal> aside(Instance instance) {
+    if (!new ArchiveSettings(instance).isOn()) {
+      return List.of();
+    }
+    return FileWork.get(
+        "the volume can't be read",
+        () -> {
+          try (Stream<Path> all = Files.list(instance.layout().data())) {
+            return all.filter(one -> one.getFileName().toString().startsWith(DataExchange.REPLACED))
+                .filter(Files::isDirectory)
+                .sorted()
+                .map(one -> of(instance).within(one))
+                .filter(one -> !one.names().isEmpty())
+                .toList();
+          }
+        });
+  }
+
+  /** Those of the unit's data first, then those {@link #aside}. */
+  public static List<ReadyWal> all(Instance instance) {
+    return Stream.concat(Stream.of(of(instance)), aside(instance).stream()).toList();
+  }
+
+  /** As they are when their data directory is moved into a folder. */
+  public ReadyWal within(Path folder) {
+    return new ReadyWal(folder.resolve(data.getFileName()));
+  }
+
+  /** Copies them into a folder, with what tells whose they are. The server is stopped. */
+  public void copyInto(Path folder) throws IOException {
+    List<String> names = names().stream().filter(name -> Files.exists(file(name))).toList();
+    if (names.isEmpty()) {
+      return;
+    }
+    ReadyWal copy = within(folder);
+    new DataExchange(data).checkRoom(names.size() * Files.size(file(names.getLast())));
+    Files.createDirectories(copy.file("archive_status"));
+    Files.createDirectories(copy.data.resolve("global"));
+    for (String name : List.of(DatabaseLife.CONTROL, DatabaseLife.NOTE, STANDBY)) {
+      if (Files.exists(data.resolve(name))) {
+        Files.copy(data.resolve(name), copy.data.resolve(name));
+      }
+    }
+    for (String name : names) {
+      Files.copy(file(name), copy.file(name));
+    }
+    // A mark says that its file is whole.
+    Directories.flushFiles(folder);
+    for (String name : names) {
+      Files.createFile(copy.mark(name, READY));
+    }
+    Directories.flushAll(folder);
+  }
+
+  /** For those that an interrupted rewind may have written by half. */
+  public void forget() throws IOException {
+    for (String name : names()) {
+      Files.deleteIfExists(mark(name, READY));
+    }
   }
 
   /** In the order in which they were written. */
@@ -65,7 +133,7 @@ public record ReadyWal(Path data) {
   }
 
   boolean isStandby() {
-    return Files.exists(data.resolve("standby.signal"));
+    return Files.exists(data.resolve(STANDBY));
   }
 
   private Path mark(String name, String state) {

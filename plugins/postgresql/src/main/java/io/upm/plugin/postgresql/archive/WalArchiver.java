@@ -66,8 +66,10 @@ public final class WalArchiver implements AutoCloseable {
     }
     try {
       ReadyWal ready = ReadyWal.of(settings.instance());
-      if (!ship(settings, ready)) {
-        nextAttempt = agent.clock().instant().plus(RETRY);
+      for (ReadyWal each : ReadyWal.all(settings.instance())) {
+        if (!ship(settings, each)) {
+          nextAttempt = agent.clock().instant().plus(RETRY);
+        }
       }
       if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
         finding = null;
@@ -124,13 +126,19 @@ public final class WalArchiver implements AutoCloseable {
     if (!new ArchiveSettings(current).isOn()) {
       return Map.of();
     }
-    ReadyWal ready = ReadyWal.of(current);
-    List<String> names = ready.names();
-    Duration waited =
-        names.isEmpty() ? Duration.ZERO : ready.waited(names.getFirst(), agent.clock().instant());
+    int pending = 0;
+    long waited = 0;
+    for (ReadyWal ready : ReadyWal.all(current)) {
+      List<String> names = ready.names();
+      pending += names.size();
+      if (!names.isEmpty()) {
+        waited =
+            Math.max(waited, ready.waited(names.getFirst(), agent.clock().instant()).toSeconds());
+      }
+    }
     var figures = new HashMap<String, String>();
-    figures.put("pending", String.valueOf(names.size()));
-    figures.put("waited", String.valueOf(waited.toSeconds()));
+    figures.put("pending", String.valueOf(pending));
+    figures.put("waited", String.valueOf(waited));
     figures.put("failures", String.valueOf(failures.get()));
     String found = finding;
     if (found != null) {

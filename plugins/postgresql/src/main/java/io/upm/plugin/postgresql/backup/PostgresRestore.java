@@ -19,6 +19,7 @@ import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
@@ -41,8 +42,10 @@ import org.jspecify.annotations.Nullable;
  * which are moved aside when the new ones have reached that point and have been started once more.
  */
 public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted> {
-  /** For the last WAL of a server that was just stopped. */
-  private static final Duration ARCHIVING = Duration.ofMinutes(1);
+  /**
+   * For each WAL file of a server that was just stopped; a replica leaves it alone for a minute.
+   */
+  private static final Duration ARCHIVING = Duration.ofSeconds(90);
 
   private final InstantSource clock;
   private final Consumer<Instance> initialize;
@@ -97,7 +100,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     BaseFiles files = find(wanted, context);
     RecoveryTarget target = target(wanted, files);
     // What the archive lacks now may be on its way, and is waited for.
-    if (!owesWal(files, context.instance())) {
+    if (owed(files, context.instance()) == 0) {
       route(files, target);
     }
     exchange.checkRoom(files.room());
@@ -128,7 +131,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     BaseFiles files = find(wanted, context);
     RecoveryTarget target = target(wanted, files);
     if (!target.text().isEmpty()) {
-      awaitOwnWal(files, target, context.instance());
+      awaitOwnWal(files, target, context);
     }
     WalRoute route = route(files, target);
     return exchange.replace(
@@ -193,25 +196,28 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     return route;
   }
 
-  private static boolean owesWal(BaseFiles files, Instance instance) {
-    ReadyWal ready = ReadyWal.of(instance);
-    return new ArchiveSettings(instance).isOn()
-        && !ready.names().isEmpty()
-        && DatabaseLife.of(ready.data()).equals(files.point().life());
+  /** How many WAL files of the backup's life this unit has yet to archive. */
+  private static int owed(BaseFiles files, Instance instance) {
+    return ReadyWal.all(instance).stream()
+        .filter(ready -> new ArchiveSettings(instance).isOn() && !ready.names().isEmpty())
+        .filter(ready -> DatabaseLife.of(ready.data()).equals(files.point().life()))
+        .mapToInt(ready -> ready.names().size())
+        .sum();
   }
 
   /** The data that are replaced may be the only ones with the newest WAL. */
-  private static void awaitOwnWal(BaseFiles files, RecoveryTarget target, Instance instance) {
-    ReadyWal ready = ReadyWal.of(instance);
-    if (!owesWal(files, instance)) {
-      return;
-    }
-    long deadline = System.nanoTime() + ARCHIVING.toNanos();
-    while (!ready.names().isEmpty() && System.nanoTime() < deadline) {
+  private static void awaitOwnWal(BaseFiles files, RecoveryTarget target, ActionContext context) {
+    int left = owed(files, context.instance());
+    long moved = System.nanoTime();
+    while (left > 0 && System.nanoTime() - moved < ARCHIVING.toNanos()) {
+      context.progress(new Progress(0, left, "waits until this unit's WAL files are archived"));
       PrivateRecovery.pause();
+      int now = owed(files, context.instance());
+      moved = now < left ? System.nanoTime() : moved;
+      left = now;
     }
     // Any other target is missed aloud.
-    if (target.isLatest() && !ready.names().isEmpty()) {
+    if (target.isLatest() && left > 0) {
       throw PluginException.retryable(
           "this unit has WAL that is not archived yet, which a restore until latest would lack",
           null);

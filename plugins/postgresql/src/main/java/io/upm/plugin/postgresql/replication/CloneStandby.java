@@ -7,6 +7,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -128,6 +129,10 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
   private ActionResult replace(Wanted wanted, ActionContext context, long bytes) {
     PostgresLayout layout = PostgresLayout.of(context.instance());
     PostgresLogin donor = donor(wanted, context);
+    ReadyWal ready = ReadyWal.of(context.instance());
+    if (Files.exists(StandbyStart.torn(layout))) {
+      FileWork.run("pg_wal can't be tidied", ready::forget);
+    }
     context.progress(new ActionContext.Progress(0, bytes, "copies " + wanted.donor()));
     ActionResult result =
         layout
@@ -141,7 +146,12 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
           if (aside == null || !Former.DELETE.word().equals(wanted.former())) {
             return result;
           }
-          Directories.delete(layout.data().resolveSibling(aside));
+          Path former = layout.data().resolveSibling(aside);
+          if (ReadyWal.aside(context.instance()).contains(ready.within(former))) {
+            return new ActionResult(
+                result.message() + ", as they have WAL that is not archived yet", result.values());
+          }
+          Directories.delete(former);
           return new ActionResult("it has the data of " + wanted.donor(), Map.of());
         });
   }

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
@@ -97,6 +98,8 @@ record Rewind(ActionContext context, PostgresLogin primary, InstantSource clock)
   private String keep(List<Path> segments, long parting, Path data) throws IOException {
     String name = DataExchange.asideName(DataExchange.REPLACED, clock.instant()) + "-wal";
     Path kept = Files.createDirectories(data.resolveSibling(name));
+    // pg_rewind deletes or overwrites them, and the primary may not have them.
+    new ReadyWal(data).copyInto(kept);
     for (Path segment : segments) {
       long bytes = Files.size(segment);
       long begins = WalTrail.beginning(segment.getFileName().toString(), bytes);

@@ -2,8 +2,10 @@ package io.upm.plugin.postgresql.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
@@ -15,6 +17,7 @@ import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.spi.store.StoredObject;
+import io.upm.testkit.engine.BenchContext;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -36,10 +39,11 @@ class WalShipmentTest implements AgentContext {
   private ReadyWal ready;
   private WalShipment shipment;
   private Path rewinding;
+  private Instance instance;
 
   @BeforeEach
   void oneFileIsReady(@TempDir Path root) throws IOException {
-    var instance =
+    instance =
         new Instance(
             new Instance.Identity("shop", "pg", "pg-0", 0, "host"),
             EngineVersion.parse("17.10"),
@@ -78,6 +82,46 @@ class WalShipmentTest implements AgentContext {
     assertThatThrownBy(() -> shipment.ship(NAME)).hasMessageContaining("replaced meanwhile");
     assertThat(asked).containsExactly("put");
     assertThat(ready.names()).containsExactly(NAME);
+  }
+
+  @Test
+  void whatWasMovedAsideIsArchivedBeforeItCanBeDiscarded() throws IOException {
+    Path aside = Files.createDirectory(ready.data().resolveSibling("replaced-1"));
+    Files.move(ready.data(), ready.within(aside).data());
+    var discard = new DiscardOnceArchived(new DiscardReplaced());
+    var context =
+        new BenchContext(
+            instance,
+            Map.of(),
+            (_, _, _) -> {
+              throw new AssertionError();
+            });
+    assertThatThrownBy(() -> discard.run(new DiscardReplaced.NoParameters(), context))
+        .hasMessageContaining("replaced-1/data has WAL that is not archived yet");
+
+    try (var archiver = new WalArchiver(this)) {
+      assertThat(archiver.figures(instance)).containsEntry("pending", "1");
+      archiver.follow(instance);
+      await().until(() -> ReadyWal.aside(instance).isEmpty());
+    }
+
+    assertThat(asked).contains("put", "publish");
+    assertThat(discard.run(new DiscardReplaced.NoParameters(), context).message())
+        .isEqualTo("deleted replaced-1");
+  }
+
+  @Test
+  void copyOutlivesARewindAndIsOfTheSameLife() throws IOException {
+    DatabaseLife.begin(ready.data());
+    ready.copyInto(Files.createDirectory(ready.data().resolveSibling("replaced-1-wal")));
+    Files.writeString(ready.file(NAME), "");
+    ready.forget();
+
+    assertThat(ready.names()).isEmpty();
+    ReadyWal copy = ReadyWal.aside(instance).getFirst();
+    assertThat(copy.names()).containsExactly(NAME);
+    assertThat(copy.file(NAME)).hasContent("half");
+    assertThat(DatabaseLife.of(copy.data())).isEqualTo(DatabaseLife.of(ready.data()));
   }
 
   @Override

@@ -1,0 +1,34 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.kit.volume.DiscardReplaced.NoParameters;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import java.util.List;
+
+/** The action {@code discard-replaced}, which must not delete the only copy of a WAL file. */
+public record DiscardOnceArchived(DiscardReplaced discard) implements AgentAction<NoParameters> {
+  @Override
+  public ActionDescriptor<NoParameters> descriptor() {
+    return discard.descriptor();
+  }
+
+  @Override
+  public String description() {
+    return discard.description();
+  }
+
+  @Override
+  public ActionResult run(NoParameters wanted, ActionContext context) {
+    List<ReadyWal> owed = ReadyWal.aside(context.instance());
+    if (!owed.isEmpty()) {
+      throw PluginException.user(
+          "%s has WAL that is not archived yet: call this again when it is; upm status says if archiving fails"
+              .formatted(context.instance().layout().data().relativize(owed.getFirst().data())));
+    }
+    return discard.run(wanted, context);
+  }
+}
