@@ -132,7 +132,7 @@ record PostgresDecide(PostgresSight sight) {
         .or(() -> CommitQuorum.review(sight, primary))
         .or(() -> sight.lagging().note(sight.memory()))
         .or(() -> switchover(primary).filter(next -> !(next instanceof WaitFor)))
-        .or(standbys::call)
+        .or(() -> new StandbyCalls(standbys).next())
         .or(() -> lower(primary))
         .or(standbys::awaitUser)
         .or(() -> switchover(primary))
@@ -196,6 +196,7 @@ record PostgresDecide(PostgresSight sight) {
     String values = new TreeMap<>(capacity.values()).values().toString();
     boolean due =
         sight.unknown().isEmpty()
+            && sight.isManaged(primary)
             && !memory.fact(LOWERED).equals(Optional.of(values))
             && sight.others(primary).stream()
                 .filter(Seen::belongs)

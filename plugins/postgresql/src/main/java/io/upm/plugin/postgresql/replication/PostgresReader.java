@@ -36,6 +36,8 @@ final class PostgresReader {
 
   private static final Duration MISSED = Duration.ofMillis(400);
 
+  private static final int OLDEST_SERIES = 15;
+
   private static final int CATCH_UP_LOOKS = 5;
   private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(10);
 
@@ -102,6 +104,9 @@ final class PostgresReader {
               try (PostgresSession session = connect(node, credential, patience(node, missed))) {
                 // One that lets UPM in isn't lost.
                 session.within(SESSION);
+                if (!node.managed()) {
+                  checkSeries(session);
+                }
                 return read(session, true);
               } catch (SQLException e) {
                 throw PluginException.retryable(PostgresFailure.sentence(e), null);
@@ -112,6 +117,14 @@ final class PostgresReader {
         readings,
         names(nodes, Node::managed),
         names(nodes, node -> node.fact(StandbyStart.TORN).isPresent()));
+  }
+
+  private static void checkSeries(PostgresSession session) throws SQLException {
+    int series = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
+    if (series < OLDEST_SERIES) {
+      throw PluginException.user(
+          "it runs PostgreSQL %d; allowed are %d and later".formatted(series, OLDEST_SERIES));
+    }
   }
 
   private static Duration patience(Node node, boolean missed) {

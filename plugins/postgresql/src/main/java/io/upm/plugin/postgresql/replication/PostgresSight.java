@@ -38,13 +38,18 @@ final class PostgresSight
       return state.standing().equals(StandbyStart.whole(name()));
     }
 
+    /** Whether it never took a write: a promotion, be it by hand, begins a second timeline. */
     boolean isBlank() {
+      return wasBlank() && !isPrimary() && wal().timeline() == 1;
+    }
+
+    boolean wasBlank() {
       return state.standing().equals(StandbyStart.BLANK);
     }
 
     /** Whether somebody else gave it its data, as by a restore: they are never replaced unasked. */
     boolean isStranger() {
-      return state.standing().isEmpty();
+      return state.standing().isEmpty() || (wasBlank() && !isBlank());
     }
 
     WalTrail wal() {

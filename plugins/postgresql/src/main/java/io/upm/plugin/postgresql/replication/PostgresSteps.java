@@ -107,7 +107,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   /**
    * @param lower whether it takes smaller settings of its configuration on the way
    */
-  Decision restart(Seen server, boolean lower, String reason) {
+  Call restart(Seen server, boolean lower, String reason) {
     return new Call(
         server.name(),
         RestartAsStandby.NAME,
@@ -117,10 +117,10 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   }
 
   /**
-   * @param life of the server, so that one that needs it again gets it again
+   * @param occasion it is done once for each
    */
-  Decision refill(
-      String server, String life, Seen primary, CloneStandby.Former former, String reason) {
+  Call refill(
+      String server, String occasion, Seen primary, CloneStandby.Former former, String reason) {
     var parameters =
         Map.of(
             ActionDescriptor.DONOR,
@@ -135,7 +135,8 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             former.word(),
             EPOCH,
             Long.toString(epoch));
-    return new Call(server, ActionDescriptor.CLONE, parameters, former.word() + "-" + life, reason);
+    return new Call(
+        server, ActionDescriptor.CLONE, parameters, former.word() + "-" + occasion, reason);
   }
 
   private Decision step(String kind, Seen server, Map<String, String> arguments, String reason) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Keeps the other servers as standbys of a primary that serves. Pure. */
@@ -25,8 +26,8 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     DIVERGED("it has WAL that the primary has not", CloneStandby.Former.REWIND),
     LEFT_BEHIND("the WAL that it needs is gone", CloneStandby.Former.DELETE);
 
-    private final String words;
-    private final CloneStandby.Former former;
+    final String words;
+    final CloneStandby.Former former;
 
     Flaw(String words, CloneStandby.Former former) {
       this.words = words;
@@ -141,47 +142,18 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     return Math.min(server.wal().replayed(), original == null ? Long.MAX_VALUE : original.kept());
   }
 
-  Optional<Decision> call() {
-    return standbys()
-        .flatMap(one -> call(one).stream())
-        .findFirst()
-        .or(() ->
-            sight.unknown().stream()
-                .filter(sight.seen().torn()::contains)
-                .findFirst()
-                .map(name ->
-                    sight
-                        .steps()
-                        .refill(
-                            name,
-                            primary.state().life(),
-                            primary,
-                            CloneStandby.Former.KEEP,
-                            "its rewind was interrupted")));
-  }
-
-  private Optional<Decision> call(Seen server) {
-    Optional<Flaw> flaw = flaw(server);
-    if (flaw.isPresent()) {
-      return flaw.filter(one -> isMended(server, one))
-          .map(one ->
-              sight
-                  .steps()
-                  .refill(server.name(), server.state().life(), primary, one.former, one.words));
-    }
-    PostgresState.Capacity own = server.state().capacity();
-    PostgresState.Capacity needed = primary.state().capacity();
-    boolean paused =
-        !server.state().intake().held().isEmpty() && needed.exceeds(own, needed.values().keySet());
-    boolean spare =
-        own.exceeds(needed, own.raised())
-            && PostgresSight.lag(server, primary) == 0
-            && sight.unknown().isEmpty()
-            && standbys().allMatch(one -> sight.isCurrent(one, primary));
-    return sight.isManaged(server) && (paused || spare)
-        ? Optional.of(
-            sight.steps().restart(server, false, "it is to take the settings of the primary"))
-        : Optional.empty();
+  /**
+   * Whether it may be held by the history of a timeline that was lost. A server turns to the newest
+   * that it hears of, and from there only to one that goes on from it, until it starts again.
+   */
+  boolean isAstray(Seen server) {
+    WalTrail wal = server.wal();
+    return sight.follows(server)
+        && !sight.streams(server, primary)
+        && server.state().is(Flow.DRAINED)
+        && wal.newest() >= primary.wal().timeline()
+        && IntStream.range(wal.timeline() + 1, primary.wal().timeline())
+            .anyMatch(timeline -> !primary.wal().forks().containsKey(timeline));
   }
 
   Optional<Decision> awaitUser() {
@@ -193,7 +165,9 @@ record StandbyCare(PostgresSight sight, Seen primary) {
                 ? new WaitFor(
                     "%s is a standby like any other; %s".formatted(one.name(), problem(one)),
                     sight.at().plusSeconds(1),
-                    "if this lasts, its log says why")
+                    isAstray(one) && !sight.isManaged(one)
+                        ? "if this lasts, restart it"
+                        : "if this lasts, its log says why")
                 : sight.waitFor(
                     "%s has the data of %s; %s".formatted(one.name(), primary.name(), problem(one)),
                     sight.isManaged(one)
@@ -203,7 +177,7 @@ record StandbyCare(PostgresSight sight, Seen primary) {
   }
 
   /** Whether its data are replaced unasked: only those that UPM gave it, for this very set. */
-  private boolean isMended(Seen server, Flaw flaw) {
+  boolean isMended(Seen server, Flaw flaw) {
     boolean ours =
         flaw != Flaw.FOREIGN
             || sight
@@ -213,7 +187,7 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     return ours && sight.isManaged(server) && !server.isStranger();
   }
 
-  private Stream<Seen> standbys() {
+  Stream<Seen> standbys() {
     return sight.others(primary).stream().filter(Seen::belongs);
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides while no primary serves, or another one is to. Failover, switchover and the restart of a
@@ -44,6 +45,9 @@ record Takeover(PostgresSight sight) {
 
   /** For a primary whose successor would have too few standbys to acknowledge anything. */
   private static final Duration LAST_RESORT = Duration.ofSeconds(10);
+
+  /** Agents tell only once a second that a standby misses its primary, and other hosts never. */
+  private static final Duration AGAIN = Duration.ofMillis(300);
 
   Decision decide() {
     Optional<Intent> intent = sight.memory().intent();
@@ -92,22 +96,31 @@ record Takeover(PostgresSight sight) {
       return begin(RESTART, source, Map.of(), source + " has started anew, as a standby");
     }
     Optional<Seen> hearer = sight.first(this::hearsSource);
-    if (hearer.isPresent()) {
-      return sight.waitFor(
-          "UPM reaches %s; %s still hears it".formatted(source, hearer.get().name()),
-          "see to the network and the password");
-    }
-    if (isProven(witnesses(), sight.spec().failover().automatic())) {
+    if (hearer.isEmpty() && isProven(witnesses(), sight.spec().failover().automatic())) {
       return begin(FAILOVER, "", Map.of(), "neither UPM nor a standby hears " + source);
     }
-    // Those that stopped receiving in vain: the primary may be waiting for them.
+    // A former primary is no witness before it has been closed, and has started as a standby.
+    return PostgresDecide.closeOthers(sight, source)
+        .or(() -> hearer.map(this::awaitSilence))
+        .or(this::resume)
+        .orElseGet(this::awaitProof);
+  }
+
+  private Decision awaitSilence(Seen hearer) {
+    return new WaitFor(
+        "UPM reaches %s; %s still hears it".formatted(sight.source(), hearer.name()),
+        sight.at().plus(AGAIN),
+        "see to the network and the password");
+  }
+
+  /** Those that stopped receiving in vain: the primary may be waiting for them. */
+  private Optional<Decision> resume() {
     return sight
         .first(one ->
             witnesses().contains(one)
                 && !sight.follows(one)
                 && one.wal().timeline() == sight.timeline())
-        .map(one -> sight.steps().follow(one, source))
-        .orElseGet(this::awaitProof);
+        .map(one -> sight.steps().follow(one, sight.source()));
   }
 
   private Decision awaitProof() {
@@ -166,7 +179,9 @@ record Takeover(PostgresSight sight) {
     List<Seen> fenced = witnesses().stream().filter(this::isFenced).toList();
     Optional<Seen> target = sight.known(intent.target());
     if (intent.notes().containsKey(Intent.LOSS)) {
-      return target.map(this::impose).orElseGet(() -> await(intent, intent.target() + " answers"));
+      return target
+          .map(one -> impose(intent, one))
+          .orElseGet(() -> await(intent, intent.target() + " answers"));
     }
     boolean byQuorum = !intent.kind().equals(RESTART) && !isEarly(intent);
     if (!isProven(witnesses(), byQuorum)) {
@@ -210,15 +225,19 @@ record Takeover(PostgresSight sight) {
         .thenComparingLong(one -> one.wal().replayed());
   }
 
-  /** The user's choice needs no proof, but whoever can be reached is stopped first. */
-  private Decision impose(Seen target) {
-    Intent intent = sight.memory().intent().orElseThrow();
-    Memory memory = sight.withDataOf(target);
+  /**
+   * The user's choice needs no proof, but whoever can be reached is stopped first. Commits don't
+   * wait for the others: each joins again when it streams.
+   */
+  private Decision impose(Intent intent, Seen target) {
+    Set<String> group =
+        sight.where(one -> one.equals(target) || isFollower(one, target)).stream()
+            .map(Seen::name)
+            .collect(Collectors.toSet());
+    Memory memory = new CommitQuorum(group, 0).into(sight.withDataOf(target));
     return PostgresDecide.closeOthers(sight, target.name())
         .or(this::fence)
-        .orElseGet(() ->
-            choose(
-                target, intent, new CommitQuorum(CommitQuorum.in(memory).group(), 0).into(memory)));
+        .orElseGet(() -> choose(target, intent, memory));
   }
 
   private Optional<Decision> fence() {
@@ -271,35 +290,39 @@ record Takeover(PostgresSight sight) {
         sight
             .known(sight.source())
             .filter(one -> one.state().life().equals(intent.notes().get(CHOSEN)));
-    if (chosen.filter(one -> !one.isPrimary()).isEmpty()) {
-      return new Remember(
-          sight.memory().withoutIntent(),
-          sight.source() + (chosen.isPresent() ? " takes writes" : " was lost while it took over"));
-    }
-    Seen server = chosen.orElseThrow();
-    List<Seen> followers =
-        sight.others(server).stream()
-            .filter(one ->
-                one.belongs()
-                    && sight.isKin(one)
-                    && !one.isStranger()
-                    && one.state().rests()
-                    && isStopped(one, sight.memory().epoch() - 1))
-            .filter(one ->
-                WalTrail.ORDER.compare(one.wal(), server.wal()) <= 0
-                    && one.wal().leadsTo(server.wal(), one.wal().end()))
-            .toList();
-    String awaited =
-        CommitQuorum.wanted(sight, CommitQuorum.in(sight.memory()).group(), server.name())
-            .setting(server.name());
     CommitQuorum promised = CommitQuorum.in(sight.memory());
-    return sight
-        .steps()
-        .promote(
-            server,
-            sight.timeline(),
-            promised.needed() > 0 ? promised.setting(server.name()) : awaited,
-            followers);
+    String awaited =
+        (promised.needed() > 0
+                ? promised
+                : CommitQuorum.wanted(sight, promised.group(), sight.source()))
+            .setting(sight.source());
+    // The user's choice may be a primary already, whose commits wait for others.
+    boolean imposed = intent.notes().containsKey(Intent.LOSS);
+    return chosen
+        .filter(one ->
+            !one.isPrimary() || (imposed && !one.state().commits().awaited().equals(awaited)))
+        .map(server ->
+            sight
+                .steps()
+                .promote(
+                    server, sight.timeline(), awaited, sight.where(one -> isFollower(one, server))))
+        .orElseGet(() ->
+            new Remember(
+                sight.memory().withoutIntent(),
+                sight.source()
+                    + (chosen.isPresent() ? " takes writes" : " was lost while it took over")));
+  }
+
+  /** Whether it was stopped for this choice, and can go on from the chosen one as it is. */
+  private boolean isFollower(Seen one, Seen chosen) {
+    return !one.equals(chosen)
+        && one.belongs()
+        && one.state().system().equals(chosen.state().system())
+        && !one.isStranger()
+        && one.state().rests()
+        && isStopped(one, sight.memory().epoch() - 1)
+        && WalTrail.ORDER.compare(one.wal(), chosen.wal()) <= 0
+        && one.wal().leadsTo(chosen.wal(), one.wal().end());
   }
 
   /** At a new epoch, so that a restart that hasn't begun is called off. */
@@ -318,7 +341,7 @@ record Takeover(PostgresSight sight) {
     return sight.where(one ->
         sight.isKin(one)
             && !one.isPrimary()
-            && (one.isWhole() || one.isBlank())
+            && (one.isWhole() || one.wasBlank())
             && one.wal().timeline() <= sight.timeline());
   }
 

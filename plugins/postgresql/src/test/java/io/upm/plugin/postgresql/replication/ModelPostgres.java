@@ -28,6 +28,7 @@ final class ModelPostgres {
   String upstream = "";
   String awaited = "";
   int timeline;
+  int newest;
   long epoch;
   long oldest;
 
@@ -131,7 +132,14 @@ final class ModelPostgres {
     boolean hears = !upstream.isEmpty() && heard.plusMillis(1500).isAfter(now);
     Flow resting = replayed == log.size() ? Flow.DRAINED : received ? Flow.RESTS : Flow.REPLAYS;
     long done = primary ? log.size() : replayed;
-    var wal = new WalTrail(timeline, forks, received ? log.size() : done, done, oldest, timeline);
+    var wal =
+        new WalTrail(
+            timeline,
+            forks,
+            received ? log.size() : done,
+            done,
+            oldest,
+            Math.max(timeline, newest));
     return new PostgresState(
         name + life,
         system,

@@ -54,7 +54,36 @@ class PostgresDecideTest {
         promotion);
   }
 
+  private WaitFor settled() {
+    return (WaitFor) decidedAtLast();
+  }
+
+  /** What follows when all is remembered. */
+  private Decision decidedAtLast() {
+    Decision next = decide();
+    while (next instanceof Remember remember) {
+      next = decide(remember.memory());
+    }
+    return next;
+  }
+
   private Decision decide() {
+    var facts =
+        Map.of(
+            "system",
+            primary.system,
+            "timeline",
+            "" + primary.timeline,
+            "wish",
+            "a",
+            "acknowledgers",
+            "a",
+            StandbyCalls.SINCE,
+            Instant.EPOCH.toString());
+    return decide(new Memory(3, Optional.of("a"), Optional.empty(), facts));
+  }
+
+  private Decision decide(Memory memory) {
     Instant now = Instant.EPOCH.plusSeconds(60);
     var seen =
         new PostgresObservation(
@@ -63,10 +92,7 @@ class PostgresDecideTest {
                 "a", Reading.of(primary.state(now), now), "b", Reading.of(other.state(now), now)),
             Set.of("a", "b"),
             Set.of());
-    var facts =
-        Map.of("system", primary.system, "timeline", "2", "wish", "a", "acknowledgers", "a");
-    return new PostgresReplication()
-        .decide(spec(), seen, new Memory(3, Optional.of("a"), Optional.empty(), facts));
+    return new PostgresReplication().decide(spec(), seen, memory);
   }
 
   @Test
@@ -75,9 +101,37 @@ class PostgresDecideTest {
     other.standing = StandbyStart.whole("b");
     other.primary = true;
 
+    assertThat(settled().predicate()).contains("another database");
+  }
+
+  @Test
+  void keepsANewUnitThatWasPromotedByHand() {
+    other.initialize();
     assertThat(decide())
         .isInstanceOfSatisfying(
-            WaitFor.class, wait -> assertThat(wait.predicate()).contains("another database"));
+            Call.class, call -> assertThat(call.parameters()).containsEntry("former", "delete"));
+
+    other.promote(2);
+    other.log.add(7);
+    assertThat(settled().unblock()).startsWith("upm rebuild b");
+
+    other.restart();
+    assertThat(settled().unblock()).startsWith("upm rebuild b");
+
+    promotion = Optional.of(new Promotion("b", 3, true));
+    assertThat(((Remember) decide()).memory().intent().orElseThrow().target()).isEqualTo("b");
+  }
+
+  @Test
+  void restartsAStandbyThatWaitsForALostTimeline() {
+    other.upstream = new PostgresSteps(spec(), 0).upstream("b", spec().members().getFirst());
+    primary.promote(4);
+    assertThat(settled().predicate()).contains("it does not receive from a");
+
+    other.newest = 4;
+    assertThat(decidedAtLast())
+        .isInstanceOfSatisfying(
+            Call.class, call -> assertThat(call.action()).isEqualTo(RestartAsStandby.NAME));
   }
 
   @Test
@@ -89,9 +143,7 @@ class PostgresDecideTest {
             Call.class, call -> assertThat(call.parameters()).containsEntry("former", "rewind"));
 
     other.standing = "";
-    assertThat(decide())
-        .isInstanceOfSatisfying(
-            WaitFor.class, wait -> assertThat(wait.unblock()).startsWith("upm rebuild b"));
+    assertThat(settled().unblock()).startsWith("upm rebuild b");
 
     promotion = Optional.of(new Promotion("b", 3, true));
     assertThat(decide())

@@ -60,6 +60,15 @@ class PostgresSimulationTest {
         .isEmpty();
   }
 
+  /** In each a clone fails as often as the runtime tries it. */
+  @ParameterizedTest
+  @CsvSource({"3,1975", "3,3052", "5,318", "2,1054"})
+  void getsOverACloneThatFailed(int units, long seed) {
+    assertThat(
+            run(PostgresEngine.SYNC, units, new PostgresReplication()::decide, seed, 1).failure())
+        .isEmpty();
+  }
+
   /** Those left out take three faults in one moment: {@link PostgresWitnessTest} has them. */
   @ParameterizedTest
   @EnumSource(

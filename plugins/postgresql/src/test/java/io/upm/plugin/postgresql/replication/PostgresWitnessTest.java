@@ -13,7 +13,10 @@ import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.Step;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,6 +116,69 @@ class PostgresWitnessTest {
     ahead.copy(fenced("a", List.of()));
 
     waitsUnlike(PostgresMutant.TRUSTS_A_COPY, seen());
+  }
+
+  @Test
+  void closesAFormerPrimaryAndTakesItForAWitness() {
+    var topology = new PostgresReplication();
+    Memory quiet = ELECTING.withoutIntent();
+    ahead.primary = true;
+    ahead.awaited = "ANY 1 (upm_a,upm_c)";
+    Step step = ((Perform) topology.decide(SPEC, seen(), quiet)).step();
+    assertThat(List.of(step.kind(), step.node())).containsExactly(PostgresSteps.CLOSE, "b");
+
+    ahead.awaited = CommitQuorum.NOBODY;
+    assertThat(topology.decide(SPEC, seen(), quiet)).isInstanceOf(WaitFor.class);
+
+    ahead.restart();
+    assertThat(remembered(topology.decide(SPEC, seen(), quiet)).intent()).isPresent();
+  }
+
+  @Test
+  void awaitsNobodyWhoIsAwayOnceALossIsAccepted() {
+    assertThat(awaitedAfterLoss("c", seen(Reading.unknown(NOW, "away")))).isEmpty();
+    assertThat(awaitedAfterLoss("c", seen())).as("b has to be rewound first").isEmpty();
+    assertThat(awaitedAfterLoss("b", seen())).isEqualTo("ANY 1 (upm_c)");
+
+    behind.promote(3);
+    behind.awaited = CommitQuorum.NOBODY;
+    assertThat(awaitedAfterLoss("c", seen(Reading.unknown(NOW, "away")))).isEmpty();
+  }
+
+  private static String awaitedAfterLoss(String target, PostgresObservation seen) {
+    var topology = new PostgresReplication();
+    var intent =
+        new Intent(
+            Takeover.PROMOTION, target, 4, NOW, NOW.plusSeconds(30), Map.of(Intent.LOSS, "some"));
+    Memory chosen = remembered(topology.decide(SPEC, seen, ELECTING.withIntent(intent)));
+    return ((Perform) topology.decide(SPEC, seen, chosen)).step().argument(PostgresSteps.AWAITED);
+  }
+
+  @Test
+  void fillsEachStandbyThoughACallNeverSucceedsAndAsksAgainEverMoreSeldom() {
+    ModelPostgres primary = fenced("a", List.of());
+    primary.promote(2);
+    primary.awaited = "ANY 1 (upm_b,upm_c)";
+    primary.slots.addAll(List.of("upm_b", "upm_c"));
+    ahead.initialize();
+    behind.initialize();
+    Memory memory = ELECTING.withoutIntent();
+    var calls = new HashMap<String, Set<String>>();
+    for (Instant at = NOW; at.isBefore(NOW.plusSeconds(3600)); at = at.plusSeconds(5)) {
+      var servers = new HashMap<String, Reading<PostgresState>>();
+      for (ModelPostgres one : List.of(primary, ahead, behind)) {
+        servers.put(one.name, Reading.of(one.state(at), at));
+      }
+      var seen = new PostgresObservation(at, servers, servers.keySet(), Set.of());
+      Decision decision = new PostgresReplication().decide(SPEC, seen, memory);
+      if (decision instanceof Decision.Call call) {
+        calls.computeIfAbsent(call.node(), _ -> new HashSet<>()).add(call.purpose());
+      } else {
+        memory = remembered(decision);
+      }
+    }
+
+    assertThat(calls).containsOnlyKeys("b", "c").allSatisfy((_, all) -> assertThat(all).hasSize(7));
   }
 
   @Test
