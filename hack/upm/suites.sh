@@ -234,6 +234,10 @@ test_maven() {
     UPM_MYSQL_NEWEST=$(image_reference "$(archive_of mysql-9.7)")
     export UPM_MYSQL_NEWEST=${UPM_MYSQL_NEWEST##*:}
   fi
+  if [[ -s $LOGS/postgresql-debian.archive ]]; then
+    UPM_POSTGRESQL_DEBIAN=$(image_reference "$(archive_of postgresql-debian)")
+    export UPM_POSTGRESQL_DEBIAN=${UPM_POSTGRESQL_DEBIAN##*:}
+  fi
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=$planes \
     UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
     maven "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
@@ -251,6 +255,11 @@ do_engines() {
 do_more_engines() {
   local name
   for name in "${NODE_ENGINES[@]}"; do load_archive "$(archive_of "$name")"; done
+  # A major upgrade runs the former programs from another folder. Debian's can do that, as the official image's can; conda-forge's can't.
+  if ((LONG)); then
+    "$REPO/images/build" --packages postgresql-15,libnss-wrapper --name postgres >"$LOGS/postgresql-debian.archive"
+    load_archive "$(archive_of postgresql-debian)"
+  fi
 }
 
 do_control_planes() {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A replicated PostgreSQL with a declared database and user goes to the next series. */
+/** A replicated PostgreSQL with a declared database and user goes to a later series. */
 @Tag("side-by-side")
 class PostgresSeriesIT {
   private static final String SET = "books";
-  private static final String LATER = "18.6";
+  private static final String FORMER =
+      System.getenv().getOrDefault("UPM_POSTGRESQL_DEBIAN", "15.20");
+  private static final String LATER = "17.10";
   private static final String MANIFESTS =
       """
       apiVersion: v1
@@ -23,7 +25,7 @@ class PostgresSeriesIT {
       metadata: {name: books}
       spec:
         type: postgresql
-        version: "17.10"
+        version: "%s"
         units: 2
         resources:
           requests: {cpu: 100m, memory: 512Mi}
@@ -50,13 +52,13 @@ class PostgresSeriesIT {
 
   @Test
   @Lengthy
-  void goesToTheNextSeriesOnceItIsPreparedAndItsStandbyFollows() {
+  void goesToALaterSeriesOnceItIsPreparedAndItsStandbyFollows() {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-series")) {
-      cluster.apply(MANIFESTS);
+      cluster.apply(MANIFESTS.formatted(FORMER));
       cluster.awaitReady(SET, 2);
       cluster.await("the database", () -> cluster.is("Database", "shop", "Ready"));
       cluster.await("the user", () -> cluster.is("DatabaseUser", "shop-app", "Ready"));
-      awaitAnswer(cluster, "books-readwrite", "CREATE TABLE titles AS SELECT 17 AS n", "SELECT 1");
+      awaitAnswer(cluster, "books-readwrite", "CREATE TABLE titles AS SELECT 15 AS n", "SELECT 1");
       assertThatThrownBy(() -> setVersion(cluster)).hasMessageContaining("prepare-upgrade");
 
       var calls = new Calls(cluster, "postgresql");
@@ -73,9 +75,9 @@ class PostgresSeriesIT {
       String series = "SELECT current_setting('server_version_num')::int / 10000";
       cluster.await(
           "both units have the later series",
-          () -> cluster.isReady(SET, 2) && ask(cluster, "books-readonly", series).equals("18"));
-      awaitAnswer(cluster, "books-readwrite", "INSERT INTO titles VALUES (18)", "INSERT 0 1");
-      awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "35");
+          () -> cluster.isReady(SET, 2) && ask(cluster, "books-readonly", series).equals("17"));
+      awaitAnswer(cluster, "books-readwrite", "INSERT INTO titles VALUES (17)", "INSERT 0 1");
+      awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "32");
     }
   }
 
