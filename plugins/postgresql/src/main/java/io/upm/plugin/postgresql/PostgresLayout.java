@@ -65,6 +65,11 @@ public record PostgresLayout(Layout layout) {
     return layout.run().resolve("found.conf");
   }
 
+  /** The standbys that readers of logical slots wait for; gone at the server's next start. */
+  public Path awaitedSlots() {
+    return layout.run().resolve("slots.conf");
+  }
+
   public Path hba() {
     return layout.run().resolve("pg_hba.conf");
   }

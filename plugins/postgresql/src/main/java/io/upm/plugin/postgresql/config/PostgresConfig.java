@@ -66,6 +66,9 @@ public final class PostgresConfig implements ConfigRenderer {
     if (new ArchiveSettings(instance).isOn()) {
       settings.put("archive_timeout", "60s");
     }
+    if (SettingRules.syncsSlots(instance, given)) {
+      settings.putAll(Map.of("sync_replication_slots", "on", "hot_standby_feedback", "on"));
+    }
     settings.putAll(given);
     return settings;
   }
@@ -107,6 +110,9 @@ public final class PostgresConfig implements ConfigRenderer {
             + "\n"
             + "include_if_exists "
             + Quoted.setting(layout.liveSettings().toString())
+            + "\n"
+            + "include_if_exists "
+            + Quoted.setting(layout.awaitedSlots().toString())
             + "\n"
             + "include_dir "
             + Quoted.setting(layout.settings().toString())

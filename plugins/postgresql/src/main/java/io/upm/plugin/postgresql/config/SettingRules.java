@@ -16,6 +16,13 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
 
   private record Rule(boolean holds, String name, String allowed) {}
 
+  /** Whether standbys keep copies of the logical slots that were made for a failover. */
+  static boolean syncsSlots(Instance instance, Map<String, String> settings) {
+    return PostgresEngine.replicates(instance.mode())
+        && instance.version().atLeast("17")
+        && "logical".equals(settings.get("wal_level"));
+  }
+
   List<Problem> problems() {
     long memory = PostgresSizing.memoryMiB(instance.limits()) * 3 / 4;
     long reserved = number("superuser_reserved_connections") + number("reserved_connections");
@@ -27,6 +34,10 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
                 "at most %dMB with this memory limit".formatted(memory)),
             new Rule(number("max_connections") >= least, "max_connections", "at least " + least),
             new Rule(!value("wal_level").equals("minimal"), "wal_level", "replica or logical"),
+            new Rule(
+                !syncsSlots(instance, settings) || value("hot_standby_feedback").equals("on"),
+                "hot_standby_feedback",
+                "on with wal_level logical, as standbys then keep logical slots"),
             new Rule(number("max_wal_senders") >= 2, "max_wal_senders", "at least 2, for backups"),
             new Rule(bytes("min_wal_size") >= 32 << 20, "min_wal_size", "at least 32MB"),
             new Rule(bytes("max_wal_size") >= 32 << 20, "max_wal_size", "at least 32MB"),

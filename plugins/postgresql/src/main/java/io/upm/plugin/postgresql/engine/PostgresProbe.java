@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.engine;
 import io.upm.plugin.postgresql.client.KeptSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.live.AwaitedSlots;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -23,14 +24,15 @@ final class PostgresProbe implements AutoCloseable {
 
   Health run(Instance instance) {
     try {
-      return kept.use(instance, CONNECTING, ASKING, PostgresProbe::ask);
+      return kept.use(instance, CONNECTING, ASKING, session -> ask(instance, session));
     } catch (SQLException e) {
       String why = PostgresFailure.sentence(e);
       return PostgresFailure.isAnswer(e) ? Health.notReady(why) : Health.down(why);
     }
   }
 
-  private static Health ask(PostgresSession session) throws SQLException {
+  private static Health ask(Instance instance, PostgresSession session) throws SQLException {
+    AwaitedSlots.follow(instance, session);
     return new Health(
         true,
         true,

@@ -33,6 +33,7 @@ public final class ServerStart {
         () -> {
           Files.createDirectories(layout.settings());
           SettingsFile.write(layout.liveSettings(), Map.of());
+          SettingsFile.write(layout.awaitedSlots(), Map.of());
           FoundSettings.write(instance);
           PostgresLiveSettings.writeHostRules(instance);
           // Kubernetes opens a volume's files to its fsGroup, which the server doesn't stand for.

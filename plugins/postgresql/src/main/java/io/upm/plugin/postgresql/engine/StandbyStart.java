@@ -90,7 +90,11 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
   private static final String AUTO = "postgresql.auto.conf";
   private static final String FAILED = "the server can't be made a standby";
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Set<String> CRASHED =
+      Set.of("in production", "shutting down", "in crash recovery");
+
+  /** Enough for any crash recovery. */
+  private static final Duration LIMIT = Duration.ofDays(1);
 
   /** The standing of a server that has all that it ever acknowledged; void in a copy on another. */
   public static String whole(String server) {
@@ -126,6 +130,8 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     if (PostgresEngine.replicates(instance.mode())) {
       if (blank) {
         lower();
+      } else {
+        endTransactions();
       }
       signal(layout.data());
     } else if (blank) {
@@ -152,19 +158,71 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     if ("shut down".equals(control.get("Database cluster state"))
         && !Files.exists(layout.data().resolve(SIGNAL))
         && !raised(control).isEmpty()) {
-      PostgresPrograms.of(instance)
-          .run(
-              processes,
-              "postgres",
-              List.of(
-                  "--single",
-                  "-D",
-                  layout.data().toString(),
-                  "--config_file=" + layout.configuration(),
-                  "postgres"),
-              "",
-              LIMIT);
+      runAlone(List.of());
     }
+  }
+
+  /**
+   * A standby lets nobody in while a transaction with more than 64 subtransactions may be open, and
+   * those of a primary that crashed never end. Crash recovery ends them. It is done only then, as
+   * it writes checkpoints on the former timeline: no commit, and only behind all that any standby
+   * has, but if another server has taken over they take a rewind.
+   */
+  private void endTransactions() {
+    Path data = PostgresLayout.of(instance).data();
+    // A copy has the control file of its donor.
+    if (!Files.exists(data.resolve("global"))
+        || Files.exists(data.resolve("backup_label"))
+        || Files.exists(data.resolve("recovery.signal"))) {
+      return;
+    }
+    Map<String, String> control = control();
+    if (CRASHED.contains(control.getOrDefault("Database cluster state", ""))
+        && mayHaveOverflowed(data, control)) {
+      FileWork.run(FAILED, () -> Files.deleteIfExists(data.resolve(SIGNAL)));
+      var options = new ArrayList<>(raised(control));
+      // Standbys and a rewind need the WAL that these checkpoints would remove.
+      options.add("--wal_keep_size=" + Integer.MAX_VALUE);
+      runAlone(options);
+    }
+  }
+
+  /** Each checkpoint but that of a shutdown logs which transactions are open. */
+  private boolean mayHaveOverflowed(Path data, Map<String, String> control) {
+    String from = control.getOrDefault("Latest checkpoint's REDO location", "");
+    String to = control.getOrDefault("Latest checkpoint location", "");
+    if (from.equals(to)) {
+      return false;
+    }
+    List<String> arguments =
+        List.of(
+            "--path=" + data.resolve("pg_wal"),
+            "--timeline=" + control.get("Latest checkpoint's TimeLineID"),
+            "--start=" + from,
+            "--end=" + to,
+            "--rmgr=Standby");
+    ProcessRunner.Result logged =
+        processes.run(
+            PostgresPrograms.of(instance).spec("pg_waldump", arguments), new byte[0], LIMIT);
+    return logged
+        .output()
+        .lines()
+        .noneMatch(line -> line.contains("RUNNING_XACTS") && !line.contains("subxid ov"));
+  }
+
+  /** Starts and ends the server in single-user mode, in which no client reaches it. */
+  private void runAlone(List<String> options) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    var arguments =
+        new ArrayList<>(
+            List.of(
+                "--single",
+                "-D",
+                layout.data().toString(),
+                "--config_file=" + layout.configuration()));
+    arguments.addAll(options);
+    arguments.add("postgres");
+    PostgresPrograms.of(instance).run(processes, "postgres", arguments, "", LIMIT);
   }
 
   private Map<String, String> control() {

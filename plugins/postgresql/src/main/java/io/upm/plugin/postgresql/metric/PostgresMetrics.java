@@ -5,6 +5,7 @@ import io.upm.plugin.postgresql.client.KeptSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -21,20 +22,22 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The server's figures: as metrics, and as advice in its health. */
 public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE = MetricTable.read(PostgresMetrics.class);
   private static final Duration ROUND = Duration.ofSeconds(30);
 
-  /** For each of three parts of a look, which is made within a probe. */
-  private static final Duration PART = Duration.ofMillis(400);
+  /** For each of the two sessions of a look. */
+  private static final Duration PART = Duration.ofSeconds(10);
 
   private final AgentContext context;
   private final KeptSession kept;
   private final Function<Instance, Map<String, String>> archiver;
   private final Map<String, Map<String, String>> bloat = new ConcurrentHashMap<>();
-  private Map<String, String> advice = Map.of();
+  private volatile Map<String, String> advice = Map.of();
+  private @Nullable Thread looking;
   private Instant next = Instant.MIN;
   private int rounds;
 
@@ -71,11 +74,16 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
     return samples;
   }
 
-  /** Adds what is to be done. It looks twice a minute, also where nobody collects metrics. */
+  /**
+   * Adds what was last found to be done. It looks twice a minute, also where nobody collects
+   * metrics, and never waits for that: a probe has to tell at once of a server that hangs.
+   */
   public synchronized Health advise(Instance instance, Health health) {
-    if (health.ready() && !context.clock().instant().isBefore(next)) {
+    if (health.ready()
+        && (looking == null || !looking.isAlive())
+        && !context.clock().instant().isBefore(next)) {
       next = context.clock().instant().plus(ROUND);
-      look(instance);
+      looking = Thread.ofVirtual().name("postgresql-health").start(() -> look(instance));
     }
     var facts = new HashMap<>(health.facts());
     advice.forEach((topic, sentence) -> facts.put(Health.ADVICE + topic, sentence));
@@ -85,9 +93,12 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
 
   /** Only a session in a database sees its tables: one database has its turn in each round. */
   private void look(Instance instance) {
-    PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
     try {
-      var answers = kept.use(instance, PART, PART, FigureQuery::askAll);
+      PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
+      Map<FigureQuery, List<Map<String, String>>> answers;
+      try (var session = PostgresSession.open(login, PART)) {
+        answers = FigureQuery.askAll(session);
+      }
       List<String> databases =
           answers.getOrDefault(FigureQuery.DATABASES, List.of()).stream()
               .filter(row -> "t".equals(row.get("open")))
@@ -103,13 +114,16 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
       try (var session = PostgresSession.open(login.in(database), PART)) {
         session.row(FigureQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
       }
-    } catch (SQLException ignored) {
+    } catch (SQLException | PluginException ignored) {
       // What was last found holds until the next round.
     }
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (looking != null) {
+      looking.interrupt();
+    }
     kept.close();
   }
 }

@@ -41,6 +41,14 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   private static final String LOCK =
       "SELECT set_config('idle_session_timeout', '3s', false), pg_advisory_lock(7696493, 1)";
 
+  /**
+   * A former primary's logical slots that have moved on with the writes. While it has one, it
+   * copies none from its primary, and has that keep old rows. Before 17 these columns aren't there.
+   */
+  private static final String LEFT_OVER =
+      " FROM pg_replication_slots s WHERE current_setting('sync_replication_slots', true) = 'on'"
+          + " AND to_jsonb(s) @> '{\"failover\": true, \"synced\": false}'";
+
   private final PostgresReplicationSpec spec;
   private final long epoch;
 
@@ -112,6 +120,8 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     if (state.is(Flow.WRITES)) {
       throw changed(name + " is a primary");
     }
+    session.run("SELECT pg_terminate_backend(active_pid, 1000)" + LEFT_OVER + " AND active");
+    session.run("SELECT pg_drop_replication_slot(slot_name)" + LEFT_OVER);
     Participant source =
         spec.members().stream().filter(one -> one.name().equals(primary)).findFirst().orElseThrow();
     set(

@@ -95,6 +95,24 @@ class PostgresConfigTest {
   }
 
   @Test
+  void hasStandbysKeepLogicalSlotsWhereTheServerCan() {
+    assertThat(rendered(1024, Map.of("wal_level", "Logical")))
+        .containsEntry("sync_replication_slots", "on")
+        .containsEntry("hot_standby_feedback", "on");
+    assertThat(rendered(1024, Map.of()))
+        .doesNotContainKeys("sync_replication_slots", "hot_standby_feedback");
+
+    var deaf = Map.of("wal_level", "logical", "hot_standby_feedback", "false");
+    assertThat(new PostgresConfig().check(new ConfigInput(instance("16.14", 1024), deaf)))
+        .isEmpty();
+    assertThat(new PostgresConfig().check(new ConfigInput(instance("17.10", 1024), deaf)))
+        .singleElement()
+        .extracting(Problem::sentence)
+        .asString()
+        .contains("hot_standby_feedback", "on with wal_level logical");
+  }
+
+  @Test
   void knowsEachSeriesOwnSettings() {
     assertThat(PostgresParameters.of(EngineVersion.parse("18.6")).find("io_method")).isPresent();
     assertThat(PostgresParameters.of(EngineVersion.parse("17.10")).find("io_method")).isEmpty();

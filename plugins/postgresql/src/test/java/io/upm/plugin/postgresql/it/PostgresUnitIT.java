@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,7 +206,7 @@ class PostgresUnitIT {
   }
 
   @Test
-  void findsBloatAndASlotThatNobodyReads() {
+  void findsBloatAndASlotThatNobodyReadsAndHasNoProbeWaitForThat() throws Exception {
     unit.sql(
         "CREATE TABLE swollen WITH (autovacuum_enabled = off) AS SELECT n, repeat('x', 200) AS text FROM generate_series(1, 20000) n",
         "DELETE FROM swollen WHERE n % 10 > 0",
@@ -214,19 +215,24 @@ class PostgresUnitIT {
     for (int file = 0; file < 4; file++) {
       unit.sql("SELECT pg_logical_emit_message(true, 'a', 'b')", "SELECT pg_switch_wal()");
     }
-    await()
-        .atMost(PostgresUnit.PATIENCE)
-        .untilAsserted(() -> {
-          try (var metrics = new PostgresMetrics(unit.agent(), _ -> Map.of())) {
-            Health health = metrics.advise(unit.instance(), unit.probe());
-            assertThat(health.facts().get("advice.slot"))
+    Health ready = unit.probe();
+    try (var metrics = new PostgresMetrics(unit.agent(), _ -> Map.of());
+        PostgresSession obstacle = unit.session("postgres")) {
+      obstacle.run("BEGIN; LOCK pg_prepared_xacts");
+      assertThat(metrics.advise(unit.instance(), ready).facts()).doesNotContainKey("advice.slot");
+      obstacle.run("ROLLBACK");
+      // Before the next round: it is the look that was held up.
+      await()
+          .atMost(Duration.ofSeconds(25))
+          .untilAsserted(() -> {
+            assertThat(metrics.advise(unit.instance(), ready).facts().get("advice.slot"))
                 .contains("pg_drop_replication_slot('forgotten')");
             assertThat(metrics.collect(unit.instance(), PostgresUnit.PATIENCE))
                 .filteredOn(sample -> sample.family().name().equals("postgresql_table_bloat_bytes"))
                 .singleElement()
                 .satisfies(sample -> assertThat(sample.value()).isBetween(4e6, 5.5e6));
-          }
-        });
+          });
+    }
     unit.sql("SELECT pg_drop_replication_slot('forgotten')");
   }
 

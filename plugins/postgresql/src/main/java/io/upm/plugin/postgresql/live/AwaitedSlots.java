@@ -1,0 +1,49 @@
+package io.upm.plugin.postgresql.live;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
+import java.sql.SQLException;
+import java.util.Map;
+
+/**
+ * Keeps readers of failover slots behind the standbys: one that is ahead of the next primary would
+ * leave out that one's first changes. The server has them wait for every standby that is named, so
+ * only those that stream are. While none does, as just after a promotion, all are named in
+ * rpl_sync, where commits wait too, and none in rpl_async.
+ */
+public final class AwaitedSlots {
+  /** No row if it has those, or ALTER SYSTEM overrules them. */
+  private static final String DUE =
+      """
+      SELECT wanted FROM (SELECT coalesce(string_agg(slot_name, ',' ORDER BY slot_name) FILTER (WHERE state = 'streaming'),
+          string_agg(slot_name, ',' ORDER BY slot_name) FILTER (WHERE %s), '') AS wanted
+        FROM pg_replication_slots LEFT JOIN pg_stat_replication ON pid = active_pid
+        WHERE slot_type = 'physical' AND starts_with(slot_name, 'upm_')) slots
+      WHERE current_setting('sync_replication_slots')::bool AND wanted <> current_setting('synchronized_standby_slots')
+        AND NOT EXISTS (SELECT FROM pg_settings WHERE name = 'synchronized_standby_slots' AND sourcefile ~ 'auto.conf$')
+      """;
+
+  private AwaitedSlots() {}
+
+  /** Has the server take the standbys of the moment. */
+  public static void follow(Instance instance, PostgresSession session) throws SQLException {
+    if (!PostgresEngine.replicates(instance.mode()) || PostgresEngine.major(instance) < 17) {
+      return;
+    }
+    var file = PostgresLayout.of(instance).awaitedSlots();
+    for (Map<String, String> row :
+        session.rows(DUE.formatted(instance.mode().equals(PostgresEngine.SYNC)))) {
+      try {
+        SettingsFile.write(
+            file, Map.of("synchronized_standby_slots", row.getOrDefault("wanted", "")));
+        session.run("SELECT pg_reload_conf()");
+      } catch (PluginException ignored) {
+        // The server is no less healthy for it, and the next probe tries again.
+      }
+    }
+  }
+}
