@@ -62,8 +62,10 @@ class PostgresMishapsIT {
       if (syncs) {
         assertThat(Integer.valueOf(readInserts())).as("after a failover").isGreaterThanOrEqualTo(5);
       }
-      aRewindIsInterrupted();
-      standbysTakeNewPasswords();
+      if (Boolean.getBoolean("upm.long")) {
+        aRewindIsInterrupted();
+        standbysTakeNewPasswords();
+      }
     }
   }
 
