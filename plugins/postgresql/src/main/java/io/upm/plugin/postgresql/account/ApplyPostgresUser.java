@@ -15,8 +15,10 @@ import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,9 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
               "What the user may do in databases: a database and privileges each. What was"
                   + " declared before and is left out is taken away.")
           List<Grant> grants,
-      @JsonPropertyDescription("Any of roles, actsAs, connectionLimit.") @Nullable Options options,
-      @JsonPropertyDescription("Changes nothing: a role has one password.")
+      @JsonPropertyDescription("Any of roles, actsAs, connectionLimit, usernameKey.")
+          @Nullable Options options,
+      @JsonPropertyDescription("Whether names before the present one are to log in no longer.")
           @Nullable Boolean discardFormer) {}
 
   /** What a user may do in one database. */
@@ -58,7 +61,10 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
           @Nullable String actsAs,
       @JsonPropertyDescription("Connections at the same time.")
           @Pattern(regexp = DeclaredNames.LIMIT, message = DeclaredNames.LIMIT_WORDS)
-          @Nullable String connectionLimit) {}
+          @Nullable String connectionLimit,
+      @JsonPropertyDescription(
+              "Key in the Secret with the name that clients log in with. When it changes with the password, the former pair works for a while.")
+          @Nullable String usernameKey) {}
 
   @Override
   public ActionDescriptor<Wanted> descriptor() {
@@ -79,20 +85,19 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
   public ActionResult run(Wanted wanted, ActionContext context) {
     String name = DeclaredNames.checked("name", wanted.name());
     Password password = DeclaredUsers.password(wanted.passwordKey(), context);
-    Options options = Objects.requireNonNullElse(wanted.options(), new Options(null, null, null));
+    Options options =
+        Objects.requireNonNullElse(wanted.options(), new Options(null, null, null, null));
+    String present = UserLogins.wanted(name, options.usernameKey(), context);
     List<String> roles = roles(wanted, options);
-    var carriers = new TreeSet<String>();
-    for (Grant grant : wanted.grants()) {
-      String database = DeclaredNames.checked("grants.database", grant.database());
-      grant.privileges().forEach(one -> carriers.add(Carriers.of(one, database)));
-    }
-    roles.forEach(role -> carriers.add(Carriers.ofRole(role)));
+    Set<String> carriers = carriers(wanted, roles);
     return PostgresProvisioning.use(
         context,
         server -> {
           server.refuseOwn(name);
+          var logins = new UserLogins(server, name);
+          logins.refuseTaken(present);
           var login = new DeclaredLogin(server, name);
-          login.password(password);
+          boolean known = present.equals(name) && login.password(password);
           login.limit(options.connectionLimit());
           for (String role : roles) {
             server.group(options.actsAs() == null ? "options.roles" : "options.actsAs", role);
@@ -105,8 +110,27 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
               Carriers.supply(server, database);
             }
           }
-          return server.result("user " + name, made);
+          if (!present.equals(name)) {
+            known = logins.open(present, password, options);
+          }
+          // The Secret may have changed again since the time of the former password began.
+          boolean kept =
+              logins.keepsOthers(present, known && Boolean.TRUE.equals(wanted.discardFormer()));
+          return new ActionResult(
+              server.result("user " + name, made).message()
+                  + (present.equals(name) ? "" : ", and logs in as " + present),
+              kept ? Map.of(ProvisionDescriptor.FORMER_KEPT, "true") : Map.of());
         });
+  }
+
+  private static Set<String> carriers(Wanted wanted, List<String> roles) {
+    var carriers = new TreeSet<String>();
+    for (Grant grant : wanted.grants()) {
+      String database = DeclaredNames.checked("grants.database", grant.database());
+      grant.privileges().forEach(one -> carriers.add(Carriers.of(one, database)));
+    }
+    roles.forEach(role -> carriers.add(Carriers.ofRole(role)));
+    return carriers;
   }
 
   /** A session that works as a role has that one's rights and no others. */

@@ -64,6 +64,11 @@ final class Carriers {
     return name("ROLE", role);
   }
 
+  /** Its members are the {@link UserLogins} of that user. */
+  static String ofLogins(String user) {
+    return name("LOGIN", user);
+  }
+
   private static String name(String kind, String subject) {
     String plain = PREFIX + kind + ":" + subject;
     return DeclaredNames.fits(plain)

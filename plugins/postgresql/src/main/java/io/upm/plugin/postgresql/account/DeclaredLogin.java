@@ -34,8 +34,9 @@ final class DeclaredLogin {
     }
   }
 
-  /** The server gets SCRAM's verifier, and never the password. */
-  void password(Password password) {
+  /** The server gets SCRAM's verifier, and never the password. Says whether it had that login. */
+  boolean password(Password password) {
+    int before = changes.size();
     String verifier = OwnRoles.verifier(password);
     Matcher stored = VERIFIER.matcher(found.getOrDefault("rolpassword", ""));
     if (!stored.matches()
@@ -48,9 +49,14 @@ final class DeclaredLogin {
                     Base64.getDecoder().decode(stored.group(2))))) {
       alter("PASSWORD " + Quoted.literal(verifier));
     }
-    if (!"t".equals(found.get("rolcanlogin"))) {
+    if (!isOpen()) {
       alter("LOGIN");
     }
+    return changes.size() == before;
+  }
+
+  boolean isOpen() {
+    return "t".equals(found.get("rolcanlogin"));
   }
 
   void limit(@Nullable String connections) {

@@ -70,6 +70,9 @@ public final class DropPostgresUser implements AgentAction<DropPostgresUser.Want
   }
 
   private static boolean drop(PostgresProvisioning server, String name) throws SQLException {
+    for (String further : new UserLogins(server, name).further()) {
+      drop(server, further);
+    }
     var login = new DeclaredLogin(server, name);
     login.close();
     login.memberOf(Set.of(), null);

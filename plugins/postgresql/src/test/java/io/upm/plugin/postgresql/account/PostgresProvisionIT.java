@@ -5,6 +5,7 @@ import static io.upm.plugin.postgresql.account.DatabasePrivilege.INSERT;
 import static io.upm.plugin.postgresql.account.DatabasePrivilege.SELECT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.account.ApplyPostgresUser.Grant;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -12,11 +13,17 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.Password;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.testkit.engine.BenchContext;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,7 +103,7 @@ class PostgresProvisionIT {
     apply(
         "ann",
         PASSWORD,
-        new ApplyPostgresUser.Options("pg_monitor, staff", null, null),
+        new ApplyPostgresUser.Options("pg_monitor, staff", null, null, null),
         new Grant("old", List.of(SELECT)));
     as("ann", "old", "TABLE public.a");
     String roles =
@@ -134,7 +141,7 @@ class PostgresProvisionIT {
 
   @Test
   void twoLoginsOfOneRoleChangeItsPasswordWithoutARefusal() throws SQLException {
-    var asOwner = new ApplyPostgresUser.Options(null, "books", "5");
+    var asOwner = new ApplyPostgresUser.Options(null, "books", "5", null);
     database("books", "books", null, null);
     apply("books-1", PASSWORD, asOwner);
     as("books-1", "books", "CREATE TABLE public.titles (x int)");
@@ -147,6 +154,89 @@ class PostgresProvisionIT {
     assertThat(apply("books-2", PASSWORD, asOwner)).endsWith("as it is declared");
     user("books-2");
     assertThat(ask("books-2", "postgres", "SELECT current_user")).isEqualTo("books-2");
+  }
+
+  @Test
+  void aClientThatLogsInAllTheTimeIsNeverRefusedWhileItsSecretChanges() throws Exception {
+    database("till", null, null, null);
+    var secret = new AtomicReference<>(List.of("cashier", "first"));
+    assertThat(rotate(secret.get(), false).values()).isEmpty();
+    sell(secret.get(), "CREATE TABLE public.sales (who text)");
+    var sold = new AtomicInteger();
+    var open = new AtomicBoolean(true);
+    var client =
+        new FutureTask<>(() -> {
+          while (open.get()) {
+            sell(secret.get(), "INSERT INTO public.sales VALUES (session_user)");
+            sold.incrementAndGet();
+          }
+          return sold.get();
+        });
+    Runnable goesOn =
+        () -> {
+          int before = sold.get();
+          await()
+              .atMost(PostgresUnit.PATIENCE)
+              .until(() -> client.isDone() || sold.get() > before + 1);
+        };
+    Thread.ofPlatform().start(client);
+    try {
+      for (String name : List.of("cashier-b", "cashier-c", "cashier-b", "cashier")) {
+        List<String> former = secret.get();
+        List<String> next = List.of(name, "after " + former);
+        // Also a call that was to end an earlier overlap begins one, if it finds a new Secret.
+        assertThat(rotate(next, true).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
+        assertThat(rotate(next, false).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
+        goesOn.run();
+        secret.set(next);
+        goesOn.run();
+        assertThat(rotate(next, true).values()).isEmpty();
+        assertThatThrownBy(() -> sell(former, "SELECT"))
+            .hasMessageContaining("authentication failed");
+        sell(
+            next,
+            "CREATE TABLE public.day (); COMMENT ON TABLE public.sales IS 'mine'; DROP TABLE public.day");
+      }
+    } finally {
+      open.set(false);
+    }
+    assertThat(client.get()).isGreaterThan(8);
+
+    unit.sql("CREATE ROLE \"cashier-boss\"");
+    assertThatThrownBy(() -> rotate(List.of("cashier-boss", "x"), false))
+        .hasMessageContaining("is no login of cashier");
+    assertThatThrownBy(() -> rotate(List.of("hunter2", "x"), false))
+        .hasMessageStartingWith("spec.options.usernameKey: \"username\" is not allowed")
+        .hasMessageNotContaining("hunter2");
+    rotate(List.of("cashier-d\n", "last"), false);
+    sell(List.of("cashier-d", "last"), "DROP TABLE public.sales");
+    assertThat(dropUser("cashier")).startsWith("there is no user");
+    assertThat(
+            unit.value("SELECT string_agg(rolname, ' ') FROM pg_roles WHERE rolname ~ '^cashier'"))
+        .isEqualTo("cashier-boss");
+  }
+
+  /** Applies a Secret with a name and a password. */
+  private static ActionResult rotate(List<String> secret, boolean discardFormer) {
+    var context =
+        new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(secret.get(key.equals("username") ? 0 : 1)));
+          }
+        };
+    var options = new ApplyPostgresUser.Options(null, null, null, "username");
+    List<Grant> grants = List.of(new Grant("till", List.of(ALL)));
+    return unit.run(
+        "apply-user",
+        new ApplyPostgresUser.Wanted("cashier", "password", grants, options, discardFormer),
+        context);
+  }
+
+  private static void sell(List<String> secret, String statements) throws SQLException {
+    try (PostgresSession session = login(secret.getFirst(), "till", secret.getLast())) {
+      session.run(statements);
+    }
   }
 
   @Test
@@ -208,7 +298,7 @@ class PostgresProvisionIT {
     assertThatThrownBy(() -> dropUser("postgres")).hasMessageContaining("the UnitSet's own");
     unit.sql("CREATE ROLE admins IN ROLE pg_read_server_files");
     assertThatThrownBy(
-            () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null)))
+            () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null, null)))
         .hasMessageStartingWith("spec.options.roles: \"admins\" is not allowed");
     assertThat(
             unit.value(

@@ -1,0 +1,82 @@
+package io.upm.plugin.postgresql.account;
+
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that one user logs in with. A role has one password, so two passwords take two roles:
+ * each further one is a member of the user, and its sessions work as the user.
+ */
+record UserLogins(PostgresProvisioning server, String user) {
+  /** The one in the Secret. A refusal doesn't show it, as the key may be that of a password. */
+  static String wanted(String user, @Nullable String key, ActionContext context) {
+    if (key == null) {
+      return user;
+    }
+    return context
+        .secret(key)
+        .map(value -> value.reveal().strip())
+        .filter(name ->
+            name.startsWith(user) && name.matches(DeclaredNames.ROLE) && DeclaredNames.fits(name))
+        .orElseThrow(() ->
+            DeclaredNames.refused(
+                "options.usernameKey",
+                key,
+                "a key of the Secret with a name that begins with \"%s\" and has at most 63 bytes"
+                    .formatted(user)));
+  }
+
+  /** Those beside the user's own name, also the ones that were closed. */
+  List<String> further() throws SQLException {
+    String sql =
+        "SELECT pg_get_userbyid(member) AS name FROM pg_auth_members WHERE pg_get_userbyid(roleid) = ?";
+    return PostgresProvisioning.column(server.session().rows(sql, Carriers.ofLogins(user)), "name");
+  }
+
+  /** Whoever may write the Secret doesn't get another's role by that. */
+  void refuseTaken(String name) throws SQLException {
+    server.refuseOwn(name);
+    if (!name.equals(user) && server.role(name).isPresent() && !further().contains(name)) {
+      throw PluginException.user(
+          "the role \"%s\" is no login of %s: put another name into the Secret"
+              .formatted(name, user));
+    }
+  }
+
+  /** Gives a further one the password, and says whether it had that. */
+  boolean open(String name, Password password, ApplyPostgresUser.Options options)
+      throws SQLException {
+    String carrier = Carriers.ofLogins(user);
+    server.join(carrier, user);
+    var login = new DeclaredLogin(server, name);
+    boolean had = login.password(password);
+    login.limit(options.connectionLimit());
+    login.memberOf(Set.of(carrier), options.actsAs() == null ? user : options.actsAs());
+    login.commit();
+    return had;
+  }
+
+  /** Closes the other ones if that is due, and says whether one of them is still open. */
+  boolean keepsOthers(String present, boolean due) throws SQLException {
+    var others = new ArrayList<>(further());
+    others.add(user);
+    others.remove(present);
+    for (String name : others) {
+      var login = new DeclaredLogin(server, name);
+      if (login.isOpen()) {
+        if (!due) {
+          return true;
+        }
+        login.close();
+        login.commit();
+      }
+    }
+    return false;
+  }
+}
