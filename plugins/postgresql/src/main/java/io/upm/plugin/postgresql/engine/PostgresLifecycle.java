@@ -56,20 +56,25 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public void initialize(Instance instance) {
     if (!isInitialized(instance)) {
-      PostgresLayout.of(instance)
-          .exchange()
-          .replace(
-              DataExchange.REPLACED,
-              0,
-              context.clock(),
-              (made, _) -> {
-                Initdb.make(instance, context.processes(), context.accounts(), made);
-                if (PostgresEngine.replicates(instance.mode())) {
-                  StandbyStart.mark(made, StandbyStart.BLANK);
-                }
-                return new ActionResult("initialised", Map.of());
-              });
+      beginAnew(instance);
     }
+  }
+
+  /** Present data are moved aside. */
+  private void beginAnew(Instance instance) {
+    PostgresLayout.of(instance)
+        .exchange()
+        .replace(
+            DataExchange.REPLACED,
+            0,
+            context.clock(),
+            (made, _) -> {
+              Initdb.make(instance, context.processes(), context.accounts(), made);
+              if (PostgresEngine.replicates(instance.mode())) {
+                StandbyStart.mark(made, StandbyStart.BLANK);
+              }
+              return new ActionResult("initialised", Map.of());
+            });
   }
 
   @Override
@@ -81,7 +86,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
       // It ends at once, and says why.
       return server;
     }
-    new DataFitting(instance, context).run();
+    new DataFitting(instance, context, () -> beginAnew(instance)).run();
     return new StandbyStart(instance, context.processes()).adapt(server);
   }
 

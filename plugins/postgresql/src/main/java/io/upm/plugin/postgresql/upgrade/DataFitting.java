@@ -2,7 +2,6 @@ package io.upm.plugin.postgresql.upgrade;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -15,7 +14,6 @@ import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +25,8 @@ import java.util.stream.Stream;
  * part of initialising, which a unit that had data only does when its user has given them up.
  */
 public final class DataFitting {
-  private static final Duration ASKING = Duration.ofSeconds(10);
+  static final Duration ASKING = Duration.ofSeconds(10);
+  private static final String SIGNAL = "standby.signal";
 
   private final Instance instance;
   private final AgentContext context;
@@ -35,8 +34,14 @@ public final class DataFitting {
   private final Preparation preparation;
   private final ImageTools tools;
   private final int major;
+  private final Runnable emptying;
 
-  public DataFitting(Instance instance, AgentContext context) {
+  /**
+   * @param emptying moves the data aside for blank ones, which the topology fills. A unit without
+   *     any would wait for the backup of {@code spec.restoreFrom}, which is of the former series.
+   */
+  public DataFitting(Instance instance, AgentContext context, Runnable emptying) {
+    this.emptying = emptying;
     this.instance = instance;
     this.context = context;
     this.layout = PostgresLayout.of(instance);
@@ -81,8 +86,13 @@ public final class DataFitting {
   }
 
   private void forward(int written) throws IOException {
+    if (!isStandby() && isSucceeded()) {
+      // For good: its successor can't be asked while that one converts its data.
+      Directories.write(layout.data().resolve(SIGNAL), "");
+    }
     if (isStandby()) {
       giveWay(written);
+      return;
     }
     String back =
         "the data of series %d are as they were: set spec.version back to serve them"
@@ -101,6 +111,13 @@ public final class DataFitting {
     }
   }
 
+  /** A primary that was away when another took over doesn't know that its data are stale. */
+  private boolean isSucceeded() {
+    return PostgresEngine.replicates(instance.mode())
+        && fromPeer((_, session) -> session.row("SELECT 1 WHERE NOT pg_is_in_recovery()"))
+            .isPresent();
+  }
+
   private void back(int written) throws IOException {
     if (!new MajorUpgrade(tools, context.clock()).undo()
         || !layout.dataMajor().equals(Optional.of(major))) {
@@ -110,10 +127,7 @@ public final class DataFitting {
     }
   }
 
-  /**
-   * A standby's data stay until the upgraded ones are proven, as they are a way back. Then it is a
-   * unit without data, which its topology fills.
-   */
+  /** A standby's data stay until the upgraded ones are proven, as they are a way back. */
   private void giveWay(int written) throws IOException {
     // A unit that was added meanwhile has the series too, as may a primary that was failed over.
     String upgraded =
@@ -125,18 +139,7 @@ public final class DataFitting {
               .formatted(written, major),
           null);
     }
-    Path root = instance.layout().data();
-    Path aside =
-        Files.createDirectory(
-            root.resolve(DataExchange.asideName(DataExchange.REPLACED, context.clock().instant())));
-    Files.move(
-        layout.data(), aside.resolve(layout.data().getFileName()), StandardCopyOption.ATOMIC_MOVE);
-    Directories.flush(aside);
-    Directories.flush(root);
-    throw PluginException.retryable(
-        "its data of series %d are in %s until discard-replaced, and it is filled anew"
-            .formatted(written, aside.getFileName()),
-        null);
+    emptying.run();
   }
 
   private void sort() throws IOException {
@@ -187,7 +190,7 @@ public final class DataFitting {
   }
 
   private boolean isStandby() {
-    return Files.exists(layout.data().resolve("standby.signal"));
+    return Files.exists(layout.data().resolve(SIGNAL));
   }
 
   private interface Question<T> {

@@ -84,6 +84,7 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
           Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
       if (to.at(0) > major) {
         FileWork.run("the volume can't be looked at", () -> new Preparation(instance).discard());
+        refuse(UpgradeChecks.absent(instance, login));
         refuse(
             UpgradeChecks.obstacles(
                 login, to.at(0), Objects.requireNonNullElse(wanted.extensions(), "")));

@@ -1,8 +1,11 @@
 package io.upm.plugin.postgresql.upgrade;
 
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,14 +29,31 @@ final class UpgradeChecks {
       tcn tsm_system_rows tsm_system_time unaccent uuid-ossp xml2\
       """;
 
-  /** Types whose stored values mean something else afterwards; aclitem has another form from 16. */
+  /**
+   * Types whose stored values mean something else afterwards, and all that hold one at any depth.
+   * The catalogues' rows have other columns in each series, and aclitem another form from 16.
+   */
   private static final String COLUMNS =
       """
+      WITH RECURSIVE holds(whole, part) AS (
+        SELECT oid, unnest(ARRAY[typbasetype, typelem]) FROM pg_type
+        UNION ALL SELECT reltype, atttypid FROM pg_class JOIN pg_attribute ON attrelid = oid WHERE reltype <> 0
+        UNION ALL SELECT unnest(ARRAY[rngtypid, rngmultitypid]), rngsubtype FROM pg_range),
+      unfit(id) AS (
+        SELECT oid FROM pg_type WHERE oid < 16384 AND (typtype = 'c'
+          OR typname ~ '^reg(collation|config|dictionary|namespace|oper|operator|proc|procedure)$'
+          OR typname = 'aclitem' AND current_setting('server_version_num')::int < 160000)
+        UNION SELECT whole FROM holds JOIN unfit ON part = id)
       SELECT attrelid::regclass || '.' || quote_ident(attname) AS name FROM pg_attribute
-      JOIN pg_class r ON r.oid = attrelid JOIN pg_type t ON t.oid = atttypid
-      WHERE r.oid >= 16384 AND relkind IN ('r', 'm') AND NOT attisdropped AND t.oid < 16384 AND
-        (typname ~ '^_?reg(collation|config|dictionary|namespace|oper|operator|proc|procedure)$'
-        OR typname ~ '^_?aclitem$' AND current_setting('server_version_num')::int < 160000)\
+      JOIN pg_class r ON r.oid = attrelid JOIN unfit ON id = atttypid
+      WHERE r.oid >= 16384 AND relkind IN ('r', 'm', 'i') AND relpersistence <> 't'\
+      """;
+
+  /** A server that stops sends all to those who read; what is left in a slot stops pg_upgrade. */
+  private static final String UNREAD =
+      """
+      SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT active
+        AND current_setting('server_version_num')::int >= 170000\
       """;
 
   private static final String SUBSCRIPTIONS =
@@ -96,8 +116,39 @@ final class UpgradeChecks {
           names(
               session,
               "SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND current_setting('server_version_num')::int < 170000"));
+      add(
+          found,
+          "the logical slots %s have no reader, and pg_upgrade takes only those that are read to their end: connect their readers, or drop them",
+          names(session, UNREAD));
     }
     return found;
+  }
+
+  /**
+   * Units that aren't known to be standbys. One may be a former primary that was prepared too, and
+   * would convert its stale data if it came back while its successor can't be asked.
+   */
+  static List<String> absent(Instance instance, PostgresLogin own) {
+    var found = new ArrayList<String>();
+    add(
+        found,
+        "the units %s don't answer as standbys: bring them back first",
+        instance.peers().stream()
+            .filter(peer -> PostgresEngine.replicates(instance.mode()))
+            .filter(peer -> peer.ordinal() != instance.identity().ordinal())
+            .filter(peer ->
+                !isStandby(new PostgresLogin(peer.host(), own.port(), own.user(), own.password())))
+            .map(Peer::unit)
+            .toList());
+    return found;
+  }
+
+  private static boolean isStandby(PostgresLogin login) {
+    try (PostgresSession session = PostgresSession.open(login, DataFitting.ASKING)) {
+      return session.inRecovery();
+    } catch (SQLException e) {
+      return false;
+    }
   }
 
   private static void add(List<String> found, String sentence, List<String> names) {

@@ -2,12 +2,16 @@ package io.upm.plugin.postgresql.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.kit.Directories;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -164,7 +169,7 @@ class PostgresUpgradeIT {
     assertThatThrownBy(later::launch).hasMessageContaining("then run prepare-upgrade for version");
 
     Files.createFile(later.layout().data().resolve("standby.signal"));
-    Runnable fit = () -> new DataFitting(beside(later, primary), later.agent()).run();
+    Runnable fit = () -> later.lifecycle().start(beside(later, primary));
     assertThatThrownBy(fit::run).hasMessageContaining("it waits until the primary has");
     // A unit that is added meanwhile has the later series, and none of the data.
     primary.configure();
@@ -173,10 +178,9 @@ class PostgresUpgradeIT {
     primary.start();
     assertThatThrownBy(fit::run).hasMessageContaining("it waits until the primary has");
     primary.sql("SELECT pg_promote()");
-    assertThatThrownBy(fit::run).hasMessageContaining("it is filled anew");
-    assertThat(later.lifecycle().isInitialized(later.instance())).isFalse();
+    fit.run();
+    hasGivenWay(later);
 
-    later.lifecycle().initialize(later.instance());
     Files.createFile(later.layout().data().resolve("standby.signal"));
     SortRules present = SortRules.of(primary.layout().data()).orElseThrow();
     SortRules.UNKNOWN.note(later.layout().data());
@@ -190,6 +194,89 @@ class PostgresUpgradeIT {
     assertThat(SortRules.of(later.layout().data())).contains(present);
   }
 
+  @Test
+  void aReplicatedSetFollowsItsPrimaryAndAFormerOneConvertsNothing() throws Exception {
+    var set =
+        new ArrayList<>(List.of(member(series().getFirst(), 0), member(series().getFirst(), 1)));
+    PostgresUnit former = set.getFirst();
+    var loop = new PostgresLoop(set);
+    set.forEach(PostgresUnit::start);
+    loop.settle();
+    former.sql("CREATE TABLE titles AS SELECT 1 AS n");
+    set.getLast().stop();
+    Instance alone = former.instance();
+    former.become(
+        alone.version(), Map.of(), List.of(new Peer("pg-1", 1, set.getLast().box().address())));
+    assertThatThrownBy(() -> prepare(former, series().getLast()))
+        .hasMessage("the units pg-1 don't answer as standbys: bring them back first");
+    prepare(former.become(alone.version(), Map.of(), List.of()), series().getLast());
+    former.stop();
+
+    PostgresUnit primary = member(series().getLast(), 0);
+    PostgresUnit standby = member(series().getLast(), 1);
+    PostgresUnit stale = member(series().getLast(), 2);
+    Path left = stale.box().root().resolve("left");
+    copy(alone.layout().data(), left);
+    move(left, stale);
+    move(former, primary);
+    move(set.getLast(), standby);
+    leadToCopy(former, primary);
+    set.clear();
+    set.addAll(List.of(primary.start(), standby));
+    loop.follow(PostgresLoop.set(set));
+    assertThatThrownBy(() -> standby.lifecycle().start(beside(standby, primary)))
+        .hasMessageContaining("it waits until the primary has");
+    loop.until(_ -> primary.probe().role().equals("primary"));
+    for (PostgresUnit other : List.of(standby, stale)) {
+      other.lifecycle().start(beside(other, primary));
+      hasGivenWay(other);
+    }
+    standby.start();
+    loop.settle();
+
+    primary.sql("INSERT INTO titles VALUES (2)");
+    assertThat(primary.value("SHOW synchronous_standby_names")).contains("pg_1");
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .until(() -> standby.value("SELECT sum(n) FROM titles").equals("3"));
+  }
+
+  /** It has data of its own making: without any, its agent would wait for spec.restoreFrom. */
+  private static void hasGivenWay(PostgresUnit unit) {
+    assertThat(unit.lifecycle().isInitialized(unit.instance())).isTrue();
+    assertThat(unit.layout().dataMajor()).contains(PostgresEngine.major(unit.instance()));
+    assertThat(unit.layout().data().resolve("upm_unserved")).doesNotExist();
+    assertThat(unit.instance().layout().data()).isDirectoryContaining("glob:**/replaced-*");
+  }
+
+  @Test
+  void namesUnreadSlotsAndNestedTypesWhileItServes() throws SQLException {
+    PostgresUnit unit = unit(series().getLast());
+    unit.parameters().put("wal_level", "logical");
+    unit.start()
+        .sql(
+            "SELECT pg_create_logical_replication_slot('feed', 'pgoutput')",
+            "CREATE DOMAIN hook AS regproc",
+            "CREATE TYPE pair AS (id int, hooks hook[])",
+            "CREATE TYPE span AS RANGE (subtype = regconfig)",
+            "CREATE TABLE t (a hook, b pair[], c span, d span_multirange, e pg_am, fine regclass[], gone hook)",
+            "ALTER TABLE t DROP gone",
+            "CREATE VIEW harmless AS TABLE t");
+
+    var login = PostgresLogin.administrator(unit.instance(), unit.agent().accounts());
+    assertThat(UpgradeChecks.obstacles(login, PostgresEngine.major(unit.instance()) + 1, ""))
+        .satisfiesExactly(
+            columns ->
+                assertThat(columns.replaceAll("public.t.| in postgres", ""))
+                    .contains("columns a, b, c, d, e:"),
+            slots -> assertThat(slots).startsWith("the logical slots feed have no reader"));
+  }
+
+  private PostgresUnit member(String image, int ordinal) {
+    units.add(new PostgresUnit(image, PostgresEngine.SYNC, ordinal, 0));
+    return units.getLast();
+  }
+
   /** The unit as a peer of another one; the units of a set have one port. */
   private static Instance beside(PostgresUnit unit, PostgresUnit other) {
     Instance own = unit.instance();
@@ -201,7 +288,7 @@ class PostgresUpgradeIT {
         own.layout(),
         own.settings(),
         other.instance().ports(),
-        List.of(new Peer("pg-1", 1, other.box().address())));
+        List.of(new Peer("pg-9", 9, other.box().address())));
   }
 
   /** Leaves an index in an order that its collation doesn't have, as another C library does. */
