@@ -68,7 +68,9 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     command.addAll(
         List.of("--exit_on_error=on", "--search_path=pg_catalog", "--statement_timeout=0"));
     command.addAll(List.of("--default_transaction_read_only=off", "--log_checkpoints=off"));
-    command.addAll(List.of("--log_min_error_statement=panic", "--"));
+    // Even here a commit waits for the standbys that are named, and none can come.
+    command.addAll(List.of("--synchronous_standby_names=", "--log_min_error_statement=panic"));
+    command.add("--");
     String lines =
         statements.stream().map(one -> one.replace('\n', ' ') + "\n").collect(Collectors.joining());
     succeeded("database " + new String(name, StandardCharsets.UTF_8), attempt(command, lines));

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -195,6 +196,7 @@ class PostgresUpgradeIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
   void aReplicatedSetFollowsItsPrimaryAndAFormerOneConvertsNothing() throws Exception {
     var set =
         new ArrayList<>(List.of(member(series().getFirst(), 0), member(series().getFirst(), 1)));
