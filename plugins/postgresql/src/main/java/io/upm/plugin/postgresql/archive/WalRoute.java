@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,26 +21,32 @@ public record WalRoute(
   /**
    * Finds it.
    *
-   * @param latest the archive's history of the highest timeline
+   * @param latest the archive's histories of the highest timeline
    * @param newest the highest name of its WAL files; empty text for none
    * @param variants how many files of different content it has under a name
    */
   static WalRoute find(
-      BasePoint base,
-      Optional<TimelineHistory> latest,
-      String newest,
-      ToIntFunction<String> variants) {
-    Optional<TimelineHistory> later = latest.filter(one -> one.timeline() > base.timeline());
-    Optional<TimelineHistory> history = later.filter(one -> descends(one, base));
+      BasePoint base, List<TimelineHistory> latest, String newest, ToIntFunction<String> variants) {
+    List<TimelineHistory> later =
+        latest.stream().filter(one -> one.timeline() > base.timeline()).toList();
+    Optional<TimelineHistory> history =
+        later.stream()
+            .filter(one -> descends(one, base))
+            .min(Comparator.comparingLong(one -> one.forks().getLast().lsn()));
+    // Nobody can tell whose the files of such a timeline are, so the route ends before the first.
+    long disputed = later.size() > 1 ? later.getFirst().timeline() : Long.MAX_VALUE;
     var way = new WalRoute(base, history, 0, Optional.empty());
     long files = 0;
-    while (variants.applyAsInt(way.name(files)) == 1) {
+    while (way.timeline(files) < disputed && variants.applyAsInt(way.name(files)) == 1) {
       files++;
     }
     String next = way.name(files);
     String gap = null;
-    if (later.isPresent() && history.isEmpty()) {
-      gap = "timeline " + later.get().timeline() + " took over without all that the backup has";
+    if (later.size() > 1) {
+      gap = "two servers have each begun a timeline " + disputed;
+    } else if (!later.isEmpty() && history.isEmpty()) {
+      gap =
+          "timeline " + later.getFirst().timeline() + " took over without all that the backup has";
     } else if (variants.applyAsInt(next) > 1) {
       gap = "two servers have archived different WAL as " + next;
     } else if (newest.compareTo(next) > 0 || way.timeline(files) < way.lastTimeline()) {
@@ -61,6 +68,11 @@ public record WalRoute(
   /** In the order in which recovery reads them. */
   public Iterable<String> names() {
     return () -> LongStream.range(0, files).mapToObj(this::name).iterator();
+  }
+
+  /** Of a route that has files. */
+  public String lastName() {
+    return name(files - 1);
   }
 
   /** A position that a recovery has passed which has read them all. */

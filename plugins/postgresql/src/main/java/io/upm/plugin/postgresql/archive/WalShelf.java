@@ -8,7 +8,6 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class WalShelf {
   /** In the position of a history file's manifest: its content. */
   static final String HISTORY = "history";
+
+  /** In that of a WAL file: see {@link #backlog}. */
+  static final String BACKLOG = "backlog";
 
   private static final int GROUP_DIGITS = 16;
   private static final String TIMELINES = "timelines";
@@ -55,24 +57,35 @@ public final class WalShelf {
             .map(folder -> folder.substring(0, folder.indexOf('-')))
             .findFirst()
             .orElse("");
-    Optional<TimelineHistory> latest = latestHistory();
+    List<TimelineHistory> latest = latestHistories();
     listedGroup = null;
     return WalRoute.find(base, latest, newest, name -> variants(name).size());
   }
 
-  private Optional<TimelineHistory> latestHistory() {
-    return published(place.below(TIMELINES), "").reversed().stream()
-        .findFirst()
+  /** Several, if two servers have taken the same number for their timelines. */
+  private List<TimelineHistory> latestHistories() {
+    List<String> all = published(place.below(TIMELINES), "");
+    return all.stream()
+        .filter(folder -> folder.regionMatches(0, all.getLast(), 0, 8))
         .map(folder -> {
           String text = manifest(place.below(TIMELINES).below(folder)).position().get(HISTORY);
           return TimelineHistory.of(folder, Objects.requireNonNull(text));
-        });
+        })
+        .toList();
+  }
+
+  /** How many later files waited to be archived when a file of a route was. */
+  public long backlog(String name) {
+    return Long.parseLong(manifest(folder(name)).position().getOrDefault(BACKLOG, "0"));
+  }
+
+  private Place folder(String name) {
+    return group(name).below(variants(name).stream().findFirst().orElseThrow(() -> removed(name)));
   }
 
   /** A file of a route, as a backup of one object. */
   public FoundBackup file(String name, ActionContext context) {
-    String folder = variants(name).stream().findFirst().orElseThrow(() -> removed(name));
-    return FoundBackup.of(group(name), manifest(group(name).below(folder)), store, context);
+    return FoundBackup.of(group(name), manifest(folder(name)), store, context);
   }
 
   /** Removes the groups that end before a position. */

@@ -86,9 +86,15 @@ final class WalShipment {
     Map<String, String> position =
         name.endsWith(TimelineHistory.SUFFIX)
             ? Map.of(WalShelf.HISTORY, Files.readString(file))
-            : Map.of();
+            : Map.of(WalShelf.BACKLOG, String.valueOf(backlog(name)));
     checkLife();
     shelf.publish(name, manifest(position, stored.at(object)));
+  }
+
+  private long backlog(String name) {
+    return ready.names().stream()
+        .filter(other -> other.length() == name.length() && other.compareTo(name) > 0)
+        .count();
   }
 
   /** pg_rewind empties each WAL file at once and fills it later, while it is marked as ready. */

@@ -54,6 +54,9 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
   static final String DATA = "data.tar";
   static final String FILES = "backup_manifest";
 
+  /** With the name of a full backup: the first object of one that may go on from that. */
+  static final String CLAIM = "from-";
+
   /**
    * The server's list of files ends the stream, and is taken out on the way: it tells where the
    * backup ends, and an incremental one needs it without all the rest. Values are arguments.
@@ -132,6 +135,10 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
     }
   }
 
+  static String claim(Place full) {
+    return CLAIM + full.prefix().replaceFirst(".*/([^/]+)/$", "$1");
+  }
+
   /** The WAL is fetched last; a slot that ends with the session keeps it until then. */
   private static long prepare(PostgresSession session) throws SQLException {
     String outside = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
@@ -164,7 +171,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
     }
 
     /** Returns what it goes on from. A full backup is better than none. */
-    private Optional<Place> increment(String life) {
+    private Optional<Place> increment(String life) throws IOException {
       Optional<BaseBackups.Listed> full =
           BaseBackups.of(backup.place().parent(), life, backup.store())
               .filter(one -> !one.manifest().position().containsKey(BackupDescriptor.BASE))
@@ -174,20 +181,27 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
         context.log("it is a full backup: there is none of these data that this Secret opens");
         return Optional.empty();
       }
+      Place base = full.get().place();
+      Path claim = Files.writeString(staging.resolve(CLAIM), base + "\n");
+      backup.putFile(claim(base), claim, bytes -> {});
       Path files = staging.resolve("base");
-      FoundBackup.of(full.get().place(), full.get().manifest(), backup.store(), context)
+      FoundBackup.of(base, full.get().manifest(), backup.store(), context)
           .getFile(FILES, files, bytes -> {});
       try {
         stream(List.of("--incremental=" + files));
-        return Optional.of(full.get().place());
       } catch (PluginException e) {
         if (!String.valueOf(e.getMessage()).matches(NO_INCREMENT)) {
           throw e;
         }
-        context.log(
-            "it is a full backup: this server can't tell what changed since " + full.get().place());
+        context.log("it is a full backup: this server can't tell what changed since " + base);
         return Optional.empty();
       }
+      // Whoever removed it has looked for claims before this one was made.
+      if (backup.store().manifest(base.prefix()).isEmpty()) {
+        throw PluginException.retryable(
+            base + ", which it goes on from, was removed meanwhile", null);
+      }
+      return Optional.of(base);
     }
 
     private void stream(List<String> more) {

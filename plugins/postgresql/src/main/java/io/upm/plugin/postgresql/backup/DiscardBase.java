@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 public final class DiscardBase implements AgentAction<SourceParameters> {
   private final DiscardBackup discard =
       new DiscardBackup(
-          Set.of(BaseBackup.DATA, BaseBackup.FILES, DatabaseDump.DATA)::contains,
-          DiscardBase::increment);
+          DiscardBase::isPart,
+          (full, store) -> claimant(full, store).or(() -> increment(full, store)));
 
   @Override
   public ActionDescriptor<SourceParameters> descriptor() {
@@ -42,6 +42,22 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
     ActionResult result = discard.run(wanted, context);
     life.ifPresent(one -> prune(place.parent(), one, store));
     return result;
+  }
+
+  private static boolean isPart(String name) {
+    return Set.of(BaseBackup.DATA, BaseBackup.FILES, DatabaseDump.DATA).contains(name)
+        || name.matches(BaseBackup.CLAIM + "[^/]+");
+  }
+
+  /** An incremental one under way. Asked first: if it ends in between, it is found as complete. */
+  private static Optional<Place> claimant(Place full, ObjectStore store) {
+    List<String> keys = store.list(full.parent().prefix());
+    return keys.stream()
+        .filter(key -> key.endsWith("/" + BaseBackup.claim(full)))
+        .map(key -> key.substring(0, key.lastIndexOf('/') + 1))
+        .filter(prefix -> !keys.contains(prefix + BackupManifest.NAME))
+        .map(prefix -> new Place(full.bucket(), prefix))
+        .findFirst();
   }
 
   private static Optional<String> life(Place place, ObjectStore store) {

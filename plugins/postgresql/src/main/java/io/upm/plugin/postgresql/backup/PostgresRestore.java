@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -134,20 +135,33 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
       awaitOwnWal(files, target, context);
     }
     WalRoute route = route(files, target);
+    long backlog = target.isLatest() ? files.shelf().backlog(route.lastName()) : 0;
     return exchange.replace(
         DataExchange.REPLACED,
         files.room(),
         clock,
         (made, staging) -> {
           files.unpack(made, staging, context);
-          long reached =
+          PrivateRecovery.Reached reached =
               new PrivateRecovery(made, staging, context).run(route, files.shelf(), target);
           adopt(made, context);
-          String until = target.text().isEmpty() ? "" : " up to " + target.text();
-          return new ActionResult(
-              "backup %s is restored%s".formatted(files.backup().place(), until),
-              Map.of("lsn", BasePoint.text(reached), "life", DatabaseLife.of(made)));
+          var values =
+              new HashMap<>(
+                  Map.of("lsn", BasePoint.text(reached.lsn()), "life", DatabaseLife.of(made)));
+          reached.lastCommit().ifPresent(time -> values.put("lastCommit", time));
+          return new ActionResult(sentence(files, target, reached, backlog), values);
         });
+  }
+
+  private static String sentence(
+      BaseFiles files, RecoveryTarget target, PrivateRecovery.Reached reached, long backlog) {
+    return "backup %s is restored".formatted(files.backup().place())
+        + (target.text().isEmpty() ? "" : " up to " + target.text())
+        + reached.lastCommit().map(time -> " (last commit: " + time + ")").orElse("")
+        + (backlog == 0
+            ? ""
+            : "; the archive was behind, so it lacks at least %d of the original's WAL files"
+                .formatted(backlog));
   }
 
   private static BaseFiles find(Wanted wanted, ActionContext context) {

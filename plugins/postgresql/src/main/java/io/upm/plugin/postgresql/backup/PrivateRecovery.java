@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,10 +44,18 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
   private static final String RESTORE_COMMAND =
       "while test -e ../due/%f; do sleep 0.02; done; test -e ../fetched/%f && mv ../fetched/%f %p";
 
-  /** Returns the position at which it has begun a new timeline. */
-  long run(WalRoute route, WalShelf shelf, RecoveryTarget target) throws IOException {
+  /**
+   * Where it ended.
+   *
+   * @param lsn at which it has begun a new timeline
+   * @param lastCommit time of the last one that it has replayed, in UTC
+   */
+  record Reached(long lsn, Optional<String> lastCommit) {}
+
+  Reached run(WalRoute route, WalShelf shelf, RecoveryTarget target) throws IOException {
     prepare(route);
     Map<String, String> settings = settings(route, target);
+    Optional<String> lastCommit;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<Result> server = threads.submit(() -> serve(settings));
       try {
@@ -58,6 +67,11 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
         List<String> stop =
             List.of("stop", "--pgdata=" + made, "--mode=fast", "--timeout=" + ENDLESS.toSeconds());
         programs().run(context.processes(), "pg_ctl", stop, "", ENDLESS);
+        await(server, () -> false);
+        lastCommit =
+            server.state() == Future.State.SUCCESS
+                ? lastCommit(server.resultNow().output())
+                : Optional.empty();
       } finally {
         server.cancel(true);
       }
@@ -69,7 +83,14 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
           "the archived WAL can't be read beyond %s, though there is more: restore until that position"
               .formatted(BasePoint.text(reached)));
     }
-    return reached;
+    return new Reached(reached, lastCommit);
+  }
+
+  private static Optional<String> lastCommit(String log) {
+    return log.lines()
+        .filter(line -> line.contains("last completed transaction"))
+        .map(line -> line.replaceFirst(".*log time (\\S+) (\\S+)\\+00.*", "$1T$2Z"))
+        .reduce((_, later) -> later);
   }
 
   private void prepare(WalRoute route) throws IOException {
@@ -190,12 +211,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     }
     String log = server.resultNow().output();
     if (log.contains("recovery ended before configured recovery target was reached")) {
-      String last =
-          log.lines()
-              .filter(line -> line.contains("last completed transaction"))
-              .map(line -> " (last commit: " + line.replaceFirst(".*log time ", "") + ")")
-              .findFirst()
-              .orElse("");
+      String last = lastCommit(log).map(time -> " (last commit: " + time + ")").orElse("");
       String why =
           route.gap().map(gap -> ", as " + gap).orElse("; or latest, for all that is archived");
       return Place.wrong(

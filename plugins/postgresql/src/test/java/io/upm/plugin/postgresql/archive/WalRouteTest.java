@@ -32,7 +32,8 @@ class WalRouteTest {
       BasePoint base, Optional<TimelineHistory> history, String... files) {
     List<String> names = names(files);
     String newest = names.stream().max(Comparator.naturalOrder()).orElse("");
-    return WalRoute.find(base, history, newest, name -> Collections.frequency(names, name));
+    return WalRoute.find(
+        base, history.stream().toList(), newest, name -> Collections.frequency(names, name));
   }
 
   @Test

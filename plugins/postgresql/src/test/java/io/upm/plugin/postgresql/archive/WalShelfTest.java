@@ -11,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,7 @@ class WalShelfTest {
               String prefix = (String) given[0];
               return switch (method.getName()) {
                 case "publish" -> manifests.put(prefix + BackupManifest.NAME, given[1]);
+                case "manifest" -> Optional.ofNullable(manifests.get(prefix + BackupManifest.NAME));
                 case "list" ->
                     manifests.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
                 case "remove" -> manifests.keySet().removeIf(key -> key.startsWith(prefix));
@@ -38,6 +40,10 @@ class WalShelfTest {
   }
 
   private void archive(String name, String content) {
+    archive(name, content, Map.of());
+  }
+
+  private void archive(String name, String content, Map<String, String> position) {
     var object = new StoredObject(name, 1, "", 1, content.repeat(64));
     shelf.publish(
         name,
@@ -51,7 +57,7 @@ class WalShelfTest {
             "",
             "",
             "",
-            Map.of(),
+            position,
             Encoding.Compression.ZSTD,
             "",
             List.of(object)));
@@ -77,6 +83,22 @@ class WalShelfTest {
 
     archive("000000010000000000000003", "b");
     assertThat(from("0/3000028").gap().orElseThrow()).contains("different WAL");
+  }
+
+  @Test
+  void twoTimelinesOfOneNumberAreAGapWhereTheFirstBegins() {
+    List.of(
+            "000000010000000000000003",
+            "000000010000000000000004",
+            "000000020000000000000004",
+            "000000020000000000000005")
+        .forEach(name -> archive(name, "a"));
+    archive("00000002.history", "a", Map.of(WalShelf.HISTORY, "1\t0/4000100\twhy\n"));
+    assertThat(from("0/3000028").gap()).isEmpty();
+
+    archive("00000002.history", "b", Map.of(WalShelf.HISTORY, "1\t0/5000100\twhy\n"));
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("each begun a timeline 2");
+    assertThat(from("0/3000028").names()).containsExactly("000000010000000000000003");
   }
 
   @Test

@@ -6,6 +6,8 @@ import static io.upm.plugin.postgresql.backup.StoreBench.switchWal;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.Directories;
@@ -17,18 +19,26 @@ import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.action.ActionResult;
+import io.upm.testkit.engine.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Backups, the archive and restores, with real servers, the real mover and a real store. */
 class PostgresPointInTimeIT {
+  /** Each restore takes seconds, so a usual run makes one of each outcome. */
+  private static final boolean LONG = Boolean.getBoolean("upm.long");
+
   @TempDir private Path directory;
 
   static List<String> images() {
@@ -57,21 +67,23 @@ class PostgresPointInTimeIT {
       PostgresUnit copy = bench.unit();
       copy.passwords().put("postgres", "of another set");
       List<String> points = List.of("", time, lsn, "xid:" + xid, "name:it's four", "latest");
-      for (int last = 0; last < points.size(); last++) {
-        bench.restore(copy, full, points.get(last));
-        assertThat(rows(copy.start()))
-            .as(points.get(last))
-            .isEqualTo("0,1,2,3,4,5".substring(0, 2 * last + 1));
+      String kept = "";
+      for (String point : LONG ? points : List.of(time)) {
+        bench.restore(copy, full, point);
+        kept = "0,1,2,3,4,5".substring(0, 2 * points.indexOf(point) + 1);
+        assertThat(rows(copy.start())).as(point).isEqualTo(kept);
       }
       assertThat(copy.run("check-data", new CheckRelations.Wanted()).values())
           .containsOnlyKeys("relations", "pages");
 
-      assertThatThrownBy(() -> bench.restore(copy, full, "2999-01-01T00:00:00Z"))
-          .hasMessageContainingAll("last commit: ", "or latest");
-      Path object =
-          bench.files(requireNonNull(full.get("archive")), ".*/" + middle + "\\.\\w+").getFirst();
-      Files.write(object, new byte[(int) Files.size(object)]);
-      assertThatThrownBy(() -> bench.restore(copy, full, "latest")).hasMessageContaining(middle);
+      if (LONG) {
+        assertThatThrownBy(() -> bench.restore(copy, full, "2999-01-01T00:00:00Z"))
+            .hasMessageContainingAll("last commit: ", "or latest");
+        Path object =
+            bench.files(requireNonNull(full.get("archive")), ".*/" + middle + "\\.\\w+").getFirst();
+        Files.write(object, new byte[(int) Files.size(object)]);
+        assertThatThrownBy(() -> bench.restore(copy, full, "latest")).hasMessageContaining(middle);
+      }
       Directories.delete(
           requireNonNull(
               bench
@@ -81,7 +93,7 @@ class PostgresPointInTimeIT {
       String gap = "the WAL file " + middle + " is missing";
       assertThatThrownBy(() -> bench.restore(copy, full, "latest")).hasMessageContaining(gap);
       assertThatThrownBy(() -> bench.restore(copy, full, time)).hasMessageContaining(gap);
-      assertThat(rows(copy.start())).isEqualTo("0,1,2,3,4,5");
+      assertThat(rows(copy.start())).isEqualTo(kept);
       try (var archiver = new WalArchiver(source.agent())) {
         archiver.follow(source.instance());
         await()
@@ -95,6 +107,35 @@ class PostgresPointInTimeIT {
 
   @ParameterizedTest
   @MethodSource("images")
+  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
+  void latestSaysThatTheArchiveWasBehind(String image) throws Exception {
+    try (var bench = new StoreBench(image, directory)) {
+      PostgresUnit source = bench.archiving(bench.unit()).start();
+      source.sql("CREATE TABLE t (n int)");
+      Map<String, String> full = bench.backUp(source, "full");
+      awaitArchived(source);
+      bench.mount(source, "secretKey", "revoked");
+      source.sql("INSERT INTO t VALUES (0)");
+      switchWal(source);
+      source.sql("INSERT INTO t VALUES (1)");
+      String last = switchWal(source);
+      bench.mount(source, "secretKey", requireNonNull(S3Server.KEYS.get("secretKey")));
+      awaitArchived(source);
+      Files.delete(
+          bench
+              .files(requireNonNull(full.get("archive")), ".*/0{7}1\\w{8}/" + last + "-.*")
+              .getFirst());
+
+      PostgresUnit copy = bench.unit();
+      assertThat(bench.restore(copy, full, "latest").message())
+          .contains("last commit: ", "lacks at least 1 of");
+      assertThat(rows(copy.start())).isEqualTo("0");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
   void replicaArchivesWhatItsLostPrimaryCouldNot(String image) throws Exception {
     try (var bench = new StoreBench(image, directory)) {
       PostgresUnit primary = bench.archiving(bench.unit()).start();
@@ -123,6 +164,7 @@ class PostgresPointInTimeIT {
       replica.sql("SELECT pg_promote()", "INSERT INTO t VALUES (3)");
       assertThat(replica.value("SELECT pg_walfile_name(pg_current_wal_lsn())"))
           .startsWith("00000004");
+      rewindKeepsWhatIsOwed(bench, primary, replica, owed);
 
       // In place: its last row is in a file that only its shutdown ends.
       ActionResult restored = bench.restore(replica, full, "latest");
@@ -139,6 +181,22 @@ class PostgresPointInTimeIT {
       assertThat(bench.files(requireNonNull(full.get("archive")), ".*")).isEmpty();
       assertThat(bench.on("verify", replica, anew).values().get("walFiles")).isNotEqualTo("0");
     }
+  }
+
+  private static void rewindKeepsWhatIsOwed(
+      StoreBench bench, PostgresUnit former, PostgresUnit primary, String owed) {
+    var wanted =
+        new CloneStandby.Wanted(
+            "pg-1",
+            "true",
+            primary.box().address(),
+            String.valueOf(primary.box().port()),
+            "rewind",
+            null);
+    assertThat(former.run("clone", wanted).values()).containsKey("divergedAt");
+    assertThat(ReadyWal.aside(former.instance()).getFirst().names()).contains(owed);
+    bench.mount(former, "secretKey", requireNonNull(S3Server.KEYS.get("secretKey")));
+    await().atMost(PostgresUnit.PATIENCE).until(() -> ReadyWal.aside(former.instance()).isEmpty());
   }
 
   private static PostgresUnit replica(PostgresUnit unit, PostgresUnit primary) {
@@ -163,11 +221,13 @@ class PostgresPointInTimeIT {
           "CREATE TABLE t (n int)",
           "CREATE SUBSCRIPTION s CONNECTION 'host=/nowhere' PUBLICATION p WITH (connect = false)",
           "ALTER SUBSCRIPTION s ENABLE");
-      Map<String, String> full = bench.backUp(unit, "full");
+      boolean increments = PostgresEngine.major(unit.instance()) >= 17;
+      Map<String, String> full = bench.backUp(unit, increments ? "incremental" : "full");
+      assertThat(full).containsEntry("backupType", "full");
       Map<String, String> last = full;
       unit.sql("INSERT INTO t VALUES (0)");
-      if (PostgresEngine.major(unit.instance()) >= 17) {
-        last = bench.backUp(unit, "incremental");
+      if (increments) {
+        last = incrementalHoldsItsBase(bench, unit, full);
         assertThat(last).containsEntry("base", requireNonNull(full.get("backup")));
         assertThat(Long.parseLong(last.get("bytes")))
             .isLessThan(Long.parseLong(requireNonNull(full.get("bytes"))));
@@ -178,6 +238,7 @@ class PostgresPointInTimeIT {
             .hasMessageContaining("full before PostgreSQL 17");
       }
       unit.stop();
+      Instant before = Instant.now();
       unit.parameters().putAll(Map.of("max_connections", "300", "max_prepared_transactions", "5"));
       unit.start()
           .sql(
@@ -187,11 +248,48 @@ class PostgresPointInTimeIT {
               "COMMIT PREPARED 'one'");
       unit.parameters().keySet().removeAll(List.of("max_connections", "max_prepared_transactions"));
 
-      bench.restore(unit, last, "latest");
+      ActionResult restored = bench.restore(unit, last, "latest");
 
+      assertThat(Instant.parse(restored.values().get("lastCommit")))
+          .isAfter(before)
+          .isBefore(Instant.now());
+      assertThat(restored.message()).doesNotContain("behind");
       assertThat(rows(unit.start())).isEqualTo("0,1");
       assertThat(unit.value("SHOW max_connections")).isEqualTo("100");
       assertThat(unit.value("SELECT subenabled FROM pg_subscription")).isEqualTo("f");
+    }
+  }
+
+  private static Map<String, String> incrementalHoldsItsBase(
+      StoreBench bench, PostgresUnit unit, Map<String, String> full) {
+    var refusals = new CopyOnWriteArrayList<Throwable>();
+    Map<String, String> made =
+        bench.backUp(
+            unit,
+            "incremental",
+            () -> refusals.add(catchThrowable(() -> bench.on("discard-backup", unit, full))));
+    assertThat(refusals).singleElement(THROWABLE).hasMessageContaining(made.get("backup"));
+    return made;
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
+  void damageFailsTheCheckAndATablespaceTheBackup(String image) throws Exception {
+    try (var bench = new StoreBench(image, directory)) {
+      PostgresUnit unit = bench.unit().start();
+      unit.sql(
+          "CREATE TABLE t (n int PRIMARY KEY)", "INSERT INTO t SELECT generate_series(1, 1000)");
+      unit.sql("SET allow_in_place_tablespaces = on", "CREATE TABLESPACE elsewhere LOCATION ''");
+      assertThatThrownBy(() -> bench.backUp(unit, "full"))
+          .hasMessageContaining("the tablespace elsewhere");
+
+      Path index =
+          unit.layout().data().resolve(unit.value("SELECT pg_relation_filepath('t_pkey')"));
+      unit.stop();
+      Files.write(index, new byte[(int) Files.size(index)]);
+      assertThatThrownBy(() -> unit.start().run("check-data", new CheckRelations.Wanted()))
+          .hasMessageContainingAll("pg_amcheck failed", "t_pkey");
     }
   }
 

@@ -18,6 +18,8 @@ import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.S3Server;
 import io.upm.testkit.engine.S3Store;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,6 +82,10 @@ final class StoreBench implements AutoCloseable {
   }
 
   ActionContext context(PostgresUnit unit) {
+    return context(unit, () -> {});
+  }
+
+  private ActionContext context(PostgresUnit unit, Runnable beforePublishing) {
     return new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
       @Override
       public Optional<Password> secret(String key) {
@@ -88,14 +94,32 @@ final class StoreBench implements AutoCloseable {
 
       @Override
       public ObjectStore store(StoreLocation location) {
-        return new S3Store(unit.box(), location);
+        ObjectStore real = new S3Store(unit.box(), location);
+        return (ObjectStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ObjectStore.class},
+                (_, method, given) -> {
+                  if (method.getName().equals("publish")) {
+                    beforePublishing.run();
+                  }
+                  try {
+                    return method.invoke(real, given);
+                  } catch (InvocationTargetException e) {
+                    throw e.getCause();
+                  }
+                });
       }
     };
   }
 
   Map<String, String> backUp(PostgresUnit unit, String type) {
+    return backUp(unit, type, () -> {});
+  }
+
+  Map<String, String> backUp(PostgresUnit unit, String type, Runnable beforePublishing) {
     var wanted = new BaseBackup.Wanted(DESTINATION, endpoint(unit), null, null, "AES256", type);
-    return unit.run("physical-backup", wanted, context(unit)).values();
+    return unit.run("physical-backup", wanted, context(unit, beforePublishing)).values();
   }
 
   ActionResult restore(PostgresUnit unit, Map<String, String> backup, String until) {
