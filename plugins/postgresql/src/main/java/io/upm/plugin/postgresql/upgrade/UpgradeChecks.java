@@ -56,6 +56,14 @@ final class UpgradeChecks {
         AND current_setting('server_version_num')::int >= 170000\
       """;
 
+  /** Their readers get nothing that the standbys lack, and those stop first. */
+  private static final String HELD =
+      """
+      SELECT slot_name AS name FROM pg_replication_slots s WHERE to_jsonb(s) ->> 'failover' = 'true'
+        AND current_setting('synchronized_standby_slots', true) <> ''
+        AND current_setting('synchronous_standby_names') <> ''\
+      """;
+
   private static final String SUBSCRIPTIONS =
       """
       SELECT subname AS name FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
@@ -120,6 +128,10 @@ final class UpgradeChecks {
           found,
           "the logical slots %s have no reader, and pg_upgrade takes only those that are read to their end: connect their readers, or drop them",
           names(session, UNREAD));
+      add(
+          found,
+          "the failover slots %s can't be read to their end once the standbys have stopped: set sync_replication_slots to off for the upgrade",
+          names(session, HELD));
     }
     return found;
   }

@@ -257,7 +257,8 @@ class PostgresUpgradeIT {
     unit.parameters().put("wal_level", "logical");
     unit.start()
         .sql(
-            "SELECT pg_create_logical_replication_slot('feed', 'pgoutput')",
+            "SELECT pg_create_logical_replication_slot('feed', 'pgoutput', failover => true)",
+            "SELECT pg_create_physical_replication_slot('away')",
             "CREATE DOMAIN hook AS regproc",
             "CREATE TYPE pair AS (id int, hooks hook[])",
             "CREATE TYPE span AS RANGE (subtype = regconfig)",
@@ -272,6 +273,18 @@ class PostgresUpgradeIT {
                 assertThat(columns.replaceAll("public.t.| in postgres", ""))
                     .contains("columns a, b, c, d, e:"),
             slots -> assertThat(slots).startsWith("the logical slots feed have no reader"));
+
+    unit.sql(
+        "ALTER SYSTEM SET synchronized_standby_slots = 'away'",
+        "ALTER SYSTEM SET synchronous_standby_names = 'away'",
+        "SELECT pg_reload_conf()");
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .untilAsserted(() ->
+            assertThat(
+                    UpgradeChecks.obstacles(login, PostgresEngine.major(unit.instance()) + 1, "")
+                        .getLast())
+                .startsWith("the failover slots feed can't be read"));
   }
 
   private PostgresUnit member(String image, int ordinal) {
