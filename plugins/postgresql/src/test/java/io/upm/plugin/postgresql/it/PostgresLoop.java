@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.it;
 
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
@@ -68,9 +69,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
         PostgresLogin.administrator(
             units.getFirst().instance(), units.getFirst().agent().accounts());
     return new LiveNodes(
-        endpoints.stream()
-            .map(at -> new Node(at, true, Optional.of(health(unit(at.name())))))
-            .toList(),
+        endpoints.stream().map(at -> node(unit(at.name()))).toList(),
         Map.of(PostgresReplicationSpec.MANAGEMENT, new Credential(login.user(), login.password())),
         name -> {
           unit(name).kill();
@@ -78,8 +77,13 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
         });
   }
 
-  private static Health health(PostgresUnit unit) {
-    return unit.lifecycle().awaits(unit.instance()).orElseGet(unit::probe);
+  /** A unit without a mode stands for a host outside of Kubernetes, which has no agent. */
+  private static Node node(PostgresUnit unit) {
+    if (!PostgresEngine.replicates(unit.instance().mode())) {
+      return new Node(unit.endpoint(), false, Optional.empty());
+    }
+    Health health = unit.lifecycle().awaits(unit.instance()).orElseGet(unit::probe);
+    return new Node(unit.endpoint(), true, Optional.of(health));
   }
 
   @Override

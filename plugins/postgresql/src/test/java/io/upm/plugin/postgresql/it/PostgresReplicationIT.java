@@ -7,7 +7,10 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.replication.CloneStandby;
+import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,14 +126,31 @@ class PostgresReplicationIT {
     old.start();
     loop.until(_ -> loop.memory().fact("timeline").equals(Optional.of("" + (before + 1))));
     old.sql("SELECT pg_promote()");
+    String history = "pg_wal/%08X.history".formatted(before + 1);
+    String forks = old.value("SELECT encode(pg_read_binary_file('%s'), 'hex')".formatted(history));
     old.box().signal("STOP");
-    loop.until(
-        _ -> !loop.primary().equals(old) && NodeReports.anyTakesWrites(loop.lastReport().nodes()));
+    loop.until(_ -> !loop.primary().equals(old));
+    PostgresUnit astray =
+        loop.standbys().stream().filter(one -> !one.equals(old)).findFirst().orElseThrow();
+    hasFetched(astray, history, forks);
+    loop.until(_ -> loop.journal().contains("restart-as-standby " + astray.endpoint().name()));
     old.box().signal("CONT");
 
     assertThat(loop.report(loop.memory().source().orElseThrow()).details())
         .containsEntry("timeline", before + 2);
     isWell("frozen");
+  }
+
+  /** As a standby that was lost by its primary right after it had been sent this file. */
+  private static void hasFetched(PostgresUnit standby, String file, String hex) {
+    Path path = standby.layout().data().resolve(file);
+    standby.sql(
+        "COPY (SELECT 1) TO PROGRAM $$cat >/dev/null; echo %s | base64 -d >%s.new; mv %<s.new %<s$$"
+            .formatted(Base64.getEncoder().encodeToString(HexFormat.of().parseHex(hex)), path));
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .until(() ->
+            standby.log().contains("new target timeline is " + Integer.parseInt(file, 7, 15, 16)));
   }
 
   private void lowersASettingOnThePrimaryFirst() {
