@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * Does one step. All that it sets is in {@code postgresql.auto.conf}, so it holds after a restart,
@@ -135,9 +137,19 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
             spec.isSynchronous() ? CommitQuorum.NOBODY : ""));
   }
 
-  /** The followers come with it: its first commit waits for one of them. */
+  /**
+   * Its first commit waits for one of the followers, so they connect while it is promoted. Whoever
+   * fails to is told again, by a step of its own.
+   */
   private void promote() {
     List<String> followers = names(PostgresSteps.NAMES);
+    try (ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
+      beside.execute(() -> redirect(followers));
+      open(followers);
+    }
+  }
+
+  private void open(List<String> followers) {
     alter((session, state) -> {
       set(
           session,
@@ -160,7 +172,9 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
         await(session, LONG_WAIT, "SELECT NOT pg_is_in_recovery()");
       }
     });
-    // Whoever fails to is told again, by a step of its own.
+  }
+
+  private void redirect(List<String> followers) {
     nodes.readAll(
         ON_EACH,
         node -> {

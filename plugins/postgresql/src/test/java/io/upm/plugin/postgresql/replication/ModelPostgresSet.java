@@ -162,6 +162,9 @@ final class ModelPostgresSet
       others(step).forEach(one -> one.upstream = "");
       return;
     }
+    if (step.kind().equals(PostgresSteps.PROMOTE)) {
+      others(step).forEach(one -> follow(one, step.node()));
+    }
     ModelPostgres server = requireNonNull(servers.get(step.node()));
     if (!step.argument("life").equals(server.name + server.life) || !stamp(server, step)) {
       throw GuardedStep.changed(step, "it is another");
@@ -219,10 +222,7 @@ final class ModelPostgresSet
           world.writes().missingIn(inherited).isEmpty(),
           server.name + " is promoted without acknowledged rows");
     }
-    for (ModelPostgres follower : others(step)) {
-      server.slots.add(PostgresSteps.slot(follower.name));
-      follow(follower, server.name);
-    }
+    others(step).forEach(one -> server.slots.add(PostgresSteps.slot(one.name)));
   }
 
   @Override
