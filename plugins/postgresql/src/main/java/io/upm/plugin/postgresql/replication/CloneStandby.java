@@ -151,6 +151,10 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
             return new ActionResult(
                 result.message() + ", as they have WAL that is not archived yet", result.values());
           }
+          if (wanted.epoch() != null && !Files.exists(former.resolve(StandbyStart.SIGNAL))) {
+            return new ActionResult(
+                result.message() + ", as it was promoted meanwhile", result.values());
+          }
           Directories.delete(former);
           return new ActionResult("it has the data of " + wanted.donor(), Map.of());
         });

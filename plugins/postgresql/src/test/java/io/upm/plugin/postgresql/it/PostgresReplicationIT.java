@@ -60,6 +60,7 @@ class PostgresReplicationIT {
       lowersASettingOnThePrimaryFirst();
       fillsAStandbyWhoseWalIsGone();
       deletesNothingForADonorThatIsNoPrimary();
+      keepsTheDataOfOneThatWasPromotedMeanwhile();
       fillsAStandbyDuringManySubtransactions();
     }
   }
@@ -193,6 +194,15 @@ class PostgresReplicationIT {
 
     assertThatThrownBy(() -> standbys.getFirst().run("clone", dataOf(standbys.getLast())))
         .hasMessageContaining("is not the primary any more");
+  }
+
+  private void keepsTheDataOfOneThatWasPromotedMeanwhile() {
+    PostgresUnit promoted = loop.standbys().getFirst();
+    promoted.sql("SELECT pg_promote()");
+
+    assertThat(promoted.run("clone", dataOf(loop.primary())).values()).containsKey("replaced");
+    promoted.start();
+    isWell("promoted by hand");
   }
 
   private void fillsAStandbyDuringManySubtransactions() throws SQLException {
