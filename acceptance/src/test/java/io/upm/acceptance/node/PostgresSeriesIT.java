@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PostgresSeriesIT {
   private static final String SET = "books";
   private static final String FORMER =
-      System.getenv().getOrDefault("UPM_POSTGRESQL_DEBIAN", "15.20");
+      System.getenv().getOrDefault("UPM_POSTGRESQL_DEBIAN", "15.18");
   private static final String LATER = "17.10";
   private static final String MANIFESTS =
       """
