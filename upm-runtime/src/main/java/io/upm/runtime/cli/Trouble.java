@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.cli.StatusView.Concern;
 import io.upm.runtime.kube.Owners;
-import io.upm.runtime.unit.UnitConditions;
 import io.upm.runtime.unit.VolumeNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,9 @@ final class Trouble {
 
   /** Says that something is under way, which is neither good nor bad. */
   private static final String PROGRESSING = "Progressing";
+
+  /** Stays when the user has changed the engine's passwords, too, as nobody can see that. */
+  private static final String NOT_BY_PLUGIN = "NotByPlugin";
 
   /**
    * The object that something is said about.
@@ -184,7 +186,7 @@ final class Trouble {
 
   private static boolean wrong(Condition condition) {
     String type = condition.getType();
-    if (type.equals(PROGRESSING) || UnitConditions.NOT_BY_PLUGIN.equals(condition.getReason())) {
+    if (type.equals(PROGRESSING) || NOT_BY_PLUGIN.equals(condition.getReason())) {
       return false;
     }
     return NEGATIVE.contains(type) == "True".equals(condition.getStatus());

@@ -31,7 +31,7 @@ final class CredentialsApplied {
       return new Wanted(
           UnitConditions.CREDENTIALS_APPLIED,
           Conditions.UNKNOWN,
-          UnitConditions.NOT_BY_PLUGIN,
+          "NotByPlugin",
           ("the Secret's password of %s has changed, and the plugin changes none: change it in the"
                   + " engine, too, or revert the Secret")
               .formatted(String.join(", ", said.unchanged())));

@@ -31,9 +31,6 @@ public final class UnitConditions {
   public static final String UPDATED = "Updated";
   public static final String VOLUMES_SIZED = "VolumesSized";
 
-  /** Reason that stays when the user has changed the engine's passwords, too: nobody sees that. */
-  public static final String NOT_BY_PLUGIN = "NotByPlugin";
-
   /** There only while it isn't so: a volume claim is being deleted. */
   public static final String VOLUMES_KEPT = "VolumesKept";
 
