@@ -87,6 +87,10 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
     Password password = DeclaredUsers.password(wanted.passwordKey(), context);
     Options options =
         Objects.requireNonNullElse(wanted.options(), new Options(null, null, null, null));
+    if (wanted.passwordKey().equals(options.usernameKey())) {
+      throw DeclaredNames.refused(
+          "options.usernameKey", wanted.passwordKey(), "another key than that of the password");
+    }
     String present = UserLogins.wanted(name, options.usernameKey(), context);
     List<String> roles = roles(wanted, options);
     Set<String> carriers = carriers(wanted, roles);

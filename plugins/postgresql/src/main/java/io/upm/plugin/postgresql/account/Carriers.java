@@ -69,6 +69,10 @@ final class Carriers {
     return name("LOGIN", user);
   }
 
+  static boolean isOfLogins(String role) {
+    return role.startsWith(PREFIX + "LOGIN");
+  }
+
   private static String name(String kind, String subject) {
     String plain = PREFIX + kind + ":" + subject;
     return DeclaredNames.fits(plain)

@@ -60,7 +60,10 @@ public final class DropPostgresUser implements AgentAction<DropPostgresUser.Want
         server -> {
           server.refuseOwn(name);
           boolean gone =
-              !DeclaredNames.fits(name) || server.role(name).isEmpty() || drop(server, name);
+              !DeclaredNames.fits(name)
+                  || server.role(name).isEmpty()
+                  || new UserLogins(server, name).isAnothers()
+                  || drop(server, name);
           String sentence =
               gone
                   ? "there is no user %s"

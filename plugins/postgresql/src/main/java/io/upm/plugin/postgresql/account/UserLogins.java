@@ -39,9 +39,18 @@ record UserLogins(PostgresProvisioning server, String user) {
     return PostgresProvisioning.column(server.session().rows(sql, Carriers.ofLogins(user)), "name");
   }
 
+  /** Whether the user's name is a further one of another user. */
+  boolean isAnothers() throws SQLException {
+    return server.memberships(user).stream().anyMatch(Carriers::isOfLogins);
+  }
+
   /** Whoever may write the Secret doesn't get another's role by that. */
   void refuseTaken(String name) throws SQLException {
     server.refuseOwn(name);
+    if (isAnothers()) {
+      throw DeclaredNames.refused(
+          "name", user, "a name that no other user has got by options.usernameKey");
+    }
     if (!name.equals(user) && server.role(name).isPresent() && !further().contains(name)) {
       throw PluginException.user(
           "the role \"%s\" is no login of %s: put another name into the Secret"

@@ -209,6 +209,8 @@ class PostgresProvisionIT {
         .hasMessageStartingWith("spec.options.usernameKey: \"username\" is not allowed")
         .hasMessageNotContaining("hunter2");
     rotate(List.of("cashier-d\n", "last"), false);
+    assertThatThrownBy(() -> user("cashier-d")).hasMessageContaining("no other user has got");
+    assertThat(dropUser("cashier-d")).startsWith("there is no user");
     sell(List.of("cashier-d", "last"), "DROP TABLE public.sales");
     assertThat(dropUser("cashier")).startsWith("there is no user");
     assertThat(
