@@ -108,13 +108,27 @@ record PostgresDecide(PostgresSight sight) {
           "set isolated of the other one to true");
     }
     if (!best.isPrimary() && filled.stream().anyMatch(one -> !one.state().rests())) {
-      return sight.waitShortly("every standby has come to the end of its WAL");
+      return bringToRest(filled);
     }
     return new Takeover(sight)
         .choose(
             best,
             sight.intent(Takeover.PROMOTION, best.name(), Takeover.LIMIT, Map.of()),
             sight.withDataOf(best));
+  }
+
+  /** Volumes that a deleted set has left go on streaming from its primary, now a standby too. */
+  private Decision bringToRest(List<Seen> filled) {
+    List<Seen> cascading =
+        filled.stream()
+            .filter(one ->
+                !one.isPrimary()
+                    && filled.stream()
+                        .anyMatch(other -> !other.isPrimary() && sight.follows(one, other.name())))
+            .toList();
+    return cascading.isEmpty()
+        ? sight.waitShortly("every standby has come to the end of its WAL")
+        : sight.steps().fence(cascading, "it receives from a standby");
   }
 
   private Decision keep(Seen primary) {

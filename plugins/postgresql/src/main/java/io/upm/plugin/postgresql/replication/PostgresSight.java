@@ -108,7 +108,11 @@ final class PostgresSight
 
   /** Whether it is told to receive from the remembered primary. */
   boolean follows(Seen server) {
-    return member(source())
+    return follows(server, source());
+  }
+
+  boolean follows(Seen server, String upstream) {
+    return member(upstream)
         .map(source -> steps().upstream(server.name(), source))
         .filter(server.state().intake().upstream()::equals)
         .isPresent();

@@ -54,6 +54,7 @@ class PostgresReplicationIT {
       loop.settle();
       loop.primary().sql("CREATE TABLE t (id int)");
       isWell("new");
+      findsItsPrimaryOnTheVolumesOfADeletedSet();
       switchesOver();
       rewindsAPrimaryThatWasKilledWithACommitOfItsOwn();
       skipsATimelineThatALostPrimaryMayHaveHad();
@@ -79,6 +80,21 @@ class PostgresReplicationIT {
     }
     System.out.println(story + ": " + loop.journal());
     loop.journal().clear();
+  }
+
+  private void findsItsPrimaryOnTheVolumesOfADeletedSet() {
+    PostgresUnit former = loop.primary();
+    former.stop();
+    former.start();
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .until(() -> former.value("SELECT count(*) FROM pg_stat_replication").equals("2"));
+
+    loop = new PostgresLoop(units);
+    loop.settle();
+
+    assertThat(loop.journal()).noneMatch(step -> step.startsWith("clone"));
+    isWell("without memory");
   }
 
   private void switchesOver() {
