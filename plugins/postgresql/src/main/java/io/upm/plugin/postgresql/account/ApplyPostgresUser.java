@@ -100,6 +100,7 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
           server.refuseOwn(name);
           var logins = new UserLogins(server, name);
           logins.refuseTaken(present);
+          server.refuseMighty(name);
           var login = new DeclaredLogin(server, name);
           boolean known = present.equals(name) && login.password(password);
           login.limit(options.connectionLimit());

@@ -125,6 +125,21 @@ final class PostgresProvisioning {
     }
   }
 
+  /** Whoever declares a user gets no power that was given by hand. Carriers are UPM's to revoke. */
+  void refuseMighty(String user) throws SQLException {
+    String own = "SELECT 1 FROM pg_roles WHERE rolname = ? AND (rolsuper OR rolreplication)";
+    boolean mighty = !session.rows(own, user).isEmpty();
+    for (String role : memberships(user)) {
+      mighty |= !role.startsWith(Carriers.PREFIX) && !session.rows(MIGHTY, role).isEmpty();
+    }
+    if (mighty) {
+      throw DeclaredNames.refused(
+          "name",
+          user,
+          "a new name, or a role that is no superuser, doesn't replicate and can't reach the server's files");
+    }
+  }
+
   /** Sees that a role is there which an object names, and which gives no power over the server. */
   void group(String field, String name) throws SQLException {
     refuseOwn(DeclaredNames.checked(field, name));

@@ -302,6 +302,13 @@ class PostgresProvisionIT {
     assertThatThrownBy(
             () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null, null)))
         .hasMessageStartingWith("spec.options.roles: \"admins\" is not allowed");
+    unit.sql("CREATE ROLE chief SUPERUSER", "CREATE ROLE deputy IN ROLE admins");
+    for (String name : List.of("chief", "admins", "deputy")) {
+      assertThatThrownBy(() -> user(name))
+          .hasMessageStartingWith("spec.name: \"" + name + "\" is not allowed");
+      assertThat(unit.value("SELECT rolcanlogin FROM pg_roles WHERE rolname = '" + name + "'"))
+          .isEqualTo("f");
+    }
     assertThat(
             unit.value(
                 "SELECT concat(to_regrole('eve'), (SELECT oid FROM pg_database WHERE datname = 'maps'))"))
