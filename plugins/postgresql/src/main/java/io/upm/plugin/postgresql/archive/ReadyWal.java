@@ -6,6 +6,7 @@ import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -134,6 +135,14 @@ public record ReadyWal(Path data) {
 
   boolean isStandby() {
     return Files.exists(data.resolve(STANDBY));
+  }
+
+  /** UPM takes it away before it promotes a server, so one that was promoted by hand has it. */
+  boolean hasUpstream() throws IOException {
+    Path settings = data.resolve("postgresql.auto.conf");
+    return Files.exists(settings)
+        && Files.readAllLines(settings, StandardCharsets.ISO_8859_1).stream()
+            .anyMatch(line -> line.matches("(?s)primary_conninfo = '.+'"));
   }
 
   private Path mark(String name, String state) {

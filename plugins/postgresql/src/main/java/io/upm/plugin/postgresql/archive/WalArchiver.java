@@ -111,7 +111,9 @@ public final class WalArchiver implements AutoCloseable {
         .map(newest -> shelf.route(newest.point()).gap())
         .orElseGet(
             () -> Optional.of("%s has no base backup of these data".formatted(settings.set())))
-        .map(why -> "the present can't be restored, as %s: make a physical-backup".formatted(why))
+        .map(why ->
+            "the present can't be restored, as %s: make %sa physical-backup"
+                .formatted(why, why.endsWith(WalShelf.STRAY) ? "a switchover, and then " : ""))
         .orElse("");
   }
 

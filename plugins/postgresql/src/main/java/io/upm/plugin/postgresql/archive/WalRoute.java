@@ -21,7 +21,7 @@ public record WalRoute(
   /**
    * Finds it.
    *
-   * @param latest the archive's histories of the highest timeline
+   * @param latest the archive's histories of the highest timeline that a primary has opened
    * @param newest the highest name of its WAL files; empty text for none
    * @param variants how many files of different content it has under a name
    */

@@ -8,6 +8,7 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,12 @@ public final class WalShelf {
   /** In that of a WAL file: see {@link #backlog}. */
   static final String BACKLOG = "backlog";
 
+  /** How the gap ends that no backup closes, as long as the primary is on a lower timeline. */
+  static final String STRAY = "is not known as a primary's, as when a standby is promoted by hand";
+
   private static final int GROUP_DIGITS = 16;
   private static final String TIMELINES = "timelines";
+  private static final String OPENED = "opened";
   private static final String INDEX = "index";
 
   private final Place place;
@@ -48,7 +53,10 @@ public final class WalShelf {
     return place;
   }
 
-  /** What goes on from a backup of this life. */
+  /**
+   * What goes on from a backup of this life, along the timelines that were {@link #opened}. Any
+   * higher one is a gap: the archive can't tell whether that or its parent has the present.
+   */
   public WalRoute route(BasePoint base) {
     // First: what is archived meanwhile must not look as if it lay beyond a gap.
     String newest =
@@ -57,16 +65,27 @@ public final class WalShelf {
             .map(folder -> folder.substring(0, folder.indexOf('-')))
             .findFirst()
             .orElse("");
-    List<TimelineHistory> latest = latestHistories();
+    long highest = highest(TIMELINES);
+    long opened = highest(OPENED);
     listedGroup = null;
-    return WalRoute.find(base, latest, newest, name -> variants(name).size());
+    WalRoute route = WalRoute.find(base, histories(opened), newest, name -> variants(name).size());
+    return highest > Math.max(opened, base.timeline())
+        ? new WalRoute(
+            base, route.history(), route.files(), Optional.of("timeline " + highest + " " + STRAY))
+        : route;
+  }
+
+  private long highest(String folder) {
+    return published(place.below(folder), "").stream()
+        .mapToLong(name -> Long.parseLong(name, 0, 8, 16))
+        .max()
+        .orElse(0);
   }
 
   /** Several, if two servers have taken the same number for their timelines. */
-  private List<TimelineHistory> latestHistories() {
-    List<String> all = published(place.below(TIMELINES), "");
-    return all.stream()
-        .filter(folder -> folder.regionMatches(0, all.getLast(), 0, 8))
+  private List<TimelineHistory> histories(long timeline) {
+    return published(place.below(TIMELINES), "").stream()
+        .filter(folder -> Long.parseLong(folder, 0, 8, 16) == timeline)
         .map(folder -> {
           String text = manifest(place.below(TIMELINES).below(folder)).position().get(HISTORY);
           return TimelineHistory.of(folder, Objects.requireNonNull(text));
@@ -111,6 +130,11 @@ public final class WalShelf {
     }
     String content = manifest.objects().getFirst().sha256().substring(0, 16);
     store.publish(group(name).below(name + "-" + content).prefix(), manifest);
+  }
+
+  /** Notes that an archived history file is that of a rightful primary. */
+  void opened(String name, BackupManifest manifest) {
+    store.publish(place.below(OPENED).below(name).prefix(), manifest);
   }
 
   Place group(String name) {

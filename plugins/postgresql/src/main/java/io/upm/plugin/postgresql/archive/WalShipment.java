@@ -87,8 +87,20 @@ final class WalShipment {
         name.endsWith(TimelineHistory.SUFFIX)
             ? Map.of(WalShelf.HISTORY, Files.readString(file))
             : Map.of(WalShelf.BACKLOG, String.valueOf(backlog(name)));
+    boolean opened = name.endsWith(TimelineHistory.SUFFIX) && isRightful();
     checkLife();
-    shelf.publish(name, manifest(position, stored.at(object)));
+    BackupManifest manifest = manifest(position, stored.at(object));
+    shelf.publish(name, manifest);
+    if (opened) {
+      shelf.opened(name, manifest);
+    }
+  }
+
+  /** Data that were moved aside are nobody's primary, and a unit without a mode is its own. */
+  private boolean isRightful() throws IOException {
+    return ready.equals(ReadyWal.of(instance))
+        && !ready.isStandby()
+        && !(PostgresEngine.replicates(instance.mode()) && ready.hasUpstream());
   }
 
   private long backlog(String name) {

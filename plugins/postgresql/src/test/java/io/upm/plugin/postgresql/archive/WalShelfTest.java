@@ -7,13 +7,17 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Archives of more WAL than a test can write: their manifests are all that is looked at. */
 class WalShelfTest {
@@ -43,10 +47,9 @@ class WalShelfTest {
     archive(name, content, Map.of());
   }
 
-  private void archive(String name, String content, Map<String, String> position) {
+  private BackupManifest archive(String name, String content, Map<String, String> position) {
     var object = new StoredObject(name, 1, "", 1, content.repeat(64));
-    shelf.publish(
-        name,
+    var manifest =
         new BackupManifest(
             1,
             "postgresql",
@@ -60,7 +63,13 @@ class WalShelfTest {
             position,
             Encoding.Compression.ZSTD,
             "",
-            List.of(object)));
+            List.of(object));
+    shelf.publish(name, manifest);
+    return manifest;
+  }
+
+  private void open(String name, String content, String history) {
+    shelf.opened(name, archive(name, content, Map.of(WalShelf.HISTORY, history)));
   }
 
   private WalRoute from(String lsn) {
@@ -93,12 +102,52 @@ class WalShelfTest {
             "000000020000000000000004",
             "000000020000000000000005")
         .forEach(name -> archive(name, "a"));
-    archive("00000002.history", "a", Map.of(WalShelf.HISTORY, "1\t0/4000100\twhy\n"));
+    open("00000002.history", "a", "1\t0/4000100\twhy\n");
     assertThat(from("0/3000028").gap()).isEmpty();
 
     archive("00000002.history", "b", Map.of(WalShelf.HISTORY, "1\t0/5000100\twhy\n"));
     assertThat(from("0/3000028").gap().orElseThrow()).contains("each begun a timeline 2");
     assertThat(from("0/3000028").names()).containsExactly("000000010000000000000003");
+  }
+
+  @Test
+  void timelineOfAStandbyPromotedByHandIsNotFollowedAndIsAGapUntilASwitchover() {
+    List.of(
+            "000000010000000000000003",
+            "000000010000000000000004",
+            "000000010000000000000005",
+            "000000020000000000000004")
+        .forEach(name -> archive(name, "a"));
+    archive("00000002.history", "a", Map.of(WalShelf.HISTORY, "1\t0/4000100\twhy\n"));
+    for (String backup : List.of("0/3000028", "0/5000028")) {
+      assertThat(from(backup).lastName()).isEqualTo("000000010000000000000005");
+      assertThat(from(backup).gap()).contains("timeline 2 " + WalShelf.STRAY);
+    }
+
+    open("00000003.history", "a", "1\t0/6000100\twhy\n");
+    archive("000000030000000000000006", "a");
+    assertThat(from("0/3000028").files()).isEqualTo(4);
+    assertThat(from("0/3000028").gap()).isEmpty();
+  }
+
+  @Test
+  void backupOnTheHighestTimelineNeedsNobodyToHaveOpenedIt() {
+    archive("00000002.history", "a", Map.of(WalShelf.HISTORY, "1\t0/4000100\twhy\n"));
+    archive("000000020000000000000004", "a");
+
+    var base = new BasePoint("life", 2, BasePoint.lsn("0/4000200"), Instant.EPOCH, 16 << 20);
+    assertThat(shelf.route(base).files()).isOne();
+    assertThat(shelf.route(base).gap()).isEmpty();
+  }
+
+  @Test
+  void onlyAServerThatUpmDidNotPromoteStillHasAnUpstream(@TempDir Path data) throws IOException {
+    var ready = new ReadyWal(data);
+    assertThat(ready.hasUpstream()).isFalse();
+    Files.writeString(data.resolve("postgresql.auto.conf"), "primary_conninfo = 'host=a'\n");
+    assertThat(ready.hasUpstream()).isTrue();
+    Files.writeString(data.resolve("postgresql.auto.conf"), "primary_conninfo = ''\n");
+    assertThat(ready.hasUpstream()).isFalse();
   }
 
   @Test
