@@ -61,7 +61,7 @@ class PostgresBackupIT {
 
   @Test
   @Lengthy
-  void backupIsTriedAndANewSetBeginsAtARestorePointAfterIt(@TempDir Path directory)
+  void backupIsTriedAndNewSetsBeginBeforeAndAfterASwitchover(@TempDir Path directory)
       throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-backup");
         var store =
@@ -88,21 +88,34 @@ class PostgresBackupIT {
       sql(cluster, "ledger-0", "INSERT INTO t VALUES (1)");
       sql(cluster, "ledger-0", "SELECT pg_create_restore_point('wanted')");
       sql(cluster, "ledger-0", "INSERT INTO t VALUES (2)");
-      String file = sql(cluster, "ledger-0", "SELECT pg_walfile_name(pg_switch_wal() - 1)");
-      String done =
-          "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name = '%s.done'".formatted(file);
-      cluster.await(
-          "the replica has seen it in the store", () -> sql(cluster, "ledger-1", done).equals("1"));
+      switchOverAndArchive(cluster);
 
-      cluster.apply(
-          SET.formatted(
-              "then", "  restoreFrom: {backup: nightly, parameters: {until: 'name:wanted'}}"));
-      cluster.awaitReady("then", 2);
-      cluster.await(
-          "it takes writes", () -> sql(cluster, "then-0", "INSERT INTO t VALUES (10)").isEmpty());
-      cluster.await(
-          "its replica follows", () -> sql(cluster, "then-1", "SELECT sum(n) FROM t").equals("11"));
+      restore(cluster, "then", "name:wanted", 1);
+      restore(cluster, "now", "latest", 7);
     }
+  }
+
+  private static void switchOverAndArchive(Cluster cluster) {
+    new ReplicatedSet(cluster, "ledger", Replicated.POSTGRESQL).prefer("ledger-1");
+    cluster.await(
+        "the other unit takes writes",
+        () -> sql(cluster, "ledger-1", "INSERT INTO t VALUES (4)").isEmpty());
+    String file = sql(cluster, "ledger-1", "SELECT pg_walfile_name(pg_switch_wal() - 1)");
+    String done =
+        "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name = '%s.done'".formatted(file);
+    cluster.await(
+        "the replica has seen it in the store", () -> sql(cluster, "ledger-0", done).equals("1"));
+  }
+
+  private static void restore(Cluster cluster, String set, String until, int sum) {
+    String from = "  restoreFrom: {backup: nightly, parameters: {until: '%s'}}".formatted(until);
+    cluster.apply(SET.formatted(set, from));
+    cluster.awaitReady(set, 2);
+    cluster.await(
+        "it takes writes", () -> sql(cluster, set + "-0", "INSERT INTO t VALUES (10)").isEmpty());
+    cluster.await(
+        "its replica follows",
+        () -> sql(cluster, set + "-1", "SELECT sum(n) FROM t").equals(String.valueOf(sum + 10)));
   }
 
   private static GenericKubernetesResource backup(Cluster cluster) {

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.account;
 import static io.upm.plugin.postgresql.account.DatabasePrivilege.ALL;
 import static io.upm.plugin.postgresql.account.DatabasePrivilege.INSERT;
 import static io.upm.plugin.postgresql.account.DatabasePrivilege.SELECT;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -160,14 +161,14 @@ class PostgresProvisionIT {
   void aClientThatLogsInAllTheTimeIsNeverRefusedWhileItsSecretChanges() throws Exception {
     database("till", null, null, null);
     var secret = new AtomicReference<>(List.of("cashier", "first"));
-    assertThat(rotate(secret.get(), false).values()).isEmpty();
-    sell(secret.get(), "CREATE TABLE public.sales (who text)");
+    assertThat(rotate(requireNonNull(secret.get()), false).values()).isEmpty();
+    sell(requireNonNull(secret.get()), "CREATE TABLE public.sales (who text)");
     var sold = new AtomicInteger();
     var open = new AtomicBoolean(true);
     var client =
         new FutureTask<>(() -> {
           while (open.get()) {
-            sell(secret.get(), "INSERT INTO public.sales VALUES (session_user)");
+            sell(requireNonNull(secret.get()), "INSERT INTO public.sales VALUES (session_user)");
             sold.incrementAndGet();
           }
           return sold.get();
@@ -182,7 +183,7 @@ class PostgresProvisionIT {
     Thread.ofPlatform().start(client);
     try {
       for (String name : List.of("cashier-b", "cashier-c", "cashier-b", "cashier")) {
-        List<String> former = secret.get();
+        List<String> former = requireNonNull(secret.get());
         List<String> next = List.of(name, "after " + former);
         // Also a call that was to end an earlier overlap begins one, if it finds a new Secret.
         assertThat(rotate(next, true).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);

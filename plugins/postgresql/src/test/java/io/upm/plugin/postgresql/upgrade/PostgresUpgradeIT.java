@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.upgrade;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -115,8 +116,8 @@ class PostgresUpgradeIT {
    * compiler has fixed the length of its own prefix in make_relative_path. Debian's find them.
    */
   private static void leadToCopy(PostgresUnit former, PostgresUnit later) {
-    Path home = PostgresPrograms.of(former.instance()).folder().getParent();
-    Path copy = new Preparation(later.instance()).programs().getParent();
+    Path home = requireNonNull(PostgresPrograms.of(former.instance()).folder().getParent());
+    Path copy = requireNonNull(new Preparation(later.instance()).programs().getParent());
     later.box().exec("0:0", List.of("ln", "-s", copy.toString(), home.toString()));
   }
 
