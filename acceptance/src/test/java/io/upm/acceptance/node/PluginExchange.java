@@ -80,9 +80,11 @@ final class PluginExchange {
     return byName(pod -> pod.getMetadata().getUid() + " " + cluster.restarts(name(pod)));
   }
 
+  /** The oldest process of each: a server may start one of the same name for each connection. */
   private Map<String, String> servers() {
     Replicated engine = set.engine();
-    return byName(pod -> cluster.pidOf(name(pod), engine.container(), engine.server()));
+    return byName(pod ->
+        cluster.pidOf(name(pod), engine.container(), engine.server()).replaceFirst(".* ", ""));
   }
 
   private Map<String, String> byName(Function<Pod, String> value) {
