@@ -53,6 +53,10 @@ lock: ""
 # One is at work, the others stand by.
 replicas: 2
 
+# How long after the leader's node is lost another one takes over. The leader pauses when the API server hasn't answered for four fifths of
+# it, and restarts after twice as long: raise it where the API server is often that slow.
+leaseSeconds: 5
+
 resources:
   requests:
     cpu: 50m

@@ -101,6 +101,7 @@ YAML
   fi
   # Tests keep a node's processors busy, which are shared by what Pods request.
   if [[ -n ${RUNTIME_CPU:-} ]]; then echo "resources: {requests: {cpu: $RUNTIME_CPU}}"; fi
+  if [[ -n ${RUNTIME_LEASE:-} ]]; then echo "leaseSeconds: $RUNTIME_LEASE"; fi
   # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.
   if ((!FOREIGN)); then printf 'plugins: {unencryptedRegistries: ["%s"]}\n' "$HOST_ADDRESS:5000"; fi
 }

@@ -28,7 +28,7 @@ run_test() {
   # What other tests left, which may have been killed, must not be what these find.
   remove_own
   # Three, so that the documented examples' requests fit.
-  NODES=3 RUNTIME_CPU=300m
+  NODES=3 RUNTIME_CPU=300m RUNTIME_LEASE=15
   declare_tests
   only_steps "${DUE[@]/#/test_}" again
   logs=$(new_logs test)

@@ -81,6 +81,8 @@ spec:
               value: /etc/upm/plugins.json
             - name: UPM_IMAGE_OVERRIDES
               value: /etc/upm/image-overrides.json
+            - name: UPM_LEASE_SECONDS
+              value: {{ .Values.leaseSeconds | default 5 | quote }}
             - name: UPM_METRICS_PORT
               value: {{ .Values.metrics.port | default 8080 | quote }}
             - name: UPM_WEBHOOK_PORT

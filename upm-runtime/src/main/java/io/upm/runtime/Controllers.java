@@ -2,10 +2,9 @@ package io.upm.runtime;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
-import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
+import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.upm.runtime.api.Names;
 import io.upm.runtime.backup.BackupReconciler;
@@ -37,8 +36,6 @@ import org.slf4j.LoggerFactory;
 final class Controllers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Controllers.class);
 
-  static final String LEASE = "upm-runtime";
-
   /** How many objects are worked on at a time; each mostly waits for the API server. */
   private static final int THREADS = 16;
 
@@ -56,13 +53,8 @@ final class Controllers implements AutoCloseable {
   private volatile String trouble = "";
   private volatile boolean closing;
 
-  /**
-   * Controllers that start with {@link #start()}.
-   *
-   * @param leadership told when this process becomes or ceases to be the leader
-   */
-  Controllers(
-      KubernetesClient client, Scope scope, LeaderCallbacks leadership, Reconcilers reconcilers) {
+  /** Controllers that watch from {@link #watch}, and reconcile from {@link #lead}. */
+  Controllers(KubernetesClient client, Scope scope, Reconcilers reconcilers) {
     this.reconcilers = reconcilers;
     operator =
         new Operator(config ->
@@ -72,14 +64,7 @@ final class Controllers implements AutoCloseable {
                 .withResourceCloner(new LeanCloner(client.getKubernetesSerialization()))
                 .withConcurrentReconciliationThreads(THREADS)
                 .withReconciliationTerminationTimeout(LAST_WORDS)
-                .withInformerStoppedHandler((informer, cause) -> stopped(cause))
-                .withLeaderElectionConfiguration(
-                    LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(LEASE)
-                        .withLeaseNamespace(scope.namespace())
-                        .withIdentity(scope.instance())
-                        .withExitOnStopLeading(false)
-                        .withLeaderCallbacks(leadership)
-                        .build()));
+                .withInformerStoppedHandler((informer, cause) -> stopped(cause)));
     operator.register(reconcilers.unitSets(), settings(scope));
     operator.register(reconcilers.units(), settings(scope));
     if (knows(client, Names.VERSION, PROJECTS)) {
@@ -147,8 +132,29 @@ final class Controllers implements AutoCloseable {
     return known;
   }
 
-  void start() {
-    operator.start();
+  /** Fills the caches. The operator's own start would reconcile, or hold an election of its own. */
+  void watch() {
+    withEach(controller -> controller.start(false));
+  }
+
+  synchronized void lead() {
+    if (!closing) {
+      withEach(Controller::startEventProcessing);
+    }
+  }
+
+  private void withEach(Consumer<Controller<?>> work) {
+    operator
+        .getConfigurationService()
+        .getExecutorServiceManager()
+        .boundedExecuteAndWaitForAllToComplete(
+            operator.getRegisteredControllers().stream()
+                .<Controller<?>>map(one -> (Controller<?>) one),
+            controller -> {
+              work.accept(controller);
+              return null;
+            },
+            controller -> "controller " + controller.getConfiguration().getName());
   }
 
   /** Why this process should be restarted; empty when it should not. */
@@ -158,7 +164,10 @@ final class Controllers implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (closing) {
+      return;
+    }
     closing = true;
     reconcilers.unitSets().stop();
     reconcilers.units().stop();
@@ -169,6 +178,7 @@ final class Controllers implements AutoCloseable {
     reconcilers.databases().stop();
     reconcilers.users().stop();
     reconcilers.plugins().ifPresent(PluginReconciler::stop);
+    withEach(Controller::stop);
     operator.stop();
   }
 

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.upm.runtime.lease.Election;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -77,7 +78,7 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
     }
     var leases = client.leases().inNamespace(scope.namespace());
     try {
-      Lease lease = leases.withName(Controllers.LEASE).get();
+      Lease lease = leases.withName(Election.LEASE).get();
       if (lease != null && isLeftOver(lease, pod)) {
         lease.getSpec().setHolderIdentity("");
         // Only as it was seen: a new process of the same Pod may hold it by now.

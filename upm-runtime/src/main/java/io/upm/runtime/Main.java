@@ -1,7 +1,6 @@
 package io.upm.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -26,6 +25,8 @@ import io.upm.runtime.engine.ServedEngines;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanClient;
+import io.upm.runtime.lease.Election;
+import io.upm.runtime.lease.Term;
 import io.upm.runtime.pki.AuthoritySecret;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.plugin.InstalledPlugins;
@@ -64,10 +65,11 @@ public final class Main {
   private final CountDownLatch end = new CountDownLatch(1);
   private volatile boolean started;
   private volatile boolean stopping;
-  private final LeaseWatch lease = LeaseWatch.ofProcess();
+  private final Term term;
 
   private Main(RuntimeConfig config) {
     this.config = config;
+    this.term = Term.ofProcess(config.lease());
   }
 
   public static void main(String[] arguments) throws InterruptedException {
@@ -84,7 +86,7 @@ public final class Main {
 
   private void run() throws InterruptedException {
     try (KubernetesClient client =
-            LeanClient.builder().withHttpClientBuilderConsumer(lease::follow).build();
+            LeanClient.builder().withHttpClientBuilderConsumer(term::guard).build();
         var plugins =
             new PluginDirectory(
                 config.pluginDirectory(),
@@ -95,8 +97,11 @@ public final class Main {
       // Before anything else asks for engines: what served before this process serves again.
       installed.start();
       CertificateAuthority authority = AuthoritySecret.open(client, config.namespace(), clock);
-      try (var agents = new GrpcAgents(authority, clock);
-          var topologies = new TopologyLoops(client, plugins, agents, clock, config.instance());
+      // The lease is renewed until all that works has ended.
+      try (var election = new Election(client, config.namespace(), config.instance(), term);
+          var agents = new GrpcAgents(authority, clock, term);
+          var topologies =
+              new TopologyLoops(client, plugins, agents, clock, config.instance(), term);
           var webhook = webhook(client, plugins, installed, topologies, authority)) {
         var units = units(client, plugins, agents, authority);
         var sets = unitSets(client, plugins, topologies);
@@ -110,7 +115,6 @@ public final class Main {
                 new Controllers(
                     client,
                     scope,
-                    leadership(topologies, ended),
                     new Controllers.Reconcilers(
                         sets,
                         units,
@@ -133,7 +137,8 @@ public final class Main {
           keepUp(upkeep, client, authority, webhook);
           tellEngines(upkeep, new ServedEngines(client, plugins, config.namespace()), plugins);
           topologies.prepare();
-          controllers.start();
+          controllers.watch();
+          election.start(leader -> follow(leader, ended, topologies, controllers));
           webhook.server().start();
           started = true;
           LOG.info("{} serves on ports {} and {}", NAME, health.port(), webhook.server().port());
@@ -253,24 +258,19 @@ public final class Main {
         client, new Events(client, "project", config.instance()), metrics, clock);
   }
 
-  private LeaderCallbacks leadership(TopologyLoops topologies, EndedLeader ended) {
-    return new LeaderCallbacks(
-        () -> {
-          LOG.info("{} leads", config.instance());
-          lease.lead();
-          topologies.start();
-        },
-        () -> {
-          lease.leave();
-          if (!stopping) {
-            LeaseWatch.end("the lease is lost: another process leads");
-          }
-          topologies.close();
-        },
-        leader -> {
-          LOG.info("{} is the leader", leader.isEmpty() ? "nobody" : leader);
-          ended.follow(leader);
-        });
+  private void follow(
+      String leader, EndedLeader ended, TopologyLoops topologies, Controllers controllers) {
+    if (stopping) {
+      return;
+    }
+    if (leader.equals(config.instance())) {
+      LOG.info("{} leads", leader);
+      topologies.start();
+      controllers.lead();
+    } else {
+      LOG.info("{} is the leader", leader.isEmpty() ? "nobody" : leader);
+    }
+    ended.follow(leader);
   }
 
   private record Webhook(WebhookServer server, ServingCertificate certificate)
@@ -361,7 +361,7 @@ public final class Main {
     Instant expiry = AuthoritySecret.expiry(authority);
     metrics.certificate("authority", () -> expiry);
     metrics.certificate("webhook", webhook::expiry);
-    metrics.leader(lease::leads);
+    metrics.leader(term::leads);
   }
 
   private String scrape(

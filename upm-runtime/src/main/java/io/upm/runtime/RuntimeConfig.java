@@ -1,7 +1,9 @@
 package io.upm.runtime;
 
+import io.upm.runtime.lease.Term;
 import io.upm.runtime.unit.AgentImage;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -17,6 +19,7 @@ import java.util.Map;
  * @param imageOverrides JSON file with images in place of the plugins' own; need not exist
  * @param metricsPort plain HTTP with metrics and health
  * @param webhookPort HTTPS with the admission webhook
+ * @param lease how long after its last renewal another runtime may lead
  */
 public record RuntimeConfig(
     String namespace,
@@ -28,7 +31,10 @@ public record RuntimeConfig(
     Path pluginSettings,
     Path imageOverrides,
     int metricsPort,
-    int webhookPort) {
+    int webhookPort,
+    Duration lease) {
+  private static final int SHORTEST_LEASE = 3;
+  private static final int LONGEST_LEASE = 120;
 
   /**
    * Reads the settings.
@@ -49,7 +55,20 @@ public record RuntimeConfig(
         Path.of(environment.getOrDefault("UPM_PLUGIN_SETTINGS", "/etc/upm/plugins.json")),
         Path.of(environment.getOrDefault("UPM_IMAGE_OVERRIDES", "/etc/upm/image-overrides.json")),
         port(environment, "UPM_METRICS_PORT", 8080),
-        port(environment, "UPM_WEBHOOK_PORT", 8443));
+        port(environment, "UPM_WEBHOOK_PORT", 8443),
+        lease(environment));
+  }
+
+  private static Duration lease(Map<String, String> environment) {
+    String value =
+        environment.getOrDefault("UPM_LEASE_SECONDS", Long.toString(Term.USUAL_LEASE.toSeconds()));
+    int seconds = value.strip().matches("\\d{1,3}") ? Integer.parseInt(value.strip()) : 0;
+    if (seconds < SHORTEST_LEASE || seconds > LONGEST_LEASE) {
+      throw new IllegalArgumentException(
+          "the environment variable UPM_LEASE_SECONDS holds \"%s\"; allowed are %d to %d"
+              .formatted(value, SHORTEST_LEASE, LONGEST_LEASE));
+    }
+    return Duration.ofSeconds(seconds);
   }
 
   private static boolean agentsInPlace(Map<String, String> environment) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.api.UnitSet;
 import io.upm.runtime.kube.Conditions;
+import io.upm.runtime.lease.Election;
 import io.upm.runtime.testing.Mortality;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
@@ -80,7 +81,7 @@ final class FaultScene implements AutoCloseable {
   void bury() {
     runtime().close();
     runtime = null;
-    cluster.client().leases().inNamespace(cluster.namespace()).withName(Controllers.LEASE).delete();
+    cluster.client().leases().inNamespace(cluster.namespace()).withName(Election.LEASE).delete();
   }
 
   /** Another process is started; the first one, which is as good as dead, keeps its lease. */

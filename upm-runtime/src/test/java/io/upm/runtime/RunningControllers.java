@@ -3,13 +3,14 @@ package io.upm.runtime;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanClient;
+import io.upm.runtime.lease.Election;
+import io.upm.runtime.lease.Term;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
@@ -36,6 +37,7 @@ import java.util.function.UnaryOperator;
 final class RunningControllers implements AutoCloseable {
   private final KubernetesClient client;
   private final Controllers controllers;
+  private final Election election;
   private final PretendedAgents agents;
   private final AcmeEngine engine = new AcmeEngine();
 
@@ -81,12 +83,13 @@ final class RunningControllers implements AutoCloseable {
                 metrics,
                 new AgentImage("upm.local/nothing:1", true),
                 clock));
+    var scope =
+        new Controllers.Scope(
+            cluster.namespace(), UUID.randomUUID().toString(), Set.of(cluster.namespace()));
     controllers =
         new Controllers(
             client,
-            new Controllers.Scope(
-                cluster.namespace(), UUID.randomUUID().toString(), Set.of(cluster.namespace())),
-            new LeaderCallbacks(() -> {}, lost, leader -> {}),
+            scope,
             new Controllers.Reconcilers(
                 new UnitSetReconciler(
                     new UnitSetReconciler.Parts(
@@ -142,7 +145,21 @@ final class RunningControllers implements AutoCloseable {
                         metrics,
                         clock)),
                 Optional.empty()));
-    controllers.start();
+    election = elect(client, scope, controllers, lost);
+  }
+
+  /** Has controllers watch, and reconcile once they have the lease. */
+  static Election elect(
+      KubernetesClient client, Controllers.Scope scope, Controllers controllers, Runnable lost) {
+    var term = new Term(Term.USUAL_LEASE, System::nanoTime, why -> lost.run());
+    var election = new Election(client, scope.namespace(), scope.instance(), term);
+    controllers.watch();
+    election.start(leader -> {
+      if (leader.equals(scope.instance())) {
+        controllers.lead();
+      }
+    });
+    return election;
   }
 
   PretendedAgents agents() {
@@ -161,6 +178,7 @@ final class RunningControllers implements AutoCloseable {
   @Override
   public void close() {
     controllers.close();
+    election.close();
     client.close();
   }
 

@@ -2,7 +2,6 @@ package io.upm.runtime;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
@@ -10,6 +9,7 @@ import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.lease.Election;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginSettings;
 import io.upm.runtime.project.ProjectReconciler;
@@ -33,6 +33,7 @@ final class RunningPlugins implements AutoCloseable {
   private final PluginDirectory plugins;
   private final InstalledPlugins installed;
   private final Controllers controllers;
+  private final Election election;
   private final PretendedAgents agents = new PretendedAgents();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
@@ -80,11 +81,12 @@ final class RunningPlugins implements AutoCloseable {
                 new AgentImage("upm.local/nothing:1", true),
                 clock));
     plugins.labelsOfSets(sets::labels);
+    var scope =
+        new Controllers.Scope(settings.namespace(), UUID.randomUUID().toString(), namespaces);
     controllers =
         new Controllers(
             client,
-            new Controllers.Scope(settings.namespace(), UUID.randomUUID().toString(), namespaces),
-            new LeaderCallbacks(() -> {}, () -> {}, leader -> {}),
+            scope,
             new Controllers.Reconcilers(
                 sets,
                 units,
@@ -134,7 +136,7 @@ final class RunningPlugins implements AutoCloseable {
                         clock)),
                 Optional.of(
                     installed.reconciler(new Events(client, "plugin", "test"), sets::uses))));
-    controllers.start();
+    election = RunningControllers.elect(client, scope, controllers, () -> {});
   }
 
   PluginDirectory plugins() {
@@ -152,6 +154,7 @@ final class RunningPlugins implements AutoCloseable {
   @Override
   public void close() {
     controllers.close();
+    election.close();
     installed.close();
     plugins.close();
     client.close();

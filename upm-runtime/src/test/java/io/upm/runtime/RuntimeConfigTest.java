@@ -30,6 +30,18 @@ class RuntimeConfigTest {
   }
 
   @Test
+  void takesTheLeaseInSecondsWithinLimits() {
+    assertThat(RuntimeConfig.from(Map.of("UPM_AGENT_IMAGE", "agent:1")).lease()).hasSeconds(5);
+    assertThat(withLease(" 15 ").lease()).hasSeconds(15);
+    assertThatThrownBy(() -> withLease("2")).hasMessageContaining("\"2\"; allowed are 3 to 120");
+    assertThatThrownBy(() -> withLease("soon")).hasMessageContaining("UPM_LEASE_SECONDS");
+  }
+
+  private static RuntimeConfig withLease(String seconds) {
+    return RuntimeConfig.from(Map.of("UPM_AGENT_IMAGE", "agent:1", "UPM_LEASE_SECONDS", seconds));
+  }
+
+  @Test
   void namesTheVariableThatIsMissingOrWrong() {
     assertThatThrownBy(() -> RuntimeConfig.from(Map.of())).hasMessageContaining("UPM_AGENT_IMAGE");
     assertThatThrownBy(() ->

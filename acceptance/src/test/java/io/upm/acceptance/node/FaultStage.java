@@ -200,18 +200,18 @@ final class FaultStage implements AutoCloseable {
     return ((Number) Cluster.at(topology(), "status", "epoch")).longValue();
   }
 
-  /** So that the runtime lives on when the source's node is lost. */
-  void leadAwayFromTheRuntime() {
+  /** Has the source be on the node of the runtime that leads, or on another one. */
+  void placeSource(boolean withLeader) {
     String leader = cluster.nodeOfTheLeader();
-    if (!source().getSpec().getNodeName().equals(leader)) {
+    if (source().getSpec().getNodeName().equals(leader) == withLeader) {
       return;
     }
     String wanted =
         IntStream.range(0, engine.units())
             .mapToObj(set::unitName)
-            .filter(unit -> !cluster.nodeOf(unit).equals(leader))
+            .filter(unit -> cluster.nodeOf(unit).equals(leader) == withLeader)
             .findFirst()
-            .orElseThrow(() -> new AssertionError("all units run on node " + leader));
+            .orElseThrow(() -> new AssertionError("all units or none run on node " + leader));
     prefer(wanted);
     cluster.await("another source", () -> set.source().equals(wanted));
     awaitRecovery();

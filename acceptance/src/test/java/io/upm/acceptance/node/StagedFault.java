@@ -146,13 +146,28 @@ enum StagedFault {
   NODE_LOST {
     @Override
     void prepare(FaultStage stage) {
-      stage.leadAwayFromTheRuntime();
+      stage.placeSource(false);
     }
 
     @Override
     void happen(FaultStage stage, int round) {
       stage.nodes().crash(stage.source().getSpec().getNodeName());
       stage.awaitPause();
+    }
+  },
+
+  /** No kubelet says that the runtime has ended: another one leads when the lease has run out. */
+  NODE_LOST_WITH_RUNTIME {
+    @Override
+    void prepare(FaultStage stage) {
+      stage.placeSource(true);
+    }
+
+    @Override
+    void happen(FaultStage stage, int round) {
+      String node = stage.source().getSpec().getNodeName();
+      stage.expect(node.equals(stage.cluster().nodeOfTheLeader()), "the runtime leads on " + node);
+      NODE_LOST.happen(stage, round);
     }
   },
 

@@ -1,6 +1,11 @@
 package io.upm.runtime.agent;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
@@ -52,6 +57,7 @@ final class AgentChannels implements AutoCloseable {
   private final CertificateAuthority authority;
   private final InstantSource clock;
   private final int port;
+  private final ClientInterceptor gate;
   private final NioEventLoopGroup eventLoops =
       new NioEventLoopGroup(EVENT_LOOPS, Thread.ofPlatform().daemon().name("agents-", 0).factory());
   private final ExecutorService callbacks =
@@ -59,7 +65,20 @@ final class AgentChannels implements AutoCloseable {
   private final ReentrantLock renewal = new ReentrantLock();
   private @Nullable Identity identity;
 
-  AgentChannels(CertificateAuthority authority, InstantSource clock, int port) {
+  /**
+   * @param beforeCall waits until agents may be called
+   */
+  AgentChannels(
+      CertificateAuthority authority, InstantSource clock, int port, Runnable beforeCall) {
+    this.gate =
+        new ClientInterceptor() {
+          @Override
+          public <Q, A> ClientCall<Q, A> interceptCall(
+              MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            beforeCall.run();
+            return next.newCall(method, options);
+          }
+        };
     this.authority = authority;
     this.clock = clock;
     this.port = port;
@@ -86,6 +105,7 @@ final class AgentChannels implements AutoCloseable {
         .overrideAuthority(unit.name() + "." + unit.namespace() + ".upm")
         .proxyDetector(destination -> null)
         .disableRetry()
+        .intercept(gate)
         .executor(callbacks)
         .build();
   }

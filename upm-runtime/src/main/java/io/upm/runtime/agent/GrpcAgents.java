@@ -1,6 +1,7 @@
 package io.upm.runtime.agent;
 
 import io.grpc.Channel;
+import io.upm.runtime.lease.Term;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.spi.PluginException;
 import java.time.InstantSource;
@@ -26,8 +27,12 @@ public final class GrpcAgents implements Agents {
   private final Map<UnitKey, AgentLink> links = new ConcurrentHashMap<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
 
-  public GrpcAgents(CertificateAuthority authority, InstantSource clock) {
-    this(new AgentChannels(authority, clock, AgentChannels.PORT), clock, AgentLink.Timing.DEFAULT);
+  /** Agents that are called only within a term. */
+  public GrpcAgents(CertificateAuthority authority, InstantSource clock, Term term) {
+    this(
+        new AgentChannels(authority, clock, AgentChannels.PORT, term::await),
+        clock,
+        AgentLink.Timing.DEFAULT);
   }
 
   GrpcAgents(AgentChannels channels, InstantSource clock, AgentLink.Timing timing) {

@@ -4,6 +4,7 @@ import io.upm.host.plugin.Conversion;
 import io.upm.host.plugin.StuckCallException;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.lease.Term;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -86,14 +87,16 @@ final class Observer {
   }
 
   void act(ManagedTopology topology, Step step, Finding finding) throws InterruptedException {
-    ask(
-        topology,
-        "act",
-        ACTING,
-        () -> {
-          topology.act(step, finding.spec(), finding.nodes());
-          return true;
-        });
+    try (Term.Step _ = tools.term().step()) {
+      ask(
+          topology,
+          "act",
+          ACTING,
+          () -> {
+            topology.act(step, finding.spec(), finding.nodes());
+            return true;
+          });
+    }
   }
 
   private Record spec(ManagedTopology topology, Map<String, Object> tree)

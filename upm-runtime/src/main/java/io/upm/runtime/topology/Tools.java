@@ -3,6 +3,7 @@ package io.upm.runtime.topology;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.lease.Term;
 import java.time.InstantSource;
 
 /** What all topology loops use. */
@@ -15,4 +16,5 @@ record Tools(
     Events events,
     LoopMeters meters,
     ReportBoard reports,
-    InstantSource clock) {}
+    InstantSource clock,
+    Term term) {}

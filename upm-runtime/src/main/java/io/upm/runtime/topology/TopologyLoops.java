@@ -6,6 +6,7 @@ import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.lease.Term;
 import io.upm.spi.Problem;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class TopologyLoops implements AutoCloseable {
   private final Agents agents;
   private final InstantSource clock;
   private final String instance;
+  private final Term term;
   private final Attendants attendants;
   private final HostAddresses addresses;
   private final LoopMeters meters = new LoopMeters();
@@ -34,13 +36,16 @@ public final class TopologyLoops implements AutoCloseable {
 
   /**
    * @param instance name of this process, for Events
+   * @param term within which steps are done
    */
   public TopologyLoops(
       KubernetesClient client,
       PluginDirectory plugins,
       Agents agents,
       InstantSource clock,
-      String instance) {
+      String instance,
+      Term term) {
+    this.term = term;
     this.client = client;
     this.agents = agents;
     this.clock = clock;
@@ -159,7 +164,8 @@ public final class TopologyLoops implements AutoCloseable {
         new Events(client, "topology", instance),
         meters,
         new ReportBoard(clock),
-        clock);
+        clock,
+        term);
   }
 
   private void wake(UnitKey unit) {

@@ -108,6 +108,9 @@ public final class Training {
                 directory.resolve("work").toString(),
                 "UPM_PLUGIN_CACHE",
                 directory.resolve("cache").toString(),
+                // However busy the machine is that makes the image.
+                "UPM_LEASE_SECONDS",
+                "120",
                 "UPM_METRICS_PORT",
                 "0",
                 "UPM_WEBHOOK_PORT",

@@ -34,15 +34,6 @@ final class TrainingServer implements AutoCloseable {
   private static final String NAME_SELECTOR = "metadata.name=";
   private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-  private static final String REVIEWS = "authorization.k8s.io";
-
-  /** The answer to whoever asks what he may do. */
-  private static final String ALLOWED =
-      """
-      {"allowed": true, "incomplete": false, "nonResourceRules": [],
-       "resourceRules": [{"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]}]}
-      """;
-
   private final ObjectMapper mapper = new ObjectMapper();
   private final TrainingObjects objects = new TrainingObjects();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -139,14 +130,9 @@ final class TrainingServer implements AutoCloseable {
     var object = (ObjectNode) mapper.readTree(exchange.getRequestBody());
     JsonNode metadata = object.path("metadata");
     String name =
-        metadata
-            .path("name")
-            .asText(metadata.path("generateName").asText("review-") + objects.version());
+        metadata.path("name").asText(metadata.path("generateName").asText() + objects.version());
     ApiPath named = path.named(name);
-    if (path.version().contains(REVIEWS)) {
-      object.set("status", mapper.readTree(ALLOWED));
-      send(exchange, OK, object);
-    } else if (objects.find(named).isPresent()) {
+    if (objects.find(named).isPresent()) {
       send(exchange, CONFLICT, status(CONFLICT));
     } else {
       send(exchange, OK, trial ? object : objects.put(named, object));

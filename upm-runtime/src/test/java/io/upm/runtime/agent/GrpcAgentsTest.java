@@ -64,7 +64,7 @@ final class GrpcAgentsTest {
             answer,
             Duration.ofMillis(200),
             Duration.ofMillis(300));
-    var opened = new GrpcAgents(new AgentChannels(authority, clock, port), clock, timing);
+    var opened = new GrpcAgents(new AgentChannels(authority, clock, port, () -> {}), clock, timing);
     opened.onChange(changes::add);
     return opened;
   }

@@ -69,12 +69,9 @@ public final class Mortality implements Interceptor {
     }
   }
 
-  /** The lease isn't what the runtime works at, and a question about rights changes nothing. */
+  /** The lease isn't what the runtime works at. */
   private static boolean isWrite(HttpRequest request) {
-    String path = request.uri().getPath();
-    return WRITES.contains(request.method())
-        && !path.contains("/leases")
-        && !path.startsWith("/apis/authorization.k8s.io/");
+    return WRITES.contains(request.method()) && !request.uri().getPath().contains("/leases");
   }
 
   private static KubernetesClientException gone() {

@@ -14,6 +14,7 @@ import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.kube.Conditions;
+import io.upm.runtime.lease.Term;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +79,13 @@ abstract class TopologyScene {
   }
 
   TopologyLoops newLoops() {
-    return new TopologyLoops(api.client(), plugins, agents, InstantSource.system(), "test");
+    return new TopologyLoops(
+        api.client(),
+        plugins,
+        agents,
+        InstantSource.system(),
+        "test",
+        new Term(Term.USUAL_LEASE, System::nanoTime, why -> {}));
   }
 
   void units(String... names) {

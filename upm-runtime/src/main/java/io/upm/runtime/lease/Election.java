@@ -1,0 +1,187 @@
+package io.upm.runtime.lease;
+
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the lease when it is free, and renews it. Not fabric8's elector: that compares the clocks
+ * of two nodes, for which a short lease leaves no room, and goes by its own duration instead of the
+ * holder's, so two could lead while a release or a setting is changed.
+ */
+public final class Election implements AutoCloseable {
+  /** Name of the Lease. */
+  public static final String LEASE = "upm-runtime";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+  private static final int CONFLICT = 409;
+
+  /** So many times in the time of one lease: renewed, read by a standby, the clock looked at. */
+  private static final int RENEWALS = 5;
+
+  private static final int READS = 10;
+  private static final int LOOKS = 20;
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final String instance;
+  private final Term term;
+  private final Vacancy vacancy;
+  private final ScheduledExecutorService looks =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("lease-term").daemon().factory());
+
+  /** Who is told may take its time. */
+  private final ExecutorService news =
+      Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lease-news").factory());
+
+  private volatile @Nullable Thread thread;
+  private volatile boolean closed;
+  private @Nullable Lease held;
+  private boolean won;
+  private String leader = "";
+  private String trouble = "";
+
+  /**
+   * An election that this process takes part in from {@link #start}.
+   *
+   * @param instance name of this process among its replicas
+   */
+  public Election(KubernetesClient client, String namespace, String instance, Term term) {
+    var requests =
+        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+            .withRequestTimeout(Math.toIntExact(term.acting().toMillis()))
+            .withRequestRetryBackoffLimit(0)
+            .build();
+    this.client = client.newClient(requests).adapt(KubernetesClient.class);
+    this.namespace = namespace;
+    this.instance = instance;
+    this.term = term;
+    this.vacancy = new Vacancy(instance, term.lease());
+  }
+
+  /**
+   * Returns at once.
+   *
+   * @param onLeader told each new leader's name, which is this process's once at most; empty for
+   *     nobody
+   */
+  public void start(Consumer<String> onLeader) {
+    long often = term.lease().dividedBy(LOOKS).toNanos();
+    var unused = looks.scheduleWithFixedDelay(term::look, often, often, TimeUnit.NANOSECONDS);
+    thread = Thread.ofPlatform().name("lease").daemon().start(() -> run(onLeader));
+  }
+
+  /** After all work has ended. The lease runs out, or is given back by whoever sees the end. */
+  @Override
+  public void close() {
+    closed = true;
+    term.leave();
+    looks.shutdownNow();
+    news.shutdownNow();
+    Thread running = thread;
+    if (running != null) {
+      running.interrupt();
+    }
+  }
+
+  private void run(Consumer<String> onLeader) {
+    try {
+      while (!closed && (!won || term.leads())) {
+        String before = leader;
+        long next = turn();
+        String after = leader;
+        if (!after.equals(before) && !closed) {
+          news.execute(() -> onLeader.accept(after));
+        }
+        TimeUnit.NANOSECONDS.sleep(next - term.now());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns when the next one is due. */
+  private long turn() {
+    long began = term.now();
+    long read = term.lease().dividedBy(READS).toNanos();
+    try {
+      Lease lease =
+          held == null ? client.leases().inNamespace(namespace).withName(LEASE).get() : held;
+      held = null;
+      long left = won ? 0 : standBy(lease);
+      if (left > 0) {
+        trouble = "";
+        return term.now() + Math.min(left, read);
+      }
+      hold(lease);
+      return began + term.lease().dividedBy(RENEWALS).toNanos();
+    } catch (RuntimeException e) {
+      failed(e);
+      return began + read;
+    }
+  }
+
+  private long standBy(@Nullable Lease lease) {
+    String holder = Vacancy.holder(lease);
+    leader = holder.equals(instance) ? "" : holder;
+    return vacancy.left(lease, term.now()).toNanos();
+  }
+
+  /** Only the lease as it was seen is changed, so of two that try one fails. */
+  private void hold(@Nullable Lease lease) {
+    String holder = Vacancy.holder(lease);
+    if (won && !holder.isEmpty() && !holder.equals(instance)) {
+      term.end("the lease is lost: %s leads".formatted(holder));
+      return;
+    }
+    var next = client.leases().inNamespace(namespace).resource(ours(lease));
+    long sent = term.now();
+    held = lease == null ? next.create() : next.update();
+    term.renewed(sent);
+    won = true;
+    leader = instance;
+    trouble = "";
+  }
+
+  private Lease ours(@Nullable Lease lease) {
+    ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+    var next = lease == null ? new LeaseBuilder() : new LeaseBuilder(lease);
+    LeaseSpec spec = Objects.requireNonNullElseGet(next.buildSpec(), LeaseSpec::new);
+    if (!won || !instance.equals(spec.getHolderIdentity())) {
+      spec.setHolderIdentity(instance);
+      spec.setAcquireTime(now);
+      spec.setLeaseTransitions(Objects.requireNonNullElse(spec.getLeaseTransitions(), -1) + 1);
+    }
+    spec.setLeaseDurationSeconds(Math.toIntExact(term.lease().toSeconds()));
+    spec.setRenewTime(now);
+    return next.withSpec(spec).editOrNewMetadata().withName(LEASE).endMetadata().build();
+  }
+
+  /** The same trouble is told once. */
+  private void failed(RuntimeException failure) {
+    if (closed || (failure instanceof KubernetesClientException e && e.getCode() == CONFLICT)) {
+      return;
+    }
+    vacancy.troubled(term.now());
+    String why = String.valueOf(failure.getMessage());
+    if (!why.equals(trouble)) {
+      trouble = why;
+      LOG.warn("lease {}/{}: {}", namespace, LEASE, why);
+    }
+  }
+}

@@ -1,0 +1,3 @@
+/** Which runtime leads, and for how long it may act. */
+@org.jspecify.annotations.NullMarked
+package io.upm.runtime.lease;

@@ -1,0 +1,112 @@
+package io.upm.runtime.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TermTest {
+  private static final Duration SOON = Duration.ofSeconds(60);
+
+  private final AtomicLong now = new AtomicLong();
+  private final List<String> ends = new ArrayList<>();
+  private final Term term = new Term(Duration.ofSeconds(5), now::get, ends::add);
+
+  @Test
+  void actsForAsLongAsTheLeaseIsRenewed() {
+    for (int i = 0; i < 20; i++) {
+      term.renewed(now.get());
+      try (Term.Step _ = term.step()) {
+        pass(Duration.ofSeconds(4));
+      }
+    }
+
+    assertThat(term.leads()).isTrue();
+    assertThat(ends).isEmpty();
+  }
+
+  @Test
+  void pausesUntilALateRenewal() {
+    term.renewed(now.get());
+    term.step().close();
+    pass(Duration.ofMillis(4001));
+
+    FutureTask<Boolean> step = waiting(() -> term.step().close());
+    pass(Duration.ofSeconds(5));
+    term.renewed(now.get());
+
+    assertThat(step).succeedsWithin(SOON);
+    assertThat(ends).isEmpty();
+  }
+
+  @Test
+  void countsFromWhenTheLeaseWasAskedFor() {
+    long sent = now.get();
+    pass(Duration.ofMillis(4001));
+    term.renewed(sent);
+
+    FutureTask<Boolean> write = waiting(term::await);
+    term.leave();
+
+    assertThat(write).failsWithin(SOON).withThrowableThat().withMessageContaining("leads no more");
+  }
+
+  @Test
+  void endsBeforeAnotherOneLeadsWhenAStepIsUnderWay() {
+    term.renewed(now.get());
+
+    try (Term.Step _ = term.step()) {
+      pass(Duration.ofMillis(4001));
+    }
+
+    assertThat(ends).singleElement().asString().contains("a step is under way");
+    assertThat(term.leads()).isFalse();
+  }
+
+  @Test
+  void endsForGoodAfterALongPause() {
+    term.renewed(now.get());
+    pass(Duration.ofSeconds(10));
+    FutureTask<Boolean> write = waiting(term::await);
+    assertThat(ends).isEmpty();
+
+    pass(Duration.ofMillis(1));
+    term.renewed(now.get());
+    pass(Duration.ofHours(1));
+
+    assertThat(ends).hasSize(1);
+    assertThat(write).failsWithin(SOON).withThrowableThat().withMessageContaining("leads no more");
+    assertThatThrownBy(term::step).hasMessageContaining("leads no more");
+  }
+
+  @Test
+  void neitherHoldsUpNorEndsWhoDoesNotLead() {
+    pass(Duration.ofHours(1));
+    term.await();
+    term.renewed(now.get());
+    term.leave();
+
+    pass(Duration.ofHours(1));
+
+    assertThat(ends).isEmpty();
+  }
+
+  private static FutureTask<Boolean> waiting(Runnable work) {
+    var task = new FutureTask<>(work, true);
+    Thread thread = Thread.ofPlatform().daemon().start(task);
+    await().atMost(SOON).until(() -> task.isDone() || thread.getState() == Thread.State.WAITING);
+    assertThat(task).isNotDone();
+    return task;
+  }
+
+  private void pass(Duration time) {
+    now.addAndGet(time.toNanos());
+    term.look();
+  }
+}
