@@ -133,6 +133,11 @@ public final class Applier {
         .build();
   }
 
+  /** Whether applying would write nothing. */
+  public boolean isCurrent(HasMetadata desired, HasMetadata live) {
+    return isCurrent(desired, live, Canonical.hash(desired));
+  }
+
   private boolean isCurrent(HasMetadata desired, HasMetadata live, String hash) {
     Map<String, String> annotations = live.getMetadata().getAnnotations();
     if (annotations == null || !hash.equals(annotations.get(ANNOTATION_HASH))) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the topology loops know of Units, Pods, Services, EndpointSlices and their own GrpcCalls
- * without asking. Of Units and Pods only names and labels are kept.
+ * without asking. Of Units and Pods only names and labels are kept, and whether a Pod runs.
  */
 final class ClusterCaches implements AutoCloseable {
   /** Told of changes. */
@@ -90,6 +91,12 @@ final class ClusterCaches implements AutoCloseable {
 
   boolean hasUnit(String namespace, String name) {
     return units.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name)) != null;
+  }
+
+  /** Whether a Unit has a Pod with a container that was started. */
+  boolean hasRunningPod(String namespace, String name) {
+    Pod pod = pods.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name));
+    return pod != null && pod.getStatus() != null;
   }
 
   /** Whether the operator before this one runs a Unit. */
@@ -164,7 +171,17 @@ final class ClusterCaches implements AutoCloseable {
         .withResourceVersion(pod.getMetadata().getResourceVersion())
         .withLabels(pod.getMetadata().getLabels())
         .endMetadata()
+        .withStatus(hasStarted(pod) ? new PodStatus() : null)
         .build();
+  }
+
+  /** A Pod is pending until all of its containers were started. */
+  private static boolean hasStarted(Pod pod) {
+    PodStatus status = pod.getStatus();
+    return status != null
+        && (!"Pending".equals(status.getPhase())
+            || status.getContainerStatuses().stream()
+                .anyMatch(one -> one.getState() != null && one.getState().getRunning() != null));
   }
 
   /** Keeps little of each item. */

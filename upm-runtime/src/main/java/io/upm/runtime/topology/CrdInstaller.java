@@ -3,12 +3,14 @@ package io.upm.runtime.topology;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.host.plugin.PluginKey;
 import io.upm.runtime.definition.Definitions;
 import io.upm.runtime.definition.Narrowing;
 import io.upm.runtime.kube.Applier;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,10 @@ final class CrdInstaller {
 
   private final KubernetesClient client;
   private final Applier applier;
+  private volatile Optional<Settled> settled = Optional.empty();
+
+  /** That this version of the definition is served, and is as that plugin wants it. */
+  private record Settled(PluginKey plugin, String version) {}
 
   CrdInstaller(KubernetesClient client) {
     this.client = client;
@@ -34,16 +40,16 @@ final class CrdInstaller {
    */
   void install(ManagedTopology topology) {
     String name = TopologyKind.definition(topology.kind());
+    var definition = client.apiextensions().v1().customResourceDefinitions().withName(name);
+    CustomResourceDefinition live = definition.get();
+    if (isSettled(topology, live)) {
+      return;
+    }
     CustomResourceDefinition desired =
-        topology.engine().crds().stream()
-            .map(Definitions::read)
-            .filter(crd -> name.equals(crd.getMetadata().getName()))
-            .findFirst()
+        definitionOf(topology)
             .orElseThrow(() ->
                 new IllegalStateException(
                     "plugin %s has no definition %s in crds/".formatted(topology.plugin(), name)));
-    var definition = client.apiextensions().v1().customResourceDefinitions().withName(name);
-    CustomResourceDefinition live = definition.get();
     if (live == null || keepsAll(live, desired)) {
       applier.apply(desired, live);
     }
@@ -56,15 +62,40 @@ final class CrdInstaller {
     }
   }
 
-  /** Whether there is a definition of a topology's kind, be it this plugin's or another's. */
+  /**
+   * Whether there is a definition of a topology's kind, be it this plugin's or another's. Finds out
+   * whether it is to be changed, which a standby then need not while clients wait for it to lead.
+   */
   boolean isServed(ManagedTopology topology) {
-    return established(
+    CustomResourceDefinition live =
         client
             .apiextensions()
             .v1()
             .customResourceDefinitions()
             .withName(TopologyKind.definition(topology.kind()))
-            .get());
+            .get();
+    if (!established(live)) {
+      return false;
+    }
+    if (definitionOf(topology).filter(desired -> applier.isCurrent(desired, live)).isPresent()) {
+      settled =
+          Optional.of(new Settled(topology.plugin(), live.getMetadata().getResourceVersion()));
+    }
+    return true;
+  }
+
+  private boolean isSettled(ManagedTopology topology, @Nullable CustomResourceDefinition live) {
+    return live != null
+        && settled.equals(
+            Optional.of(new Settled(topology.plugin(), live.getMetadata().getResourceVersion())));
+  }
+
+  private static Optional<CustomResourceDefinition> definitionOf(ManagedTopology topology) {
+    String name = TopologyKind.definition(topology.kind());
+    return topology.engine().crds().stream()
+        .map(Definitions::read)
+        .filter(crd -> name.equals(crd.getMetadata().getName()))
+        .findFirst();
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
   private volatile ManagedTopology topology;
   private volatile Optional<ManagedTopology> tried = Optional.empty();
   private final CountDownLatch lead = new CountDownLatch(1);
+  private final AtomicBoolean rehearsed = new AtomicBoolean();
   private volatile boolean manages;
   private volatile boolean closed;
 
@@ -83,6 +85,8 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
   /** Goes on with another version of the plugin. */
   void swap(ManagedTopology next) {
     topology = next;
+    rehearsed.set(false);
+    informer.getIndexer().list().forEach(this::rehearse);
     changeDefinition();
     loops.values().forEach(ObjectLoop::wake);
   }
@@ -175,7 +179,6 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
       boolean watching = lead.getCount() > 0 && isServed();
       if (watching) {
         Informers.start(informer);
-        rehearse();
       }
       lead.await();
       if (!installDefinition()) {
@@ -219,24 +222,26 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
 
   /**
    * One look at one object, of which nothing comes: a plugin's first look takes a second or more,
-   * which nobody then has to wait for.
+   * which nobody then has to wait for. Only servers that answer have all of it done.
    */
-  private void rehearse() {
-    informer.getIndexer().list().stream()
-        .findFirst()
-        .map(TopologyResource::new)
-        .ifPresent(
-            object -> Thread.ofVirtual().name("topology-rehearsal").start(() -> rehearse(object)));
+  private void rehearse(GenericKubernetesResource raw) {
+    var object = new TopologyResource(raw);
+    if (lead.getCount() > 0 && object.ready() && !rehearsed.getAndSet(true)) {
+      Thread.ofVirtual().name("topology-rehearsal").start(() -> look(object));
+    }
   }
 
-  private void rehearse(TopologyResource object) {
+  private void look(TopologyResource object) {
+    var observer = new Observer(tools, new CallLane(), names -> Map.of());
     try {
-      new Observer(tools, new CallLane(), names -> Map.of())
-          .look(topology(object.key()), object, MemoryFields.read(object.status()), () -> false);
+      observer.look(
+          topology(object.key()), object, MemoryFields.read(object.status()), () -> false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       LOG.debug("nothing was seen of {}", object.key(), e);
+    } finally {
+      observer.rest();
     }
   }
 
@@ -297,6 +302,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
   private final class Handler implements ResourceEventHandler<GenericKubernetesResource> {
     @Override
     public void onAdd(GenericKubernetesResource raw) {
+      rehearse(raw);
       if (!closed && manages) {
         var object = new TopologyResource(raw);
         loops.computeIfAbsent(object.key(), KindLoop.this::open).wake();
@@ -307,6 +313,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     @Override
     public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource after) {
       if (!manages) {
+        rehearse(after);
         return;
       }
       var object = new TopologyResource(after);

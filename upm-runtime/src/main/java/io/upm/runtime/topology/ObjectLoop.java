@@ -139,12 +139,17 @@ final class ObjectLoop implements AutoCloseable {
     try {
       while (!closed) {
         Duration pause = turn();
+        if (pause.compareTo(Pace.BRISK) > 0) {
+          observer.rest();
+        }
         if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           wake.drainPermits();
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      observer.rest();
     }
   }
 

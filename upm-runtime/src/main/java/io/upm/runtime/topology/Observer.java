@@ -1,6 +1,7 @@
 package io.upm.runtime.topology;
 
 import io.upm.host.plugin.Conversion;
+import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.StuckCallException;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.UnitKey;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Looks at a topology and does single steps, by asking its plugin; every call has a limit. */
 final class Observer {
@@ -37,6 +39,8 @@ final class Observer {
 
   private final SilentNodes silence;
   private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
+  private SessionShelf sessions = new SessionShelf();
+  private @Nullable LoadedPlugin sessionsOf;
 
   /**
    * @param reports what the topologies of these names reported last
@@ -64,6 +68,10 @@ final class Observer {
   Finding look(
       ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier said)
       throws InterruptedException {
+    if (!topology.loaded().equals(sessionsOf)) {
+      rest();
+      sessionsOf = topology.loaded();
+    }
     Record spec = spec(topology, object.spec());
     ReachedNodes first = nodes(topology, object.key(), spec, memory).until(said);
     Object hasty = observe(topology, spec, first);
@@ -78,6 +86,13 @@ final class Observer {
         ask(topology, "report", THINKING, () -> topology.report(spec, observed, memory));
     String serviceType = ask(topology, "service-type", THINKING, () -> topology.serviceType(spec));
     return new Finding(spec, nodes, report, decision, serviceType);
+  }
+
+  /** Ends the sessions that were kept for the next look. */
+  void rest() {
+    sessions.close();
+    sessions = new SessionShelf();
+    sessionsOf = null;
   }
 
   private Object observe(ManagedTopology topology, Record spec, ReachedNodes nodes)
@@ -139,6 +154,7 @@ final class Observer {
             namespace,
             nodes.stream().filter(Node::managed).map(Node::endpoint).toList());
     return new ReachedNodes(nodes, credentials, topology.loaded(), tools.clock(), engines)
+        .keeping(sessions)
         .following(reports.apply(ask(topology, "follows", THINKING, () -> topology.follows(spec))));
   }
 
@@ -157,7 +173,8 @@ final class Observer {
     boolean managed = tools.caches().hasUnit(namespace, endpoint.name());
     Optional<AgentView.Report> said = managed ? said(namespace, endpoint.name()) : Optional.empty();
     return new Node(endpoint, managed, said.map(AgentView.Report::health))
-        .withProcess(SeenEngines.phase(said));
+        .withProcess(SeenEngines.phase(said))
+        .withWithdrawn(managed && !tools.caches().hasRunningPod(namespace, endpoint.name()));
   }
 
   private Optional<AgentView.Report> said(String namespace, String unit) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -47,6 +48,7 @@ final class ReachedNodes implements Nodes {
   private final InstantSource clock;
   private final SeenEngines engines;
   private Set<String> silent = Set.of();
+  private Optional<SessionShelf> shelf = Optional.empty();
   private Map<String, Reading<FollowedTopology>> reports = Map.of();
   private volatile Set<String> unread = Set.of();
   private volatile BooleanSupplier news = () -> false;
@@ -87,6 +89,22 @@ final class ReachedNodes implements Nodes {
   ReachedNodes until(BooleanSupplier said) {
     news = said;
     return this;
+  }
+
+  /** With a place for sessions that are used again. */
+  ReachedNodes keeping(SessionShelf sessions) {
+    shelf = Optional.of(sessions);
+    return this;
+  }
+
+  @Override
+  public boolean keep(Node node, AutoCloseable session) {
+    return shelf.isPresent() && shelf.get().put(node.endpoint(), session);
+  }
+
+  @Override
+  public <S extends AutoCloseable> Optional<S> kept(Node node, Class<S> type) {
+    return shelf.flatMap(sessions -> sessions.take(node.endpoint(), type));
   }
 
   /** With the reports of the topologies that this one follows, by name. */

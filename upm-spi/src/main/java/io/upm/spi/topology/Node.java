@@ -15,13 +15,16 @@ import java.util.Optional;
  *     endpoints}
  * @param process what its agent said last of the engine's process. That was a moment ago, and an
  *     agent starts an engine again: by itself it is no proof that a node takes no writes
+ * @param withdrawn whether it has a Unit, and no Pod that runs: Services don't lead to it. The
+ *     process of a Pod that was deleted by force may still run, so this is no such proof either
  */
 public record Node(
     Endpoint endpoint,
     boolean managed,
     Optional<Health> health,
     Optional<Attendant> attendant,
-    ProcessPhase process) {
+    ProcessPhase process,
+    boolean withdrawn) {
   /** How far an engine's process is in its life. */
   public enum ProcessPhase {
     /** It is being set up or started, and has not served yet. */
@@ -39,6 +42,16 @@ public record Node(
     Objects.requireNonNull(health, "health");
     Objects.requireNonNull(attendant, "attendant");
     Objects.requireNonNull(process, "process");
+  }
+
+  /** One that isn't withdrawn. */
+  public Node(
+      Endpoint endpoint,
+      boolean managed,
+      Optional<Health> health,
+      Optional<Attendant> attendant,
+      ProcessPhase process) {
+    this(endpoint, managed, health, attendant, process, false);
   }
 
   /** One whose process runs if its agent says that it answers, and is unknown otherwise. */
@@ -63,7 +76,12 @@ public record Node(
 
   /** The same node, whose process is in that phase. */
   public Node withProcess(ProcessPhase phase) {
-    return new Node(endpoint, managed, health, attendant, phase);
+    return new Node(endpoint, managed, health, attendant, phase, withdrawn);
+  }
+
+  /** The same node, {@linkplain #withdrawn withdrawn} or not. */
+  public Node withWithdrawn(boolean value) {
+    return new Node(endpoint, managed, health, attendant, process, value);
   }
 
   /** A fact of its {@link #health}; empty when its agent is silent, or doesn't tell that one. */

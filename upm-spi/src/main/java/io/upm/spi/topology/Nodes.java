@@ -58,6 +58,21 @@ public interface Nodes {
     return Reading.unknown(now(), "there is no report of " + topology);
   }
 
+  /**
+   * Hands over a session with a node for the looks and steps that follow at once, which then need
+   * not log in while clients wait. The host closes it when it pauses.
+   *
+   * @return false when it isn't kept: the caller closes it
+   */
+  default boolean keep(Node node, AutoCloseable session) {
+    return false;
+  }
+
+  /** Takes back a session that was {@linkplain #keep kept}. It may have broken since. */
+  default <S extends AutoCloseable> Optional<S> kept(Node node, Class<S> type) {
+    return Optional.empty();
+  }
+
   /** The host's time; for observations. */
   Instant now();
 }

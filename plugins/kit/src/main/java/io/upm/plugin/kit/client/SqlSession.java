@@ -1,5 +1,7 @@
 package io.upm.plugin.kit.client;
 
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Nodes;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,17 @@ public class SqlSession implements AutoCloseable {
   private final Connection connection;
   private long deadline;
 
+  /** From the beginning of an exchange until it has succeeded. */
+  private boolean doubtful;
+
+  private @Nullable Predicate<SqlSession> keeper;
+
+  /** Logs in. */
+  @FunctionalInterface
+  public interface Opening<S> {
+    S open(Duration limit) throws SQLException;
+  }
+
   /**
    * @param connection is closed with the session
    * @param limit how long all exchanges may take together, until {@link #within} says otherwise
@@ -35,6 +49,48 @@ public class SqlSession implements AutoCloseable {
   public SqlSession(Connection connection, Duration limit) {
     this.connection = connection;
     this.deadline = System.nanoTime() + limit.toNanos();
+  }
+
+  /**
+   * A session with a node of a topology: the one that the look or step before has left, if that
+   * still answers. Closing leaves it for the next one, unless its last exchange failed.
+   *
+   * @param limit for logging in and all exchanges together
+   */
+  public static <S extends SqlSession> S shared(
+      Nodes nodes, Node node, Class<S> type, Duration limit, Opening<S> opening)
+      throws SQLException {
+    long end = System.nanoTime() + limit.toNanos();
+    Optional<S> kept = nodes.kept(node, type);
+    S session =
+        kept.isPresent() && answers(kept.get(), limit)
+            ? kept.get()
+            : opening.open(Duration.ofNanos(end - System.nanoTime()));
+    ((SqlSession) session).keeper = one -> nodes.keep(node, one);
+    return session;
+  }
+
+  /** False for one that was cut off; a server that hangs is not waited for a second time. */
+  private static boolean answers(SqlSession session, Duration limit) throws SQLException {
+    try {
+      session.within(limit);
+      session.reset();
+      return true;
+    } catch (SQLException e) {
+      session.close();
+      if (NetworkFailure.isTimeout(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * One exchange that gives up the locks and the settings that a look or step may have left in a
+   * {@linkplain #shared shared} session.
+   */
+  protected void reset() throws SQLException {
+    run("SELECT 1");
   }
 
   /** Bounds all exchanges from now on together. */
@@ -64,7 +120,7 @@ public class SqlSession implements AutoCloseable {
     }
   }
 
-  private static List<Map<String, String>> rows(ResultSet result) throws SQLException {
+  private List<Map<String, String>> rows(ResultSet result) throws SQLException {
     ResultSetMetaData columns = result.getMetaData();
     var rows = new ArrayList<Map<String, String>>();
     while (result.next()) {
@@ -76,6 +132,7 @@ public class SqlSession implements AutoCloseable {
       }
       rows.add(row);
     }
+    doubtful = false;
     return rows;
   }
 
@@ -105,6 +162,7 @@ public class SqlSession implements AutoCloseable {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, 1, values);
       statement.execute();
+      doubtful = false;
     }
   }
 
@@ -131,6 +189,9 @@ public class SqlSession implements AutoCloseable {
 
   @Override
   public final void close() {
+    if (isKept()) {
+      return;
+    }
     try {
       connection.close();
     } catch (SQLException e) {
@@ -139,7 +200,22 @@ public class SqlSession implements AutoCloseable {
     }
   }
 
+  private boolean isKept() {
+    Predicate<SqlSession> wanted = keeper;
+    keeper = null;
+    if (wanted == null || doubtful) {
+      return false;
+    }
+    try {
+      reset();
+      return wanted.test(this);
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
   private void bound() throws SQLException {
+    doubtful = true;
     long left = (deadline - System.nanoTime()) / 1_000_000;
     if (left <= 0) {
       throw new SQLException("out of time", new SocketTimeoutException("out of time"));

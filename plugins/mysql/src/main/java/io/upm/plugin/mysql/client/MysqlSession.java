@@ -85,6 +85,11 @@ public final class MysqlSession extends SqlSession {
     }
   }
 
+  @Override
+  protected void reset() throws SQLException {
+    run(OWN_DEFAULTS);
+  }
+
   /** Value of a variable, whose name is written into the statement as it is. */
   public String global(String variable) throws SQLException {
     return value("SELECT @@GLOBAL." + variable);

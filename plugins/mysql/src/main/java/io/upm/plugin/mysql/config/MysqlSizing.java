@@ -109,6 +109,10 @@ final class MysqlSizing {
     values.put("temptable_max_mmap", "0");
     values.put("replica_pending_jobs_size_max", String.valueOf(pending()));
     values.put("performance_schema", instrumented() ? "ON" : "OFF");
+    // A replica that has begun to connect anew takes 2 s to stop, so a failover is to be over by
+    // then, even if the runtime was lost too. Without the performance schema nothing else tells
+    // that the source is silent.
+    values.put("replica_net_timeout", instrumented() ? "10" : "5");
   }
 
   private void redo(Map<String, String> values) {

@@ -60,7 +60,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
 
   @Override
   protected MysqlSession connect(Node node) throws SQLException {
-    return MysqlLogins.session(node.endpoint(), management, SESSION);
+    return MysqlLogins.session(nodes, node, management, SESSION);
   }
 
   @Override

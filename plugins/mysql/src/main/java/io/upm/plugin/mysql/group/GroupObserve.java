@@ -28,7 +28,7 @@ final class GroupObserve {
   static Map<String, Reading<GroupMemberState>> members(Nodes nodes) {
     Credential credential = nodes.credential(MysqlLogins.MANAGEMENT);
     return nodes.readAll(
-        LIMIT, node -> MysqlLogins.ask(node, credential, SESSION, GroupObserve::read));
+        LIMIT, node -> MysqlLogins.ask(nodes, node, credential, SESSION, GroupObserve::read));
   }
 
   static GroupMemberState read(MysqlSession session)

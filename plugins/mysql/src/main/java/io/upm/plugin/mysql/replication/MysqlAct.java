@@ -185,7 +185,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
           MysqlObserve.LIMIT,
           node -> {
             try (MysqlSession session =
-                MysqlLogins.session(node.endpoint(), management, MysqlObserve.SESSION)) {
+                MysqlLogins.session(nodes, node, management, MysqlObserve.SESSION)) {
               Acknowledgement.followUp(session);
             }
             return true;
@@ -201,7 +201,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
 
   @Override
   protected MysqlSession connect(Node node) throws SQLException {
-    return MysqlLogins.session(node.endpoint(), management, SESSION);
+    return MysqlLogins.session(nodes, node, management, SESSION);
   }
 
   @Override

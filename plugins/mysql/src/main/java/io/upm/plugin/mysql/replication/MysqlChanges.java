@@ -140,6 +140,7 @@ final class MysqlChanges {
       session.run("SET SESSION gtid_next = ?", gtid);
       session.run("COMMIT");
     }
+    session.run("SET SESSION gtid_next = 'AUTOMATIC'");
   }
 
   /**

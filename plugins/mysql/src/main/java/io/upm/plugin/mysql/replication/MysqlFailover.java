@@ -27,11 +27,11 @@ import java.util.TreeSet;
  * Another server takes over from a source that nobody hears any more. Pure.
  *
  * <ol>
- *   <li>It begins when neither UPM nor any replica that answers hears the source, and the replicas
- *       that answer are enough for what follows. A source whose process has ended, beside an agent
- *       that lives, is being started again and gets {@link MysqlReplicationSpec.Failover#patience}
- *       for that; one that can forget what nobody else has ({@link KilledSources}) is not waited
- *       for.
+ *   <li>It begins when neither UPM nor any replica that answers hears the source, or UPM doesn't
+ *       and its Pod is gone, and the replicas that answer are enough for what follows. A source
+ *       whose process has ended, beside an agent that lives, is being started again and gets {@link
+ *       MysqlReplicationSpec.Failover#patience} for that; one that can forget what nobody else has
+ *       ({@link KilledSources}) is not waited for.
  *   <li>The replicas stop receiving. With enough of them stopped nobody can acknowledge a commit of
  *       the old source, wherever it is and whoever reaches it, and every commit that was
  *       acknowledged is on one of them: {@link Acknowledgers}. Nothing else fences it, and nothing
@@ -170,10 +170,11 @@ final class MysqlFailover {
   /**
    * Whoever is heard by a replica is cut off from UPM, not from its clients. Where another server
    * answers in its place, that is what they hear; and a replica that somebody made follow another
-   * one hears that one.
+   * one hears that one. One that is withdrawn is cut off from its clients, too.
    */
   private Optional<Decision> heard() {
     return others.stream()
+        .filter(server -> !isWithdrawn())
         .filter(server -> situation.known(source.name()).isEmpty())
         .filter(server ->
             server.hasChannel(one -> one.receiver() == Receiver.YES && !leadsElsewhere(one)))
@@ -269,7 +270,9 @@ final class MysqlFailover {
     Intent intent = situation.intent(KIND, target, patience(ended).plus(LIMIT), notes);
     return new Remember(
         situation.memory().withIntent(intent),
-        "neither UPM nor a replica hears the source %s: %s"
+        (isWithdrawn()
+                ? "the Pod of the source %s is gone: %s"
+                : "neither UPM nor a replica hears the source %s: %s")
             .formatted(source.name(), situation.reading(source.name()).why()));
   }
 
@@ -277,6 +280,10 @@ final class MysqlFailover {
     return lossAccepted()
         ? "whatever %s alone had acknowledged, which a user accepted".formatted(source.name())
         : "nothing that was acknowledged";
+  }
+
+  private boolean isWithdrawn() {
+    return situation.seen().signs().withdrawn().contains(source.name());
   }
 
   private boolean hasEnded() {

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.replication;
 
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
@@ -9,6 +10,7 @@ import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Nodes;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,11 +44,11 @@ public final class MysqlLogins {
 
   private MysqlLogins() {}
 
-  /** Asks a server in a session of its own. */
+  /** Asks a server. */
   public static <T> T ask(
-      Node node, Credential credential, Duration limit, ServerQuestion<T> question)
+      Nodes nodes, Node node, Credential credential, Duration limit, ServerQuestion<T> question)
       throws UnreadableException {
-    try (MysqlSession session = session(node.endpoint(), credential, limit)) {
+    try (MysqlSession session = session(nodes, node, credential, limit)) {
       return question.ask(session);
     } catch (SQLException | UnsupportedServerException e) {
       throw new UnreadableException(e);
@@ -60,11 +62,22 @@ public final class MysqlLogins {
         : Optional.empty();
   }
 
-  /** With the first password that the server takes, the present one before former ones. */
-  public static MysqlSession session(Endpoint endpoint, Credential credential, Duration limit)
+  /**
+   * For the {@linkplain #MANAGEMENT management} account, with the first password that the server
+   * takes.
+   */
+  public static MysqlSession session(Nodes nodes, Node node, Credential credential, Duration limit)
       throws SQLException {
-    return MysqlLogin.FIRST.open(
-        credential, limit, (password, left) -> open(endpoint, credential.user(), password, left));
+    return SqlSession.shared(
+        nodes,
+        node,
+        MysqlSession.class,
+        limit,
+        all ->
+            MysqlLogin.FIRST.open(
+                credential,
+                all,
+                (password, left) -> open(node.endpoint(), credential.user(), password, left)));
   }
 
   /**

@@ -28,6 +28,7 @@ public record MysqlObservation(
    * @param managed servers with a Unit: they start as UPM configures them, so neither writable nor
    *     replicating
    * @param gone servers whose host refuses connections, so that their process has ended
+   * @param withdrawn servers that clients are not led to, as their Pod is gone; they may still run
    * @param attended servers whose agent is heard, and starts them again when they end
    * @param current servers that, once the writable one had been read, had received everything that
    *     it had executed by then
@@ -38,6 +39,7 @@ public record MysqlObservation(
   public record Signs(
       Set<String> managed,
       Set<String> gone,
+      Set<String> withdrawn,
       Set<String> attended,
       Set<String> current,
       GtidSet flushed,
@@ -45,6 +47,7 @@ public record MysqlObservation(
     public Signs {
       managed = Set.copyOf(managed);
       gone = Set.copyOf(gone);
+      withdrawn = Set.copyOf(withdrawn);
       attended = Set.copyOf(attended);
       current = Set.copyOf(current);
       events = Map.copyOf(events);

@@ -38,7 +38,10 @@ final class MysqlObserve {
   /** For one whose agent is silent, or gets no answer from it either. */
   private static final Duration DOUBTFUL = Duration.ofMillis(800);
 
-  /** For the source, once a replica has heard nothing from it for {@link ServerReader#SILENCE}. */
+  /**
+   * For the source, once a replica has heard nothing from it for {@link ServerReader#SILENCE}; and
+   * for one whose Pod is gone.
+   */
   private static final Duration LOST_SOURCE = Duration.ofMillis(500);
 
   /** What the agent of a replica says that doesn't hear its source. */
@@ -87,6 +90,7 @@ final class MysqlObserve {
         new MysqlObservation.Signs(
             names(Node::managed),
             gone,
+            names(Node::withdrawn),
             names(node -> node.health().isPresent()),
             current,
             flushed,
@@ -189,7 +193,7 @@ final class MysqlObserve {
 
   private MysqlServerState read(Node node) throws UnreadableException {
     try {
-      return MysqlLogins.ask(node, credential, patience(node), ServerReader::read);
+      return MysqlLogins.ask(nodes, node, credential, patience(node), ServerReader::read);
     } catch (UnreadableException e) {
       // Not its agent's word, which is from a moment ago: only this shows that it has ended now.
       if (e.refused) {
@@ -201,7 +205,7 @@ final class MysqlObserve {
 
   private <T> T ask(String name, ServerQuestion<T> question) {
     return nodes.on(
-        name, LIMIT, node -> MysqlLogins.ask(node, credential, patience(node), question));
+        name, LIMIT, node -> MysqlLogins.ask(nodes, node, credential, patience(node), question));
   }
 
   /**
@@ -234,7 +238,7 @@ final class MysqlObserve {
 
   private Duration patience(Node node) {
     boolean leads = node.fact(MysqlHealthFacts.READ_ONLY).equals(Optional.of("false"));
-    if (node.managed() && leads && lost) {
+    if (node.withdrawn() || (node.managed() && leads && lost)) {
       return LOST_SOURCE;
     }
     boolean doubtful = node.managed() && node.health().filter(Health::alive).isEmpty();

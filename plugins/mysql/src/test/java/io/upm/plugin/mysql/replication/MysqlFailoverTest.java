@@ -80,6 +80,20 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
+  void aSourceWhosePodIsGoneIsFencedThoughAReplicaStillHearsIt() {
+    lose("a");
+    model.heard = Set.of("b", "c");
+    model.withdrawn = Set.of("b");
+    waitsFor("still hears it");
+    model.withdrawn = Set.of("a");
+
+    begins();
+    settles();
+
+    assertThat(model.memory.source()).contains("b");
+  }
+
+  @Test
   void aReplicaInAChainHearsTheOneThatItFollows() {
     model.server("c").follow("b");
     lose("a");

@@ -34,6 +34,9 @@ final class MysqlModel {
   /** Replicas that hear a source which UPM doesn't. */
   Set<String> heard = Set.of();
 
+  /** Servers whose Pod is gone. */
+  Set<String> withdrawn = Set.of();
+
   /** Transactions that only flushed something, which no state shows. */
   GtidSet flushed = GtidSet.EMPTY;
 
@@ -116,7 +119,13 @@ final class MysqlModel {
         now,
         readings,
         new MysqlObservation.Signs(
-            servers.keySet(), gone(), servers.keySet(), current(readings), flushed, events));
+            servers.keySet(),
+            gone(),
+            withdrawn,
+            servers.keySet(),
+            current(readings),
+            flushed,
+            events));
   }
 
   private Set<String> gone() {

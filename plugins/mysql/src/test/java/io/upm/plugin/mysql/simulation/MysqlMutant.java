@@ -145,6 +145,14 @@ enum MysqlMutant {
     }
   },
 
+  /** A source that doesn't answer is believed to have lost its Pod. */
+  TAKES_UNKNOWN_FOR_WITHDRAWN {
+    @Override
+    MysqlObservation see(MysqlObservation observed, Memory memory) {
+      return Seen.withdrawn(observed);
+    }
+  },
+
   /** Another source at the same epoch. */
   FORGETS_THE_EPOCH {
     @Override

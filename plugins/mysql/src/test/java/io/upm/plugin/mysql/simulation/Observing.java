@@ -39,7 +39,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
     return new MysqlObservation(
         world.clock(World.RUNTIME),
         readings,
-        new Signs(servers.keySet(), gone, attended(), current, flushed, Map.of()));
+        new Signs(servers.keySet(), gone, withdrawn(), attended(), current, flushed, Map.of()));
   }
 
   /** What only flushed something on a server that takes no writes, and that the writable lacks. */
@@ -66,6 +66,15 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
             .flatMap(other -> state(readings, other).stream())
             .toList();
     return state.aloneAmong(others);
+  }
+
+  /** Every other end of a server is that of its Pod, which is known before a replica misses it. */
+  private Set<String> withdrawn() {
+    return servers.values().stream()
+        .filter(
+            server -> !world.network().isUp(server.name) && !server.held && server.life % 2 == 1)
+        .map(server -> server.name)
+        .collect(Collectors.toSet());
   }
 
   /** Those whose agent is heard. */

@@ -35,6 +35,7 @@ final class Seen {
             new MysqlObservation.Signs(
                 signs.managed(),
                 signs.gone(),
+                signs.withdrawn(),
                 signs.attended(),
                 signs.current(),
                 GtidSet.EMPTY,
@@ -48,6 +49,23 @@ final class Seen {
                         signs
                             .flushed()
                             .minus(signs.flushed().fromOthersThan(state.identity().uuid())))));
+  }
+
+  /** As if the Pods of all were gone. */
+  static MysqlObservation withdrawn(MysqlObservation observed) {
+    MysqlObservation.Signs signs = observed.signs();
+    return new MysqlObservation(
+        observed.at(),
+        observed.servers(),
+        new MysqlObservation.Signs(
+            signs.managed(),
+            signs.gone(),
+            signs.managed(),
+            signs.attended(),
+            signs.current(),
+            signs.flushed(),
+            signs.events()),
+        observed.killed());
   }
 
   static MysqlServerState closed(MysqlServerState state) {

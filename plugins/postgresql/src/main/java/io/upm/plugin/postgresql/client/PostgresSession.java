@@ -79,6 +79,11 @@ public final class PostgresSession extends SqlSession {
     return open(PostgresLogin.administrator(instance, accounts), limit);
   }
 
+  @Override
+  protected void reset() throws SQLException {
+    run("SELECT pg_advisory_unlock_all(), set_config('idle_session_timeout', '0', false)");
+  }
+
   public boolean inRecovery() throws SQLException {
     return value("SELECT pg_is_in_recovery()").equals("t");
   }

@@ -63,7 +63,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   @Override
   protected PostgresSession connect(Node node) throws SQLException {
     return PostgresReader.connect(
-        node, nodes.credential(PostgresReplicationSpec.MANAGEMENT), LIMIT);
+        nodes, node, nodes.credential(PostgresReplicationSpec.MANAGEMENT), LIMIT);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.client.FirstPassword;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -101,7 +102,8 @@ final class PostgresReader {
         nodes.readAll(
             LIMIT,
             node -> {
-              try (PostgresSession session = connect(node, credential, patience(node, missed))) {
+              try (PostgresSession session =
+                  connect(nodes, node, credential, patience(node, missed))) {
                 // One that lets UPM in isn't lost.
                 session.within(SESSION);
                 if (!node.managed()) {
@@ -141,15 +143,22 @@ final class PostgresReader {
     return nodes.all().stream().filter(condition).map(Node::name).collect(Collectors.toSet());
   }
 
-  static PostgresSession connect(Node node, Credential credential, Duration limit)
+  static PostgresSession connect(Nodes nodes, Node node, Credential credential, Duration limit)
       throws SQLException {
     Endpoint at = node.endpoint();
-    return LOGIN.open(
-        credential,
+    return SqlSession.shared(
+        nodes,
+        node,
+        PostgresSession.class,
         limit,
-        (password, left) ->
-            PostgresSession.open(
-                new PostgresLogin(at.host(), at.port(), credential.user(), password), left));
+        all ->
+            LOGIN.open(
+                credential,
+                all,
+                (password, left) ->
+                    PostgresSession.open(
+                        new PostgresLogin(at.host(), at.port(), credential.user(), password),
+                        left)));
   }
 
   /**
