@@ -171,7 +171,8 @@ final class Agents {
             SslContextBuilder.forServer(keys)
                 .trustManager(new ByteArrayInputStream(Base64.getDecoder().decode(authority)))
                 .clientAuth(ClientAuth.REQUIRE),
-            SslProvider.JDK)
+            // Real agents have processors of their own; these take little of the runtime's.
+            SslProvider.OPENSSL)
         .build();
   }
 

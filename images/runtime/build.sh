@@ -99,7 +99,7 @@ train_runtime() {
   cp -a "$upm" "$root/opt/upm"
   cp -r "$taken/work" "$root/tmp/work"
   cp "$work/flags" "$root/tmp/work/args"
-  # On a busy machine it may fail to renew its lease in time, and end.
+  # On a busy machine it may not end in time.
   for try in 1 2 3; do
     if run_runtime_training "$root" >"$work/train.log" 2>&1 && without_machine_code "$work/train.log"; then
       install -m 644 "$root/tmp/runtime.aot" "$upm/runtime.aot"

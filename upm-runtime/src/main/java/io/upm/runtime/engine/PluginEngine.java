@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 
 /** An engine and the loaded plugin that serves it. */
 public final class PluginEngine implements Engine {
+  private static final int MOST_CATALOGS = 32;
+
   private final PluginArchive archive;
   private final LoadedPlugin loaded;
   private final ImageOverrides images;
@@ -40,6 +43,9 @@ public final class PluginEngine implements Engine {
   private final Breaker breaker;
   private final Optional<Canary> canary;
   private final LongAdder faults = new LongAdder();
+
+  /** Each look at a unit or a set asks several times. */
+  private final Map<EngineVersion, ParameterCatalog> catalogs = new ConcurrentHashMap<>();
 
   PluginEngine(
       PluginArchive archive,
@@ -85,8 +91,19 @@ public final class PluginEngine implements Engine {
 
   @Override
   public ParameterCatalog parameters(EngineVersion version) {
-    return counted(
-        "parameters", () -> loaded.call("parameters", plugin -> plugin.parameters(version)));
+    return counted("parameters", () -> catalog(version));
+  }
+
+  private ParameterCatalog catalog(EngineVersion version) {
+    ParameterCatalog catalog = catalogs.get(version);
+    if (catalog == null) {
+      catalog = loaded.call("parameters", plugin -> plugin.parameters(version));
+      if (catalogs.size() >= MOST_CATALOGS) {
+        catalogs.clear();
+      }
+      catalogs.put(version, catalog);
+    }
+    return catalog;
   }
 
   @Override

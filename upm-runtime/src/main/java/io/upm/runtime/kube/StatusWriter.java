@@ -40,8 +40,17 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   private final Function<S, List<Condition>> conditions;
   private final Set<String> told;
   private final Predicate<S> settled;
-  private final boolean exact;
+  private final Manner manner;
+  private final Crowd crowd = new Crowd();
   private final Map<String, Written> written = new ConcurrentHashMap<>();
+
+  private enum Manner {
+    USUAL,
+    EXACT,
+    /** Steps wait in a crowd; the first status doesn't. */
+    CROWDED,
+    CROWDED_FROM_THE_START
+  }
 
   /** The last write of an object's status: when, a hash of what, and whether that was Ready. */
   private record Written(Instant at, int hash, boolean ready) {}
@@ -80,7 +89,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
       Function<S, List<Condition>> conditions,
       Set<String> told,
       Predicate<S> settled) {
-    this(events, clock, maker, conditions, told, settled, false);
+    this(events, clock, maker, conditions, told, settled, Manner.USUAL);
   }
 
   private StatusWriter(
@@ -90,14 +99,14 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
       Function<S, List<Condition>> conditions,
       Set<String> told,
       Predicate<S> settled,
-      boolean exact) {
+      Manner manner) {
     this.events = events;
     this.clock = clock;
     this.maker = maker;
     this.conditions = conditions;
     this.told = told;
     this.settled = settled;
-    this.exact = exact;
+    this.manner = manner;
   }
 
   /**
@@ -106,7 +115,23 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
    * of the next of its name, as a status has no uid that the API server would compare.
    */
   public StatusWriter<S, R> exact() {
-    return new StatusWriter<>(events, clock, maker, conditions, told, settled, true);
+    return new StatusWriter<>(events, clock, maker, conditions, told, settled, Manner.EXACT);
+  }
+
+  /**
+   * As this, for a kind of which hundreds are made at a time: see {@link Crowd}.
+   *
+   * @param first whether an object's first status may wait, too
+   */
+  public StatusWriter<S, R> inCrowds(boolean first) {
+    return new StatusWriter<>(
+        events,
+        clock,
+        maker,
+        conditions,
+        told,
+        settled,
+        first ? Manner.CROWDED_FROM_THE_START : Manner.CROWDED);
   }
 
   /**
@@ -129,19 +154,22 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
       return again(UpdateControl.noUpdate(), recheck);
     }
     Instant now = clock.instant();
+    List<Events.Note> notes =
+        Events.transitions(
+            last == null ? null : conditions.apply(last), conditions.apply(status), told);
     Optional<Duration> pause =
-        last == null || !mayWait ? Optional.empty() : pause(live, last, status, now);
+        mayWait
+            ? inCrowd(live, status, now)
+                .filter(_ -> notes.isEmpty())
+                .or(() -> last == null ? Optional.empty() : pause(live, last, status, now))
+            : Optional.empty();
     if (pause.isPresent()) {
       Duration sooner = recheck.filter(one -> one.compareTo(pause.get()) < 0).orElseGet(pause::get);
       return again(UpdateControl.noUpdate(), Optional.of(sooner));
     }
     written.values().removeIf(one -> one.at().plus(RECENT).isBefore(now));
     written.put(live.getMetadata().getUid(), new Written(now, status.hashCode(), isReady(status)));
-    events.publish(
-        live,
-        Events.transitions(
-            last == null ? null : conditions.apply(last), conditions.apply(status), told),
-        now);
+    events.publish(live, notes, now);
     return again(UpdateControl.patchStatus(fresh(live, status)), recheck);
   }
 
@@ -160,6 +188,22 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   private boolean isBehind(R live, S status) {
     Written last = written.get(live.getMetadata().getUid());
     return last != null && last.hash() != status.hashCode();
+  }
+
+  private Optional<Duration> inCrowd(R live, S next, Instant now) {
+    S last = live.getStatus();
+    if (manner != Manner.CROWDED && manner != Manner.CROWDED_FROM_THE_START) {
+      return Optional.empty();
+    }
+    String uid = live.getMetadata().getUid();
+    Written before = written.get(uid);
+    if (isReady(next) || (last != null && isReady(last)) || (before != null && before.ready())) {
+      crowd.arrived(uid);
+      return Optional.empty();
+    }
+    return crowd
+        .pause(uid, conditions.apply(next), now)
+        .filter(_ -> last != null || manner == Manner.CROWDED_FROM_THE_START);
   }
 
   /** How long to wait with a write that tells but of a step on the way. */
@@ -189,7 +233,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
     R fresh = maker.get();
     fresh.getMetadata().setName(live.getMetadata().getName());
     fresh.getMetadata().setNamespace(live.getMetadata().getNamespace());
-    if (exact) {
+    if (manner == Manner.EXACT) {
       fresh.getMetadata().setResourceVersion(live.getMetadata().getResourceVersion());
     }
     fresh.setStatus(status);

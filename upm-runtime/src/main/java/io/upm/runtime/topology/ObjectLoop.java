@@ -302,7 +302,7 @@ final class ObjectLoop implements AutoCloseable {
 
   private Duration rest(Finding finding, Optional<Instant> until) {
     trouble = null;
-    return pace.afterLook(finding.calm(), until, now());
+    return finding.nodes().hasEnding() ? underWay() : pace.afterLook(finding.calm(), until, now());
   }
 
   private Duration underWay() {

@@ -25,6 +25,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,10 +75,11 @@ final class ReachedNodes implements Nodes {
 
   /**
    * Nodes that did not answer at the last look get a moment more than the others take, and not the
-   * whole limit: clients may be waiting for what comes of these looks.
+   * whole limit: clients may be waiting for what comes of these looks. Those without a Pod get
+   * less.
    */
   ReachedNodes withSilent(Set<String> names) {
-    silent = Set.copyOf(names);
+    silent = Stream.concat(names.stream(), withdrawn().stream()).collect(Collectors.toSet());
     return this;
   }
 
@@ -150,12 +153,13 @@ final class ReachedNodes implements Nodes {
     var readings = new LinkedHashMap<String, Reading<T>>();
     var unknown = new TreeSet<String>();
     var outcomes = new HashMap<String, Outcome<T>>();
+    Duration moment = withdrawn().containsAll(silent) ? GLANCE : MOMENT;
     for (boolean last : List.of(false, true)) {
-      long until = last ? Math.min(deadline, System.nanoTime() + MOMENT.toNanos()) : deadline;
+      long until = last ? Math.min(deadline, System.nanoTime() + moment.toNanos()) : deadline;
       attempts.forEach((name, attempt) -> {
         if (silent.contains(name) == last) {
           Duration left = Duration.ofNanos(until - System.nanoTime());
-          outcomes.put(name, await(attempt, left, last ? MOMENT : limit));
+          outcomes.put(name, await(attempt, left, last ? moment : limit));
         }
       });
     }
@@ -218,6 +222,15 @@ final class ReachedNodes implements Nodes {
   /** Nodes that the last reading of all did not reach. */
   Set<String> unread() {
     return unread;
+  }
+
+  /** Whether a node answered whose Pod is gone: it is about to end, and no agent will say so. */
+  boolean hasEnding() {
+    return !unread.containsAll(withdrawn());
+  }
+
+  private Set<String> withdrawn() {
+    return nodes.stream().filter(Node::withdrawn).map(Node::name).collect(Collectors.toSet());
   }
 
   private <T> Reading<T> reading(Outcome<T> outcome) {

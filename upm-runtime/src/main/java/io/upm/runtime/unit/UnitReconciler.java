@@ -102,12 +102,13 @@ public final class UnitReconciler implements Reconciler<Unit> {
             new AgentTurns(key -> nudges.nudge(key.namespace(), key.name())));
     this.agents = parts.agents();
     this.statuses =
-        new StatusWriter<>(
-            parts.events(),
-            parts.clock(),
-            Unit::new,
-            UnitStatus::conditions,
-            UnitConditions.told());
+        new StatusWriter<UnitStatus, Unit>(
+                parts.events(),
+                parts.clock(),
+                Unit::new,
+                UnitStatus::conditions,
+                UnitConditions.told())
+            .inCrowds(true);
     this.metrics = parts.metrics();
     this.engines = parts.engines();
     this.leaving = new LeavingNamespaces(parts.client());

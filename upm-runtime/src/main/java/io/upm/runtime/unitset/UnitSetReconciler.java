@@ -86,12 +86,13 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     this.engines = parts.engines();
     this.topologies = parts.topologies();
     this.statuses =
-        new StatusWriter<>(
-            parts.events(),
-            parts.clock(),
-            UnitSet::new,
-            UnitSetStatus::conditions,
-            SetConditions.told());
+        new StatusWriter<UnitSetStatus, UnitSet>(
+                parts.events(),
+                parts.clock(),
+                UnitSet::new,
+                UnitSetStatus::conditions,
+                SetConditions.told())
+            .inCrowds(false);
     this.metrics = parts.metrics();
     this.clock = parts.clock();
     this.events = parts.events();

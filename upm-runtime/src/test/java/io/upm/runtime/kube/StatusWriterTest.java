@@ -28,7 +28,7 @@ class StatusWriterTest {
   /** Never asked: no condition is told about. */
   private final KubernetesClient client = new KubernetesClientBuilder().build();
 
-  private final StatusWriter<ProjectStatus, Project> writer =
+  private StatusWriter<ProjectStatus, Project> writer =
       new StatusWriter<>(
           new Events(client, "project", "test"),
           clock,
@@ -104,6 +104,54 @@ class StatusWriterTest {
     write(project, starting("a"));
 
     assertThat(write(project, starting("b")).getScheduleDelay()).hasValue(30_000L);
+  }
+
+  @Test
+  void writesOfOneInACrowdWhenItStandsStillOrArrives() {
+    gather(true);
+
+    assertThat(write(project, waiting("NoPod")).getScheduleDelay()).hasValue(30_000L);
+    clock.advance(Duration.ofSeconds(29));
+    assertThat(write(project, waiting("PodNotReady")).getScheduleDelay()).hasValue(30_000L);
+    clock.advance(Duration.ofSeconds(30));
+    assertThat(write(project, waiting("PodNotReady")).isPatchStatus()).isTrue();
+    assertThat(write(project, waiting("HandingOver")).isNoUpdate()).isTrue();
+    assertThat(write(project, ready()).isPatchStatus()).isTrue();
+    assertThat(write(project, waiting("NoPod")).isPatchStatus()).isTrue();
+  }
+
+  @Test
+  void writesOfOneInACrowdThatNeverArrivesEveryTwoMinutes() {
+    gather(false);
+    assertThat(write(project, waiting("NoPod")).isPatchStatus()).isTrue();
+
+    for (int step = 1; step < 12; step++) {
+      clock.advance(Duration.ofSeconds(10));
+      assertThat(write(project, waiting("Step" + step)).isNoUpdate()).isTrue();
+    }
+    clock.advance(Duration.ofSeconds(10));
+
+    assertThat(write(project, waiting("Last")).isPatchStatus()).isTrue();
+  }
+
+  @Test
+  void aCrowdIsOverWhenItsMembersHaveArrived() {
+    gather(true);
+    write(named("other-0"), ready());
+
+    assertThat(write(project, waiting("NoPod")).isPatchStatus()).isTrue();
+  }
+
+  /** One more makes a crowd. */
+  private void gather(boolean firstWaits) {
+    writer = writer.inCrowds(firstWaits);
+    for (int other = 0; other < Crowd.SIZE; other++) {
+      assertThat(write(named("other-" + other), starting("a")).isPatchStatus()).isTrue();
+    }
+  }
+
+  private static ProjectStatus waiting(String reason) {
+    return status(Wanted.not("Ready", reason, "on its way"));
   }
 
   @Test

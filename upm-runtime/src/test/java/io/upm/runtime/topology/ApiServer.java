@@ -127,6 +127,16 @@ public final class ApiServer implements AutoCloseable {
                 .endSpec()
                 .build())
         .create();
+    phase(name, "Running");
+  }
+
+  void phase(String pod, String phase) {
+    client
+        .pods()
+        .inNamespace(namespace)
+        .withName(pod)
+        .subresource("status")
+        .patch("{\"status\":{\"phase\":\"%s\"}}".formatted(phase));
   }
 
   Map<String, String> podLabels(String name) {

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,26 @@ final class ReachedNodesTest {
     assertThat(Objects.requireNonNull(readings.get("a")).value()).contains("a");
     assertThat(Objects.requireNonNull(readings.get("b")).why())
         .isEqualTo("no answer within 100 ms");
+  }
+
+  @Test
+  void nodeWithoutAPodIsHardlyWaitedFor() {
+    var reached =
+        new ReachedNodes(
+                List.of(node("a"), node("b").withWithdrawn(true)),
+                nodes::credential,
+                plugin,
+                InstantSource.fixed(NOW),
+                nodes.engines())
+            .withSilent(Set.of());
+    NodeCall<Boolean> call =
+        node -> !node.withdrawn() || new CountDownLatch(1).await(1, TimeUnit.HOURS);
+
+    var readings = plugin.call("observe", any -> reached.readAll(Duration.ofMinutes(1), call));
+
+    assertThat(Objects.requireNonNull(readings.get("b")).why()).isEqualTo("no answer within 20 ms");
+    assertThat(reached.unread()).containsExactly("b");
+    assertThat(reached.hasEnding()).isFalse();
   }
 
   @Test

@@ -13,7 +13,9 @@ import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
@@ -44,6 +46,8 @@ public abstract class DecisionLoop<S extends Record> {
   private final TopologyManager<S, ?> manager;
   private final List<String> journal = new CopyOnWriteArrayList<>();
   private final List<String> story = new CopyOnWriteArrayList<>();
+  private final Map<Endpoint, AutoCloseable> sessions = new ConcurrentHashMap<>();
+  private boolean turning;
   private Optional<SetView> followed = Optional.empty();
   private Optional<S> spec = Optional.empty();
   private Memory memory = Memory.EMPTY;
@@ -108,8 +112,18 @@ public abstract class DecisionLoop<S extends Record> {
    * @throws PluginException when the step failed
    */
   public final Decision turn() {
+    try {
+      return lookAndAct();
+    } finally {
+      if (!turning) {
+        closeSessions();
+      }
+    }
+  }
+
+  private Decision lookAndAct() {
     S present = spec();
-    Nodes nodes = nodes(manager.endpoints(present));
+    Nodes nodes = new KeepingNodes(nodes(manager.endpoints(present)), sessions);
     Decision decision = decide(manager, present, nodes);
     switch (decision) {
       case Decision.Perform(Step step) -> {
@@ -161,12 +175,34 @@ public abstract class DecisionLoop<S extends Record> {
   }
 
   /**
-   * Turns until the condition holds after a turn.
+   * Turns until the condition holds after a turn. Sessions are {@linkplain Nodes#keep kept} until
+   * then.
    *
    * @return the decision of that turn
    * @throws AssertionError with all that was done, when the time is over
    */
   public final Decision until(Duration patience, Predicate<Decision> condition) {
+    turning = true;
+    try {
+      return turnUntil(patience, condition);
+    } finally {
+      turning = false;
+      closeSessions();
+    }
+  }
+
+  private void closeSessions() {
+    for (AutoCloseable session : sessions.values()) {
+      try {
+        session.close();
+      } catch (Exception e) {
+        throw new AssertionError("a session that was kept", e);
+      }
+    }
+    sessions.clear();
+  }
+
+  private Decision turnUntil(Duration patience, Predicate<Decision> condition) {
     long began = System.nanoTime();
     while (true) {
       Decision last = turnOrRetry();

@@ -16,6 +16,14 @@ final class FirstFollowers {
    * @param source about to be opened
    */
   static List<Known> of(MysqlSituation situation, Known source) {
+    List<Known> all = able(situation, source);
+    // A former source takes up to a second to stop listening for acknowledgements.
+    List<Known> quick =
+        all.stream().filter(one -> !one.state().semiSync().sourceEnabled()).toList();
+    return quick.size() >= source.state().semiSync().needed() ? quick : all;
+  }
+
+  private static List<Known> able(MysqlSituation situation, Known source) {
     boolean remembered = situation.memory().source().filter(source.name()::equals).isPresent();
     return !remembered || !situation.semiSync()
         ? List.of()

@@ -38,10 +38,7 @@ final class MysqlObserve {
   /** For one whose agent is silent, or gets no answer from it either. */
   private static final Duration DOUBTFUL = Duration.ofMillis(800);
 
-  /**
-   * For the source, once a replica has heard nothing from it for {@link ServerReader#SILENCE}; and
-   * for one whose Pod is gone.
-   */
+  /** For the source, once a replica has heard nothing from it for {@link ServerReader#SILENCE}. */
   private static final Duration LOST_SOURCE = Duration.ofMillis(500);
 
   /** What the agent of a replica says that doesn't hear its source. */
@@ -238,7 +235,7 @@ final class MysqlObserve {
 
   private Duration patience(Node node) {
     boolean leads = node.fact(MysqlHealthFacts.READ_ONLY).equals(Optional.of("false"));
-    if (node.withdrawn() || (node.managed() && leads && lost)) {
+    if (node.managed() && leads && lost) {
       return LOST_SOURCE;
     }
     boolean doubtful = node.managed() && node.health().filter(Health::alive).isEmpty();

@@ -119,6 +119,17 @@ class MysqlSwitchoverTest extends DecideScene {
     assertThat(model.server("b").state().semiSync().clients()).isEqualTo(1);
   }
 
+  @Test
+  void waitsForTheFormerSourceToFollowOnlyIfNobodyElseAcknowledges() {
+    model.server("a").acknowledges = true;
+    until(MysqlSteps.PREPARE);
+    model.apply(model.decide());
+
+    opensWith("c");
+    model.server("c").acknowledges = false;
+    opensWith("a");
+  }
+
   private void opensWith(String replicas) {
     assertThat(model.decide())
         .isInstanceOfSatisfying(
