@@ -2,7 +2,6 @@ package io.upm.runtime;
 
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.runtime.engine.PluginDirectory;
-import io.upm.spi.engine.EngineVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class SwapCalls implements AutoCloseable {
   private static final int CALLERS = 20;
-  private static final EngineVersion VERSION = EngineVersion.parse("1.2.3");
   private static final long BETWEEN_MILLIS = 5;
 
   private final PluginDirectory plugins;
@@ -92,7 +90,7 @@ final class SwapCalls implements AutoCloseable {
   private void answered() {
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        plugins.find("toy").orElseThrow().parameters(VERSION);
+        plugins.find("toy").orElseThrow().announcesOnePort("");
         return;
       } catch (PluginDrainedException e) {
         Thread.onSpinWait();

@@ -6,13 +6,18 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +50,9 @@ public final class Election implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("lease-term").daemon().factory());
 
+  private final ExecutorService requests =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("lease-request").daemon().factory());
+
   /** Who is told may take its time. */
   private final ExecutorService news =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lease-news").factory());
@@ -53,6 +61,7 @@ public final class Election implements AutoCloseable {
   private volatile boolean closed;
   private @Nullable Lease held;
   private boolean won;
+  private int transitions;
   private String leader = "";
   private String trouble = "";
 
@@ -62,12 +71,12 @@ public final class Election implements AutoCloseable {
    * @param instance name of this process among its replicas
    */
   public Election(KubernetesClient client, String namespace, String instance, Term term) {
-    var requests =
+    var settings =
         new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
-            .withRequestTimeout(Math.toIntExact(term.acting().toMillis()))
+            .withRequestTimeout(Math.toIntExact(patience(term).toMillis()))
             .withRequestRetryBackoffLimit(0)
             .build();
-    this.client = client.newClient(requests).adapt(KubernetesClient.class);
+    this.client = client.newClient(settings).adapt(KubernetesClient.class);
     this.namespace = namespace;
     this.instance = instance;
     this.term = term;
@@ -93,6 +102,7 @@ public final class Election implements AutoCloseable {
     term.leave();
     looks.shutdownNow();
     news.shutdownNow();
+    requests.shutdownNow();
     Thread running = thread;
     if (running != null) {
       running.interrupt();
@@ -116,12 +126,12 @@ public final class Election implements AutoCloseable {
   }
 
   /** Returns when the next one is due. */
-  private long turn() {
+  private long turn() throws InterruptedException {
     long began = term.now();
     long read = term.lease().dividedBy(READS).toNanos();
     try {
       Lease lease =
-          held == null ? client.leases().inNamespace(namespace).withName(LEASE).get() : held;
+          held == null ? ask(client.leases().inNamespace(namespace).withName(LEASE)::get) : held;
       held = null;
       long left = won ? 0 : standBy(lease);
       if (left > 0) {
@@ -143,19 +153,48 @@ public final class Election implements AutoCloseable {
   }
 
   /** Only the lease as it was seen is changed, so of two that try one fails. */
-  private void hold(@Nullable Lease lease) {
-    String holder = Vacancy.holder(lease);
-    if (won && !holder.isEmpty() && !holder.equals(instance)) {
-      term.end("the lease is lost: %s leads".formatted(holder));
+  private void hold(@Nullable Lease lease) throws InterruptedException {
+    if (won && lease != null && isLost(lease)) {
+      term.end("the lease is lost: another process has taken it");
       return;
     }
-    var next = client.leases().inNamespace(namespace).resource(ours(lease));
+    Lease wanted = ours(lease);
+    var next = client.leases().inNamespace(namespace).resource(wanted);
     long sent = term.now();
-    held = lease == null ? next.create() : next.update();
+    held = ask(() -> lease == null ? next.create() : next.update());
+    transitions = wanted.getSpec().getLeaseTransitions();
     term.renewed(sent);
     won = true;
     leader = instance;
     trouble = "";
+  }
+
+  /** Also when the one who took it has given it back since. */
+  private boolean isLost(Lease lease) {
+    String holder = Vacancy.holder(lease);
+    return holder.isEmpty()
+        ? lease.getSpec() == null
+            || !Objects.equals(lease.getSpec().getLeaseTransitions(), transitions)
+        : !holder.equals(instance);
+  }
+
+  /** So short that a request which is lost can be repeated before the lease ends. */
+  private static Duration patience(Term term) {
+    return term.lease().multipliedBy(3).dividedBy(RENEWALS);
+  }
+
+  /** The client's own timer may be held up by the retry of a write, which waits for this answer. */
+  private @Nullable Lease ask(Callable<@Nullable Lease> request) throws InterruptedException {
+    Future<@Nullable Lease> answer = requests.submit(request);
+    try {
+      return answer.get(patience(term).toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw KubernetesClientException.launderThrowable(e.getCause());
+    } catch (TimeoutException e) {
+      throw new KubernetesClientException("the API server does not answer in time", e);
+    } finally {
+      answer.cancel(true);
+    }
   }
 
   private Lease ours(@Nullable Lease lease) {

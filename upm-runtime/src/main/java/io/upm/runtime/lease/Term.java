@@ -126,7 +126,7 @@ public final class Term {
   }
 
   /** The rest of the lease is for a request on its way, and for a late look at the clock. */
-  Duration acting() {
+  private Duration acting() {
     return lease.multipliedBy(4).dividedBy(5);
   }
 

@@ -108,7 +108,7 @@ final class Observer {
           "act",
           ACTING,
           () -> {
-            topology.act(step, finding.spec(), finding.nodes());
+            topology.act(step, finding.spec(), finding.nodes().acting(tools.term()::await));
             return true;
           });
     }

@@ -54,6 +54,7 @@ final class ReachedNodes implements Nodes {
   private Map<String, Reading<FollowedTopology>> reports = Map.of();
   private volatile Set<String> unread = Set.of();
   private volatile BooleanSupplier news = () -> false;
+  private volatile Runnable gate = () -> {};
   private volatile boolean overtaken;
 
   /**
@@ -94,20 +95,36 @@ final class ReachedNodes implements Nodes {
     return this;
   }
 
-  /** With a place for sessions that are used again. */
+  /**
+   * With a place for sessions that are used again. Not for those with a Pod that is gone: its
+   * process may answer in them for ever, though no client reaches it.
+   */
   ReachedNodes keeping(SessionShelf sessions) {
+    nodes.stream().filter(Node::withdrawn).map(Node::endpoint).forEach(sessions::drop);
     shelf = Optional.of(sessions);
     return this;
   }
 
   @Override
   public boolean keep(Node node, AutoCloseable session) {
-    return shelf.isPresent() && shelf.get().put(node.endpoint(), session);
+    return !node.withdrawn() && shelf.isPresent() && shelf.get().put(node.endpoint(), session);
   }
 
   @Override
   public <S extends AutoCloseable> Optional<S> kept(Node node, Class<S> type) {
     return shelf.flatMap(sessions -> sessions.take(node.endpoint(), type));
+  }
+
+  /**
+   * For a step: who answered the look gets its full time.
+   *
+   * @param mayAct waits while this process must not act. It may have been frozen within the step,
+   *     so that is asked again before each call, and when the plugin looks at the clock
+   */
+  ReachedNodes acting(Runnable mayAct) {
+    silent = silent.stream().filter(unread::contains).collect(Collectors.toSet());
+    gate = mayAct;
+    return this;
   }
 
   /** With the reports of the topologies that this one follows, by name. */
@@ -139,6 +156,7 @@ final class ReachedNodes implements Nodes {
 
   @Override
   public Instant now() {
+    gate.run();
     return clock.instant();
   }
 
@@ -245,6 +263,7 @@ final class ReachedNodes implements Nodes {
   }
 
   private <T> Attempt<Outcome<T>> start(String operation, Node node, NodeCall<T> call) {
+    gate.run();
     return Attempt.start(
         operation + "-" + node.name(), () -> plugin.callback(operation, () -> outcome(node, call)));
   }

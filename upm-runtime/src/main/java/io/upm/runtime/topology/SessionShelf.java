@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import io.upm.spi.topology.Endpoint;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -29,12 +30,17 @@ final class SessionShelf implements AutoCloseable {
   }
 
   /** Returns at once: a node that hangs may hang its session's end. */
+  synchronized void drop(Endpoint node) {
+    AutoCloseable session = sessions.remove(node);
+    if (session != null) {
+      Thread.ofVirtual().name("close-" + node.name()).start(() -> end(node, session));
+    }
+  }
+
   @Override
   public synchronized void close() {
     closed = true;
-    sessions.forEach((node, session) ->
-        Thread.ofVirtual().name("close-" + node.name()).start(() -> end(node, session)));
-    sessions.clear();
+    List.copyOf(sessions.keySet()).forEach(this::drop);
   }
 
   private static void end(Endpoint node, AutoCloseable session) {

@@ -30,7 +30,7 @@ record Disruptions(
   static final Disruptions NOTHING = new Disruptions(Optional.empty(), List.of(), List.of());
 
   static Disruptions decide(SetPlan plan, ObservedSet view) {
-    long running = view.units().stream().filter(Disruptions::counts).count();
+    long running = running(view.units());
     List<PodDisruptionBudget> users = users(plan, view);
     if (running > 1 && users.isEmpty()) {
       return new Disruptions(
@@ -63,6 +63,14 @@ record Disruptions(
   private static boolean isShare(PodDisruptionBudgetSpec budget) {
     return budget.getMaxUnavailable() != null
         || (budget.getMinAvailable() != null && budget.getMinAvailable().getStrVal() != null);
+  }
+
+  /** In a crowd a unit may be at work before its first status is written. */
+  private static long running(List<Unit> units) {
+    long known = units.stream().filter(Disruptions::counts).count();
+    long untold =
+        units.stream().filter(unit -> unit.getSpec().running() && unit.getStatus() == null).count();
+    return known == 0 ? 0 : known + untold;
   }
 
   /**

@@ -64,7 +64,7 @@ class ElectionIT {
     first.cut = false;
 
     assertThat(write).failsWithin(SOON);
-    assertThat(first.ends).containsExactly("the lease is lost: %s leads".formatted(holder()));
+    assertThat(first.ends).singleElement().asString().startsWith("the lease is lost");
     assertThat(cluster.client().resource(note()).get()).isNull();
     standbys.forEach(Contender::awaitTurns);
     assertThat(standbys).filteredOn(one -> one.term.leads()).hasSize(1);
@@ -91,6 +91,24 @@ class ElectionIT {
     assertThat(write).succeedsWithin(SOON);
     assertThat(holder()).isEqualTo("a");
     assertThat(first.ends).isEmpty();
+  }
+
+  @Test
+  void aLeaderThatPausedEndsThoughItsSuccessorHasComeAndGone() {
+    Contender first = leader("a", 5);
+    Contender second = new Contender("b", 5);
+    first.cutOff();
+    second.awaitTurns();
+    now.addAndGet(Duration.ofSeconds(5).toNanos());
+    FutureTask<ConfigMap> write = first.waitsToWrite();
+    await().atMost(SOON).until(second.term::leads);
+    second.close();
+    lease().patch("{\"spec\":{\"holderIdentity\":\"\"}}");
+
+    first.cut = false;
+
+    assertThat(write).failsWithin(SOON);
+    assertThat(holder()).isEmpty();
   }
 
   @Test

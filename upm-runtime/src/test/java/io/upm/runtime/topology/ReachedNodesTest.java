@@ -119,6 +119,41 @@ final class ReachedNodesTest {
   }
 
   @Test
+  void noSessionIsKeptWithAPodThatIsGone() {
+    var shelf = new SessionShelf();
+    Node gone = node("b").withWithdrawn(true);
+    assertThat(nodes.keeping(shelf).keep(node("b"), () -> {})).isTrue();
+
+    var reached =
+        new ReachedNodes(
+                List.of(gone), nodes::credential, plugin, InstantSource.fixed(NOW), nodes.engines())
+            .keeping(shelf);
+
+    assertThat(reached.kept(gone, AutoCloseable.class)).isEmpty();
+    assertThat(reached.keep(gone, () -> {})).isFalse();
+  }
+
+  @Test
+  void aStepGoesNoFurtherOnceItsProcessMustNotAct() {
+    var calls = new CountDownLatch(1);
+    nodes.acting(() -> {
+      throw new IllegalStateException("leads no more");
+    });
+
+    assertThatThrownBy(nodes::now).hasMessage("leads no more");
+    assertThatThrownBy(() ->
+            nodes.on(
+                "a",
+                LIMIT,
+                node -> {
+                  calls.countDown();
+                  return true;
+                }))
+        .hasMessage("leads no more");
+    assertThat(calls.getCount()).isOne();
+  }
+
+  @Test
   void onlyReportsOfTopologiesThatItFollowsAreRead() {
     var shop = new FollowedTopology("Toy", List.of(), new TopologyReport(List.of(), true, "ok"), 1);
     nodes.following(Map.of("shop", Reading.of(shop, NOW)));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.runtime.api.UnitStatus;
 import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
@@ -52,7 +54,10 @@ class DisruptionsTest {
     world.run();
     world.edit("spec/units=4");
     world.step();
+    world.step();
+    assertThat(staying(world)).as("while nothing is known of it").isEqualTo(3);
 
+    world.unit(3).setStatus(Serialization.unmarshal("{\"phase\": \"Pending\"}", UnitStatus.class));
     world.step();
 
     assertThat(staying(world)).isEqualTo(2);
