@@ -22,6 +22,7 @@ public final class SettingsTable {
   private static final String HEAD =
       """
       # Made from the servers' pg_settings by PostgresAssumptionsIT, with -Dupm.golden.update=true.
+      # Descriptions of the server's settings are its own: (c) The PostgreSQL Global Development Group, PostgreSQL License.
       # name | type | unit | range | default | impact | served | description
       client_networks | STRING |  | - | all | DYNAMIC | - | Where clients may log in from: all, or networks with commas between.
       require_tls | BOOLEAN |  | - | off | DYNAMIC | - | Refuses logins from other hosts that come without TLS.
