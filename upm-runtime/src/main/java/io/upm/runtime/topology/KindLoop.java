@@ -1,7 +1,6 @@
 package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
@@ -204,7 +203,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
   private boolean isServed() {
     try {
       return definitions.isServed(topology);
-    } catch (KubernetesClientException e) {
+    } catch (RuntimeException e) {
       LOG.debug("{} is watched from when this process leads", topology.kind().name(), e);
       return false;
     }
