@@ -1,15 +1,9 @@
 package io.upm.testkit.engine;
 
-import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
-import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Node;
-import io.upm.spi.topology.NodeCall;
 import io.upm.spi.topology.Nodes;
-import io.upm.spi.topology.Reading;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
+import io.upm.testkit.ForwardingNodes;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,7 +12,8 @@ import java.util.Optional;
  *
  * @param sessions safe for concurrent use; whoever made it closes them
  */
-record KeepingNodes(Nodes own, Map<Endpoint, AutoCloseable> sessions) implements Nodes {
+record KeepingNodes(Nodes own, Map<Endpoint, AutoCloseable> sessions)
+    implements ForwardingNodes {
   @Override
   public boolean keep(Node node, AutoCloseable session) {
     return sessions.putIfAbsent(node.endpoint(), session) == null;
@@ -29,40 +24,5 @@ record KeepingNodes(Nodes own, Map<Endpoint, AutoCloseable> sessions) implements
     return Optional.ofNullable(sessions.get(node.endpoint()))
         .filter(session -> type.isInstance(session) && sessions.remove(node.endpoint(), session))
         .map(type::cast);
-  }
-
-  @Override
-  public Reading<FollowedTopology> report(String topology) {
-    return own.report(topology);
-  }
-
-  @Override
-  public List<Node> all() {
-    return own.all();
-  }
-
-  @Override
-  public Credential credential(String purpose) {
-    return own.credential(purpose);
-  }
-
-  @Override
-  public <T> Map<String, Reading<T>> readAll(Duration limit, NodeCall<T> call) {
-    return own.readAll(limit, call);
-  }
-
-  @Override
-  public <T> T on(String node, Duration limit, NodeCall<T> call) {
-    return own.on(node, limit, call);
-  }
-
-  @Override
-  public void killEngine(String node, String reason) {
-    own.killEngine(node, reason);
-  }
-
-  @Override
-  public Instant now() {
-    return own.now();
   }
 }

@@ -1,0 +1,53 @@
+package io.upm.testkit;
+
+import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeCall;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.Reading;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** Nodes that are as some others, but for what a test overrides. They keep no sessions. */
+public interface ForwardingNodes extends Nodes {
+  /** Those that are asked. */
+  Nodes own();
+
+  @Override
+  default Reading<FollowedTopology> report(String topology) {
+    return own().report(topology);
+  }
+
+  @Override
+  default List<Node> all() {
+    return own().all();
+  }
+
+  @Override
+  default Credential credential(String purpose) {
+    return own().credential(purpose);
+  }
+
+  @Override
+  default <T> Map<String, Reading<T>> readAll(Duration limit, NodeCall<T> call) {
+    return own().readAll(limit, call);
+  }
+
+  @Override
+  default <T> T on(String node, Duration limit, NodeCall<T> call) {
+    return own().on(node, limit, call);
+  }
+
+  @Override
+  default void killEngine(String node, String reason) {
+    own().killEngine(node, reason);
+  }
+
+  @Override
+  default Instant now() {
+    return own().now();
+  }
+}
