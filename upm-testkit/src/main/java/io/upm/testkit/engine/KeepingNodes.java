@@ -12,8 +12,7 @@ import java.util.Optional;
  *
  * @param sessions safe for concurrent use; whoever made it closes them
  */
-record KeepingNodes(Nodes own, Map<Endpoint, AutoCloseable> sessions)
-    implements ForwardingNodes {
+record KeepingNodes(Nodes own, Map<Endpoint, AutoCloseable> sessions) implements ForwardingNodes {
   @Override
   public boolean keep(Node node, AutoCloseable session) {
     return sessions.putIfAbsent(node.endpoint(), session) == null;
