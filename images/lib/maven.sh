@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# Images of engines that are jars from Maven Central on Debian's Java 17.
+
+# publish_jars NAME FOLDER REFERENCE LIBRARIES GROUP:ARTIFACT:VERSION…: FOLDER has the Containerfile; LIBRARIES is a path in the image.
+publish_jars() {
+  local name=$1 folder=$IMAGES/$2
+  shift 2
+  publish "$name" "$(fingerprint "$folder"/{build.sh,Containerfile} "$IMAGES"/lib/{rootfs,image,maven}.sh)" make_jars "$folder" "$@"
+}
+
+make_jars() {
+  local work=$1 folder=$2 reference=$3 libraries=$4 system
+  shift 4
+  system=$UPM_CACHE/rootfs/java-$(fingerprint "$IMAGES"/lib/{rootfs,maven}.sh).tar
+  once "$system" make_java_system
+  mkdir "$work/context"
+  ln "$system" "$work/context/root.tar"
+  pom_with "$@" >"$work/pom.xml"
+  mvn -q -B -f "$work/pom.xml" "$MAVEN_DEPENDENCY_PLUGIN:copy-dependencies" -DincludeScope=runtime \
+    "-DoutputDirectory=$work/context/app$libraries" >&2
+  image "$work" "$folder/Containerfile" "$reference"
+}
+
+make_java_system() {
+  local work=$1 root=$1/root archive
+  archive=$(root_fs "$BOOKWORM")
+  unpack "$archive" "$root"
+  chroot "$root" groupadd --gid 1000 engine
+  chroot "$root" useradd --uid 1000 --gid 1000 --no-create-home engine
+  # The package links its manual pages there.
+  mkdir -p "$root/usr/share/man/man1"
+  install_packages "$root" "$BOOKWORM" openjdk-17-jre-headless
+  pack "$root" "$work/out"
+}
+
+# pom_with GROUP:ARTIFACT:VERSION…
+pom_with() {
+  local one group artifact version
+  echo '<project><modelVersion>4.0.0</modelVersion><groupId>image</groupId><artifactId>image</artifactId><version>1</version><dependencies>'
+  for one; do
+    IFS=: read -r group artifact version <<<"$one"
+    echo "<dependency><groupId>$group</groupId><artifactId>$artifact</artifactId><version>$version</version></dependency>"
+  done
+  echo '</dependencies></project>'
+}
