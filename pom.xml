@@ -30,6 +30,7 @@
     <module>plugins/mysql-router</module>
     <module>plugins/redis</module>
     <module>plugins/zookeeper</module>
+    <module>plugins/kafka</module>
     <module>plugins/postgresql</module>
     <module>acceptance</module>
   </modules>
@@ -151,6 +152,12 @@
         <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
+      <!-- Of the oldest series that is served, whose requests all later ones understand. -->
+      <dependency>
+        <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>3.9.2</version>
+        <!-- The host has SLF4J; the others compress records. -->
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <!-- Only its client, for tests. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.6</version>

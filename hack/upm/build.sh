@@ -161,7 +161,7 @@ do_engine() {
 # Other engines' images, where a sample needs one or it has been built: what runs on it must keep it.
 more_images() {
   local name
-  for name in mysql-9.7 mysql-router redis-7.0 zookeeper-3.9 postgresql-17; do
+  for name in mysql-9.7 mysql-router redis-7.0 zookeeper-3.9 kafka-4 postgresql-17; do
     if [[ $name == "$(sample_image)" ]] || compgen -G "$UPM_CACHE/images/$name-*.tar" >/dev/null; then echo "$name"; fi
   done
 }

@@ -93,6 +93,10 @@ YAML
     echo "  zookeeper:"
     override "$(image_reference "$(archive_of zookeeper-3.9)")" 3.9
   fi
+  if [[ -s $LOGS/kafka-4.archive ]]; then
+    echo "  kafka:"
+    for name in 3.9 4.x; do override "upm.local/kafka:{version}" "$name"; done
+  fi
   if [[ -s $LOGS/postgresql-17.archive ]]; then
     echo "  postgresql:"
     override "$(image_reference "$(archive_of postgresql-17)")" 17

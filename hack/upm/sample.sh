@@ -22,6 +22,7 @@ sample_says() { sed -n "/^kind: UnitSet/,\$s/^  *$1: *\"\{0,1\}\([^\"]*\)\"\{0,1
 sample_image() {
   if [[ $SAMPLE == /* && $(sample_says type) == redis ]]; then echo redis-7.0; fi
   if [[ $SAMPLE == /* && $(sample_says type) == zookeeper ]]; then echo zookeeper-3.9; fi
+  if [[ $SAMPLE == /* && $(sample_says type) == kafka ]]; then echo kafka-4; fi
   if [[ $SAMPLE == /* && $(sample_says type) == postgresql ]]; then echo postgresql-17; fi
   if [[ $SAMPLE == */mysql-router.yaml ]]; then echo mysql-router; fi
 }

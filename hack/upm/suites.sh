@@ -3,11 +3,11 @@
 
 # "nodes" are acceptance's tests on nodes, "alone" those that break nodes, exchange plugins or measure times, and "…-mysql" the ones
 # of them that need no plugins of ours but those of MySQL and its router.
-SUITES=(scripts chart cluster images spi host testkit kit agent mysql mysql-router redis zookeeper postgresql runtime acceptance release nodes-mysql nodes alone-mysql alone demo)
+SUITES=(scripts chart cluster images spi host testkit kit agent mysql mysql-router redis zookeeper kafka postgresql runtime acceptance release nodes-mysql nodes alone-mysql alone demo)
 
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [kit]=plugins/kit
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
-  [zookeeper]=plugins/zookeeper [postgresql]=plugins/postgresql [runtime]=upm-runtime [acceptance]=acceptance)
+  [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [runtime]=upm-runtime [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/java-arm64")
@@ -22,7 +22,7 @@ MYSQL_ON_NODES="acceptance agent charts crds docs/plugin-authors.md examples plu
 # What tests read beside their module and those that its POM names.
 declare -A MORE_INPUTS=([agent]=agent [testkit]=upm-spi [mysql]="agent/mover docs/reference examples" [redis]="docs/reference examples"
   [postgresql]="agent/mover docs/reference"
-  [zookeeper]=docs/reference [mysql-router]=docs/reference [runtime]="crds docs/reference" [chart]="charts crds" [acceptance]=.
+  [zookeeper]=docs/reference [kafka]=docs/reference [mysql-router]=docs/reference [runtime]="crds docs/reference" [chart]="charts crds" [acceptance]=.
   [release]="CHANGELOG.md LICENSE agent charts crds docs examples plugins upm-archetype upm-host upm-runtime upm-spi upm-testkit" [nodes]=. [alone]=. [demo]=.
   [nodes-mysql]="$MYSQL_ON_NODES" [alone-mysql]="$MYSQL_ON_NODES")
 
@@ -61,7 +61,7 @@ tools_fingerprint() {
     mvn --version | sed -n 1p
     dpkg-query -W
     echo "$KUBERNETES_VERSION"
-    stat -c '%n %W' "$UPM_CACHE"/images/{base,mysql,redis,zookeeper,postgresql}-*.tar 2>/dev/null || true
+    stat -c '%n %W' "$UPM_CACHE"/images/{base,mysql,redis,zookeeper,kafka,postgresql}-*.tar 2>/dev/null || true
   } | sha256sum | cut -c1-32
 }
 
@@ -106,6 +106,7 @@ declare_tests() {
   suite mysql "java servers containers" "MySQL's plugin"
   suite redis "java containers" "Redis' plugin"
   suite zookeeper "java containers" "ZooKeeper's plugin"
+  suite kafka "java containers" "Kafka's plugin"
   suite postgresql "java containers" "PostgreSQL's plugin"
   # These two make nodes of their own.
   LANE+=$all_on_nodes
@@ -195,7 +196,7 @@ go_tests() {
 # By the ids of the executions in the POMs.
 declare -A IT_GOALS=([agent]=failsafe:integration-test@default [mysql]=failsafe:integration-test@default
   [mysql-router]=failsafe:integration-test@default [zookeeper]=failsafe:integration-test@default [postgresql]=failsafe:integration-test@default
-  [redis]=failsafe:integration-test@default [runtime]="failsafe:integration-test@default failsafe:integration-test@alone"
+  [kafka]=failsafe:integration-test@default [redis]=failsafe:integration-test@default [runtime]="failsafe:integration-test@default failsafe:integration-test@alone"
   [nodes-mysql]="failsafe:integration-test@default -Dupm.engines=mysql" [nodes]="failsafe:integration-test@default -Dupm.engines=!mysql"
   [alone-mysql]="failsafe:integration-test@alone -Dupm.engines=mysql" [alone]="failsafe:integration-test@alone -Dupm.engines=!mysql")
 
@@ -245,11 +246,11 @@ test_maven() {
 }
 
 # The last for a plugin whose engine is content with Debian.
-NODE_ENGINES=(mysql-9.7 mysql-router redis-7.0 zookeeper-3.9 postgresql-17 base)
+NODE_ENGINES=(mysql-9.7 mysql-router redis-7.0 zookeeper-3.9 kafka-4 postgresql-17 base)
 
 do_engines() {
   behind
-  build_images "${NODE_ENGINES[@]}" redis-8 zookeeper-3.8 postgresql-{15,16,18}
+  build_images "${NODE_ENGINES[@]}" redis-8 zookeeper-3.8 kafka-3.9 postgresql-{15,16,18}
 }
 
 do_more_engines() {
@@ -276,5 +277,5 @@ do_servers() {
 do_containers() {
   behind
   debian_packages "${TEST_PACKAGES[@]}"
-  "$REPO/images/podman-setup" up mysql-8.0 mysql-9.7 redis-7.0 redis-8 zookeeper-3.8 zookeeper-3.9 postgresql-{15,16,17,18} >"$LOGS/containers.env"
+  "$REPO/images/podman-setup" up mysql-8.0 mysql-9.7 redis-7.0 redis-8 zookeeper-3.8 zookeeper-3.9 kafka-{3.9,4} postgresql-{15,16,17,18} >"$LOGS/containers.env"
 }

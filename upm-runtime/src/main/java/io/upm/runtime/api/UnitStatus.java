@@ -32,6 +32,8 @@ public record UnitStatus(
             "Whether that node is ready as Kubernetes says: True, False or Unknown.")
         @Nullable String nodeReady,
     @JsonPropertyDescription("Address of that node.") @Nullable String hostIP,
+    @JsonPropertyDescription("Zone of that node, by its label topology.kubernetes.io/zone.")
+        @Nullable String zone,
     @JsonPropertyDescription("Addresses of the Pod.") List<PodAddress> podIPs,
     @JsonPropertyDescription("Whether the engine has the configuration that the spec wants.")
         @Nullable ConfigSyncStatus configSyncStatus,

@@ -245,7 +245,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
         status.path("message").asText(""),
         status.path("source").asText(""),
         nodes,
-        pending);
+        pending,
+        object.needed());
   }
 
   private static Optional<String> successor(Managed managed, ObjectKey key, String node) {

@@ -18,6 +18,7 @@ import java.util.Optional;
  *   <li>Before the unit that takes the writes is evicted, another one takes them: one that has
  *       everything and isn't to be evicted itself, rather one whose node stays.
  *   <li>While writes change hands nobody is evicted: the one that takes them might be it.
+ *   <li>A unit that its topology can't spare isn't evicted.
  *   <li>What a disruption budget refuses anyway is left to it. Otherwise units that are evicted at
  *       the same time would hand the writes to each other until one may go.
  *   <li>An eviction is put off for {@link #LIMIT}, and then for {@link #PASSING} not again:
@@ -78,11 +79,19 @@ final class DecideEviction {
             .orElseGet(() -> view.now().plus(LIMIT).truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** Whether the Pod takes the writes, or somebody is about to: any other may be evicted. */
+  /**
+   * Whether the Pod takes the writes, or somebody is about to, or it is needed: any other may be
+   * evicted.
+   */
   static boolean concerns(TopologyResource topology, String pod) {
     Memory memory = MemoryFields.read(topology.status());
     boolean writes = memory.source().filter(pod::equals).isPresent();
-    return !topology.deleting() && (writes || memory.intent().isPresent());
+    return !topology.deleting()
+        && (writes || memory.intent().isPresent() || !needed(topology, pod).isEmpty());
+  }
+
+  private static String needed(TopologyResource topology, String pod) {
+    return topology.needed().getOrDefault(pod, "");
   }
 
   static Verdict decide(View view) {
@@ -92,7 +101,14 @@ final class DecideEviction {
   private Verdict decide() {
     boolean due = !view.now().isBefore(deadline);
     boolean leaves = view.pod().ready() && !view.pod().staying();
-    if (due || view.refused() || !leaves || preference.node().isEmpty()) {
+    if (due || view.refused() || !leaves) {
+      return PASS;
+    }
+    String needed = needed(view.topology(), view.pod().name());
+    if (!needed.isEmpty()) {
+      return putOff("%s is needed: %s".formatted(view.pod().name(), needed), Optional.empty());
+    }
+    if (preference.node().isEmpty()) {
       return PASS;
     }
     return memory.intent().map(this::changing).orElseGet(this::handOver);

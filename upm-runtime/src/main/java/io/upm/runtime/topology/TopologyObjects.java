@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,12 +45,25 @@ public interface TopologyObjects {
    * @param source node that takes writes; empty for none
    * @param nodes names of those that it had at its last look
    * @param pending those of them that it has not found well since their engine was started
+   * @param needed what it says of each as {@link io.upm.spi.topology.NodeReport#NEEDED}, if it does
    */
   record TopologyState(
-      boolean ready, String message, String source, Set<String> nodes, Set<String> pending) {
+      boolean ready,
+      String message,
+      String source,
+      Set<String> nodes,
+      Set<String> pending,
+      Map<String, String> needed) {
     public TopologyState {
       nodes = Set.copyOf(nodes);
       pending = Set.copyOf(pending);
+      needed = Map.copyOf(needed);
+    }
+
+    /** Of one that can spare any node. */
+    public TopologyState(
+        boolean ready, String message, String source, Set<String> nodes, Set<String> pending) {
+      this(ready, message, source, nodes, pending, Map.of());
     }
 
     /** Of which it isn't known which nodes it has. */

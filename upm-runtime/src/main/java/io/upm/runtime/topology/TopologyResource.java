@@ -2,10 +2,12 @@ package io.upm.runtime.topology;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.spi.topology.NodeReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** A topology object as the API server gave it. */
 record TopologyResource(GenericKubernetesResource raw) {
@@ -89,5 +91,14 @@ record TopologyResource(GenericKubernetesResource raw) {
     } catch (NumberFormatException e) {
       return 0;
     }
+  }
+
+  /** What its status says of each node as {@link NodeReport#NEEDED}, where it does. */
+  Map<String, String> needed() {
+    return status().path("topology").properties().stream()
+        .filter(node -> node.getValue().has(NodeReport.NEEDED))
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey, node -> node.getValue().path(NodeReport.NEEDED).asText()));
   }
 }

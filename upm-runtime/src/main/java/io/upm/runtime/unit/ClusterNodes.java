@@ -74,6 +74,7 @@ final class ClusterNodes {
               .withName(node.getMetadata().getName())
               .withUid(node.getMetadata().getUid())
               .withResourceVersion(node.getMetadata().getResourceVersion())
+              .addToLabels(NodeState.ZONE, state(node).zone())
               .endMetadata()
               .withNewSpec()
               .withTaints(node.getSpec() == null ? List.of() : node.getSpec().getTaints())

@@ -12,15 +12,18 @@ import java.util.Optional;
  * @param ready True, False or Unknown
  * @param since since when that is so, as Kubernetes writes times; empty when it isn't known
  * @param outOfService whether somebody vouches that nothing runs on it any more
+ * @param zone its label {@value #ZONE}; empty without one
  */
 public record NodeState(
-    String name, boolean exists, String ready, String since, boolean outOfService) {
+    String name, boolean exists, String ready, String since, boolean outOfService, String zone) {
+  static final String ZONE = "topology.kubernetes.io/zone";
+
   /** Set by an administrator on a node that is shut down. */
   static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
   static NodeState of(String name, Optional<Node> node) {
     if (node.isEmpty()) {
-      return new NodeState(name, false, "Unknown", "", false);
+      return new NodeState(name, false, "Unknown", "", false, "");
     }
     var condition =
         node.get().getStatus() == null
@@ -35,7 +38,8 @@ public record NodeState(
         condition.map(one -> one.getLastTransitionTime()).orElse(""),
         node.get().getSpec() != null
             && node.get().getSpec().getTaints().stream()
-                .anyMatch(taint -> OUT_OF_SERVICE.equals(taint.getKey())));
+                .anyMatch(taint -> OUT_OF_SERVICE.equals(taint.getKey())),
+        node.get().getMetadata().getLabels().getOrDefault(ZONE, ""));
   }
 
   boolean isReady() {

@@ -60,6 +60,7 @@ final class UnitReport {
         node(),
         view.place().node().map(NodeState::ready).orElse(null),
         pod().map(pod -> pod.getStatus().getHostIP()).orElse(null),
+        view.place().node().map(NodeState::zone).orElse(null),
         addresses(),
         configSync(conditions),
         claims(),

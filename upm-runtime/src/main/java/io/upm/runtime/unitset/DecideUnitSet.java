@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -89,7 +90,7 @@ public final class DecideUnitSet {
     List<String> names =
         IntStream.range(0, count).mapToObj(at -> Names.unit(plan.name(), at)).toList();
     var outside = new OutsideAddresses(view.services(), view.units(), plan.relays());
-    List<Service> services = ServiceObjects.services(plan, names, outside);
+    List<Service> services = ServiceObjects.services(plan, reached(names), outside);
     return new SetDecision(
         List.of(),
         "",
@@ -102,6 +103,22 @@ public final class DecideUnitSet {
         AddOnDecision.decide(plan, names, view.addOns()),
         topology(plan, names, outside, removal.handingOver().or(roll::handingOver)),
         roll);
+  }
+
+  /** Clients need a unit that is to go for as long as its topology has it. */
+  private List<String> reached(List<String> staying) {
+    Set<String> listed = view.topology().state().map(state -> state.nodes()).orElse(Set.of());
+    Stream<String> there = view.units().stream().map(unit -> unit.getMetadata().getName());
+    return Stream.concat(staying.stream(), there.filter(listed::contains)).distinct().toList();
+  }
+
+  private Map<String, String> zones() {
+    return view.units().stream()
+        .filter(unit -> unit.getStatus() != null && unit.getStatus().hostIP() != null)
+        .collect(
+            Collectors.toMap(
+                unit -> unit.getMetadata().getName(),
+                unit -> Objects.requireNonNullElse(unit.getStatus().zone(), "")));
   }
 
   private RollingOrder.Roll roll(SetPlan plan, int count) {
@@ -125,7 +142,9 @@ public final class DecideUnitSet {
         isPrepared(plan) && !strategy.onDelete() && strategy.partition() == 0
             ? RollingOrder.apart(candidates, view.source(), replaced())
             : Optional.empty();
-    return apart.orElseGet(() -> RollingOrder.next(candidates, strategy, source()));
+    Map<String, String> needed =
+        view.topology().state().map(state -> state.needed()).orElse(Map.of());
+    return apart.orElseGet(() -> RollingOrder.next(candidates, strategy, source(), needed));
   }
 
   /** Whether the unit that takes writes was made ready for the wanted version, and lacks it yet. */
@@ -236,7 +255,8 @@ public final class DecideUnitSet {
                 users(plan),
                 topology.serviceType(),
                 cipher(secret))
-            .withOutside(outside.of(units));
+            .withOutside(outside.of(units))
+            .withZones(zones());
     return new TopologyStep.Own(handingOver.map(wish::withRestarting).orElse(wish));
   }
 

@@ -4,10 +4,13 @@ import io.upm.runtime.api.UpdateStrategySpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which units get a changed template now. Pure. The rules:
@@ -20,6 +23,8 @@ import java.util.stream.Collectors;
  *   <li>Then those that take no writes, the highest number first; the one that takes writes is
  *       last, alone, and only when all others serve and have caught up with it. If another can take
  *       over, it does so before; the one that took writes is then like any other.
+ *   <li>A unit that its topology needs is passed over. Where a topology tells that, one unit is
+ *       away at a time.
  *   <li>Units below {@code partition} keep what they have.
  *   <li>When no unit serves, there is nothing to protect: all change at once.
  *   <li>A version that the source was prepared for goes {@link #apart}.
@@ -61,55 +66,85 @@ final class RollingOrder {
    */
   record Source(String name, String obstacle, String successor) {}
 
-  /** Decides. */
-  static Roll next(List<Candidate> units, UpdateStrategySpec strategy, Source source) {
+  /**
+   * Decides.
+   *
+   * @param needed as {@link io.upm.spi.topology.NodeReport#NEEDED}, by the units' names
+   */
+  static Roll next(
+      List<Candidate> units,
+      UpdateStrategySpec strategy,
+      Source source,
+      Map<String, String> needed) {
     List<Candidate> outdated =
         units.stream()
             .filter(Candidate::outdated)
             .filter(unit -> strategy.onDelete() || unit.ordinal() >= strategy.partition())
             .sorted(order(source.name()))
             .toList();
-    var now = new TreeSet<Integer>();
-    var changing = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).toList();
-    long away = units.stream().filter(unit -> !unit.serving()).count();
-    if (strategy.onDelete() || (away == units.size() && changing.isEmpty())) {
-      outdated.forEach(unit -> now.add(unit.ordinal()));
-      return new Roll(now, List.of(), "");
+    if (strategy.onDelete()) {
+      return new Roll(outdated(outdated), List.of(), "");
     }
-    int free = strategy.maxUnavailable() - changing.size();
-    Optional<String> handingOver = Optional.empty();
-    for (Candidate unit : outdated) {
-      boolean last = unit.serving() && unit.name().equals(source.name());
-      boolean spared = outdated.size() == 1 && canSpare(unit, units, source);
-      if (free <= 0 || (last && !spared)) {
-        break;
-      }
-      if (last && !source.successor().isEmpty()) {
-        handingOver = Optional.of(unit.name());
-        break;
-      }
-      if (!unit.serving()) {
-        now.add(unit.ordinal());
-        free--;
-      } else if (away < strategy.maxUnavailable()) {
-        now.add(unit.ordinal());
-        free--;
-        away++;
-      }
-    }
+    Predicate<Candidate> held = unit -> !needed.getOrDefault(unit.name(), "").isEmpty();
+    List<Candidate> due = outdated.stream().filter(held.negate()).toList();
+    int limit = needed.isEmpty() ? strategy.maxUnavailable() : 1;
+    Turn turn = turn(units, due, outdated.size() == 1, limit, source);
     List<String> left =
         outdated.stream()
-            .filter(unit -> !now.contains(unit.ordinal()))
+            .filter(unit -> !turn.now().contains(unit.ordinal()))
             .map(Candidate::name)
             .toList();
     if (left.isEmpty()) {
-      return new Roll(now, left, "");
+      return new Roll(turn.now(), left, "");
     }
-    if (handingOver.isPresent()) {
-      return new Roll(now, left, "%s to take over".formatted(source.successor()), handingOver);
+    if (turn.handingOver().isPresent()) {
+      return new Roll(
+          turn.now(), left, "%s to take over".formatted(source.successor()), turn.handingOver());
     }
-    String awaited = waitingFor(units, now);
-    return new Roll(now, left, awaited.isEmpty() ? source.obstacle() : awaited);
+    Stream<String> why =
+        outdated.stream()
+            .filter(held)
+            .map(unit -> "%s, which is needed: %s".formatted(unit.name(), needed.get(unit.name())));
+    String awaited =
+        Stream.concat(Stream.of(waitingFor(units, turn.now())), why)
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse(source.obstacle());
+    return new Roll(turn.now(), left, awaited);
+  }
+
+  /** Whose turn it is; see {@link Roll}. */
+  private record Turn(Set<Integer> now, Optional<String> handingOver) {}
+
+  /**
+   * @param due units that may change, in their order
+   * @param alone whether only one unit is left to change
+   * @param limit units that may be away at a time
+   */
+  private static Turn turn(
+      List<Candidate> units, List<Candidate> due, boolean alone, int limit, Source source) {
+    long changing = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).count();
+    long away = units.stream().filter(unit -> !unit.serving()).count();
+    if (away == units.size() && changing == 0) {
+      return new Turn(outdated(due), Optional.empty());
+    }
+    var now = new TreeSet<Integer>();
+    for (Candidate unit : due) {
+      boolean last = unit.serving() && unit.name().equals(source.name());
+      if (changing + now.size() >= limit || (last && !(alone && canSpare(unit, units, source)))) {
+        break;
+      }
+      if (last && !source.successor().isEmpty()) {
+        return new Turn(now, Optional.of(unit.name()));
+      }
+      if (!unit.serving()) {
+        now.add(unit.ordinal());
+      } else if (away < limit) {
+        now.add(unit.ordinal());
+        away++;
+      }
+    }
+    return new Turn(now, Optional.empty());
   }
 
   /**

@@ -19,7 +19,7 @@ class LostNodeTest {
 
   @Test
   void leavesThePodOfASilentNodeAloneAndSaysHowToReplaceIt() {
-    lose(new NodeState("node-a", true, "Unknown", "2026-11-21T11:59:00Z", false));
+    lose(new NodeState("node-a", true, "Unknown", "2026-11-21T11:59:00Z", false, ""));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     UnitStatus status = views.status();
@@ -38,7 +38,7 @@ class LostNodeTest {
 
   @Test
   void waitsForThePodThatIsEndingOnASilentNode() {
-    lose(new NodeState("node-a", true, "Unknown", "", false));
+    lose(new NodeState("node-a", true, "Unknown", "", false, ""));
     end();
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Wait.class);
@@ -48,7 +48,7 @@ class LostNodeTest {
 
   @Test
   void replacesThePodOfANodeThatIsOutOfService() {
-    lose(new NodeState("node-a", true, "Unknown", "", true));
+    lose(new NodeState("node-a", true, "Unknown", "", true, ""));
     assertThat(deletion().dead()).isTrue();
     assertThat(deletion().reason()).contains("out of service");
 
@@ -58,7 +58,7 @@ class LostNodeTest {
 
   @Test
   void leavesAPodThatIsSomebodyElsesWhereItEnds() {
-    lose(new NodeState("node-a", true, "Unknown", "", true));
+    lose(new NodeState("node-a", true, "Unknown", "", true, ""));
     end();
     views.pod.orElseThrow().getMetadata().setOwnerReferences(List.of());
 
@@ -68,14 +68,14 @@ class LostNodeTest {
 
   @Test
   void believesTheKubeletOfANodeThatIsReadyRatherThanATaint() {
-    lose(new NodeState("node-a", true, "True", "", true));
+    lose(new NodeState("node-a", true, "True", "", true, ""));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
   }
 
   @Test
   void replacesThePodWhoseContainersHadEndedBeforeItsNodeWasLost() {
-    lose(new NodeState("node-a", true, "Unknown", "", false));
+    lose(new NodeState("node-a", true, "Unknown", "", false, ""));
     end();
     views.pod =
         Optional.of(
@@ -97,7 +97,7 @@ class LostNodeTest {
 
   @Test
   void doesNotReplaceThePodWhoseVolumeIsOnTheLostNode() {
-    lose(new NodeState("node-a", true, "Unknown", "", true));
+    lose(new NodeState("node-a", true, "Unknown", "", true, ""));
     views.place =
         new UnitView.Place(views.place.node(), List.of("solo-0-data"), Map.of(), List.of());
 
@@ -109,7 +109,7 @@ class LostNodeTest {
   @Test
   void doesNotReplaceThePodOfAUnitThatIsBoundToItsNode() {
     views.unit = TestManifests.unit(UnitViews.BY_HAND);
-    lose(new NodeState("node-a", true, "Unknown", "", true));
+    lose(new NodeState("node-a", true, "Unknown", "", true, ""));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(views.waitingFor().unblock()).contains("spec.unbindNode to true");
@@ -117,7 +117,7 @@ class LostNodeTest {
 
   @Test
   void leavesAPodWhoseNodeWasRemovedToKubernetes() {
-    lose(new NodeState("node-a", false, "Unknown", "", false));
+    lose(new NodeState("node-a", false, "Unknown", "", false, ""));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(views.waitingFor().predicate()).contains("no longer part of the cluster");

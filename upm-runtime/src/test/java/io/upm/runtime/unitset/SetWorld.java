@@ -218,6 +218,7 @@ final class SetWorld {
         "node-a",
         "True",
         "10.0.0.1",
+        null,
         List.of(),
         null,
         claims(name),

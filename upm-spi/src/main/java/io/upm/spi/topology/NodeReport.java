@@ -28,6 +28,13 @@ public record NodeReport(
     Optional<Route> route,
     Map<String, Object> details) {
 
+  /**
+   * Detail that says why a node can't be spared now, and what the user can do; the empty text when
+   * it can. The host doesn't restart such a node, and puts its eviction off. It restarts one node
+   * at a time where there is this detail, as each answer counts on all the others.
+   */
+  public static final String NEEDED = "needed";
+
   /** The Service that leads to a node. */
   public enum Route {
     READWRITE,

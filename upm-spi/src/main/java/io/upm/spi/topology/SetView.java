@@ -20,6 +20,8 @@ import java.util.Optional;
  *     TopologyManager#successor} is to take over before
  * @param outside where clients outside of Kubernetes reach a unit, by its name; without those that
  *     they don't reach by a Service of its own
+ * @param zones zone of the node that a unit's Pod is on, by the unit's name; the empty text for a
+ *     node without one, and no entry while the Pod is on none
  */
 public record SetView(
     String name,
@@ -30,7 +32,8 @@ public record SetView(
     String serviceType,
     Optional<SecretKeyRef> cipher,
     Optional<String> restarting,
-    Map<String, Outside> outside) {
+    Map<String, Outside> outside,
+    Map<String, String> zones) {
   public SetView {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(mode, "mode");
@@ -41,6 +44,7 @@ public record SetView(
     Objects.requireNonNull(cipher, "cipher");
     Objects.requireNonNull(restarting, "restarting");
     outside = Map.copyOf(outside);
+    zones = Map.copyOf(zones);
   }
 
   /**
@@ -54,13 +58,33 @@ public record SetView(
   /** The same set, about to restart that unit. */
   public SetView withRestarting(String unit) {
     return new SetView(
-        name, mode, units, secret, users, serviceType, cipher, Optional.of(unit), outside);
+        name, mode, units, secret, users, serviceType, cipher, Optional.of(unit), outside, zones);
   }
 
   /** The same set, whose units clients outside of Kubernetes reach there. */
   public SetView withOutside(Map<String, Outside> addresses) {
     return new SetView(
-        name, mode, units, secret, users, serviceType, cipher, restarting, addresses);
+        name, mode, units, secret, users, serviceType, cipher, restarting, addresses, zones);
+  }
+
+  /** The same set, whose units are in these zones. */
+  public SetView withZones(Map<String, String> ofUnits) {
+    return new SetView(
+        name, mode, units, secret, users, serviceType, cipher, restarting, outside, ofUnits);
+  }
+
+  /** A UnitSet of whose Pods it isn't known where they are. */
+  public SetView(
+      String name,
+      String mode,
+      List<Endpoint> units,
+      String secret,
+      Map<String, String> users,
+      String serviceType,
+      Optional<SecretKeyRef> cipher,
+      Optional<String> restarting,
+      Map<String, Outside> outside) {
+    this(name, mode, units, secret, users, serviceType, cipher, restarting, outside, Map.of());
   }
 
   /** A UnitSet whose units have no Services of their own. */

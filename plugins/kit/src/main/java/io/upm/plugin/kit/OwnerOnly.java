@@ -30,6 +30,14 @@ public final class OwnerOnly {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
+  /** The same, and a file that has the text is left alone: a server may be watching it. */
+  public static Path update(Path file, String text) throws IOException {
+    if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+      write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+    return file;
+  }
+
   /** For files that a server writes itself, with rights of its own choice. */
   public static void directory(Path directory) throws IOException {
     Files.createDirectories(

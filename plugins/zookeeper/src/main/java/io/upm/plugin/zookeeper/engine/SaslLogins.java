@@ -1,6 +1,7 @@
 package io.upm.plugin.zookeeper.engine;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -43,7 +44,8 @@ final class SaslLogins implements LiveAccounts {
   Path forStart(Instance instance, String ensemble) throws IOException {
     Path next = instance.layout().data().resolve(FILE);
     String text = Files.exists(next) ? Files.readString(next) : text(instance, accounts);
-    return OwnerFile.write(instance.layout().run().resolve(FILE), text.replace(ENSEMBLE, ensemble));
+    return OwnerOnly.update(
+        instance.layout().run().resolve(FILE), text.replace(ENSEMBLE, ensemble));
   }
 
   @Override
@@ -56,7 +58,7 @@ final class SaslLogins implements LiveAccounts {
         () -> {
           String read = Files.readString(instance.layout().run().resolve(FILE));
           String due = text.replace(ENSEMBLE, ensemble);
-          OwnerFile.write(next, text);
+          OwnerOnly.update(next, text);
           return read.equals(due)
               ? Optional.empty()
               : Optional.of(restart(instance.identity().set(), read, due));

@@ -3,6 +3,7 @@ package io.upm.plugin.zookeeper.engine;
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.FourLetters;
 import io.upm.plugin.zookeeper.client.Membership;
@@ -45,7 +46,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   public ZookeeperLifecycle(AgentContext context) {
     this.clock = context.clock();
     this.logins = new SaslLogins(context.accounts(), () -> leftOut);
-    this.renewal = new CertificateRenewal(context.clock(), Duration.ofMinutes(1), PemStores::write);
+    this.renewal = new CertificateRenewal(context.clock(), Duration.ofMinutes(1), PemStore::write);
   }
 
   @Override
@@ -146,7 +147,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     String main = Files.exists(rendered) ? Files.readString(rendered) : "";
     String own = "dataDir=%s\ndynamicConfigFile=%s\n".formatted(link, dynamic);
     return Files.writeString(
-        data.resolve(ZookeeperConfig.MAIN), main + own + PemStores.settings(instance, main));
+        data.resolve(ZookeeperConfig.MAIN), main + own + TlsSettings.settings(instance, main));
   }
 
   @Override

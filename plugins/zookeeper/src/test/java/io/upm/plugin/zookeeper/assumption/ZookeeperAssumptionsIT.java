@@ -152,7 +152,7 @@ class ZookeeperAssumptionsIT {
     }
   }
 
-  /** PemStores. The manual, "client.certReload". */
+  /** TlsSettings. The manual, "client.certReload". */
   @Test
   void showsARenewedCertificateWithoutARestart() throws Exception {
     ZookeeperUnit unit = bench.unit(0);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.action.JoinEnsemble;
 import io.upm.plugin.zookeeper.action.RecoverEnsemble;
 import io.upm.plugin.zookeeper.client.Membership;
@@ -197,18 +198,18 @@ class BesideServerTest {
     openssl("genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out other.key");
     Instance instance = instance("", 0);
 
-    assertThat(PemStores.write(instance, files("tls.key"))).isEmpty();
+    assertThat(PemStore.write(instance, files("tls.key"))).isEmpty();
     String taken = Files.readString(root.resolve("run/keys.pem"));
     assertThat(taken)
         .startsWith("-----BEGIN PRIVATE KEY-----")
         .endsWith(Files.readString(root.resolve("tls.crt")));
-    assertThat(PemStores.write(instance, files("other.key"))).isPresent();
+    assertThat(PemStore.write(instance, files("other.key"))).isPresent();
     assertThat(root.resolve("run/keys.pem")).hasContent(taken);
 
     Path chain = root.resolve("tls.crt");
     Optional<Path> empty = Optional.of(Files.createFile(root.resolve("ca.crt")));
     assertThat(
-            PemStores.write(instance, new CertificateFiles(chain, root.resolve("tls.key"), empty)))
+            PemStore.write(instance, new CertificateFiles(chain, root.resolve("tls.key"), empty)))
         .isEmpty();
     assertThat(root.resolve("run/trusted.pem")).hasSameTextualContentAs(chain);
   }

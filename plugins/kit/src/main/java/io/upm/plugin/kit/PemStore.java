@@ -1,10 +1,7 @@
-package io.upm.plugin.zookeeper.engine;
+package io.upm.plugin.kit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.upm.plugin.kit.CertificateFiles;
-import io.upm.plugin.zookeeper.ZookeeperEngine;
-import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,54 +19,20 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A certificate as ZooKeeper reads it: chain and key in one file, and the key in PKCS #8, which
- * cert-manager's isn't as a rule. The server watches the files, and loads other ones by itself.
+ * A certificate as servers in Java read it: chain and key in one file, and the key in PKCS #8,
+ * which cert-manager's isn't as a rule. The files are in the instance's run directory.
  */
-final class PemStores {
-  private static final String KEYS = "keys.pem";
-  private static final String TRUSTED = "trusted.pem";
+public final class PemStore {
+  public static final String KEYS = "keys.pem";
+  public static final String TRUSTED = "trusted.pem";
+
   private static final int SEQUENCE = 0x30;
   private static final int OCTETS = 0x04;
 
-  private PemStores() {}
-
-  /** Writes the files for a start, and tells what {@code zoo.cfg} needs beside what is rendered. */
-  static String settings(Instance instance, String rendered) {
-    Optional<CertificateFiles> files = CertificateFiles.of(instance);
-    if (files.isEmpty()) {
-      if (rendered.contains("sslQuorum=true") || rendered.contains("portUnification=true")) {
-        throw PluginException.user(
-            "spec.parameters.quorum_tls needs tls.crt and tls.key in the certificate's Secret");
-      }
-      return "";
-    }
-    write(instance, files.get())
-        .ifPresent(why -> {
-          throw PluginException.retryable(why, null);
-        });
-    Path run = instance.layout().run();
-    // Members prove who they are by their password, so the certificate needs none of their names.
-    return """
-    secureClientPort=%1$s
-    serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
-    client.certReload=true
-    ssl.keyStore.location=%2$s
-    ssl.trustStore.location=%3$s
-    ssl.clientAuth=none
-    sslQuorumReloadCertFiles=true
-    ssl.quorum.keyStore.location=%2$s
-    ssl.quorum.trustStore.location=%3$s
-    ssl.quorum.clientAuth=none
-    ssl.quorum.hostnameVerification=false
-    """
-        .formatted(
-            ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT_TLS),
-            run.resolve(KEYS),
-            run.resolve(TRUSTED));
-  }
+  private PemStore() {}
 
   /** Why they can't be used; the former files stay then. */
-  static Optional<String> write(Instance instance, CertificateFiles files) {
+  public static Optional<String> write(Instance instance, CertificateFiles files) {
     try {
       String chain = Files.readString(files.chain());
       PublicKey shown =
@@ -81,8 +44,8 @@ final class PemStores {
       Path run = instance.layout().run();
       // Some issuers leave ca.crt empty.
       String trusted = Files.readString(files.authority().orElse(files.chain()));
-      OwnerFile.write(run.resolve(TRUSTED), trusted.isBlank() ? chain : trusted);
-      OwnerFile.write(
+      OwnerOnly.update(run.resolve(TRUSTED), trusted.isBlank() ? chain : trusted);
+      OwnerOnly.update(
           run.resolve(KEYS),
           "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n%s"
               .formatted(Base64.getMimeEncoder().encodeToString(key), chain));

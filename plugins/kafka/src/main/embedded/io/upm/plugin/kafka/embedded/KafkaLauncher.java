@@ -1,0 +1,122 @@
+package io.upm.plugin.kafka.embedded;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Set;
+import javax.management.Attribute;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+
+/**
+ * Runs Kafka, and tells the agent of its MBeans at a socket in the run directory. They say what it
+ * does before it takes connections, and JMX itself would need a port and a login.
+ */
+public final class KafkaLauncher {
+  private static final String STOPPING = "6";
+  private static final long HAND_OVER_MS = 15_000;
+
+  private KafkaLauncher() {}
+
+  /** Takes the path of {@code server.properties}. */
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    Path socket = Path.of(System.getProperty("upm.run"), "beans.sock");
+    Files.deleteIfExists(socket);
+    ServerSocketChannel server =
+        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+            .bind(UnixDomainSocketAddress.of(socket));
+    background(() -> {
+      while (true) {
+        SocketChannel client = server.accept();
+        background(() -> answer(client));
+      }
+    });
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> background(KafkaLauncher::giveUpHandOver)));
+    Class.forName("kafka.Kafka").getMethod("main", String[].class).invoke(null, (Object) arguments);
+  }
+
+  /** Takes one line of names with blanks between, and gives a line for each. */
+  private static void answer(SocketChannel client) throws IOException, JMException {
+    try (client) {
+      var lines = new StringBuilder();
+      for (String name :
+          new BufferedReader(Channels.newReader(client, UTF_8)).readLine().split(" ", -1)) {
+        lines.append(value(name)).append('\n');
+      }
+      Channels.newOutputStream(client).write(lines.toString().getBytes(UTF_8));
+    }
+  }
+
+  /** Of {@code domain/type/name/attribute}; where only beans with more keys are, their sum. */
+  private static String value(String path) throws JMException {
+    String[] parts = path.split("/", -1);
+    String name = parts[0] + ":type=" + parts[1] + (parts[2].isEmpty() ? "" : ",name=" + parts[2]);
+    String[] attribute = {parts[3]};
+    MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+    try {
+      if (beans.isRegistered(new ObjectName(name))) {
+        for (Attribute found : beans.getAttributes(new ObjectName(name), attribute).asList()) {
+          return String.valueOf(found.getValue());
+        }
+      }
+      Set<ObjectName> all = beans.queryNames(new ObjectName(name + ",*"), null);
+      long sum = 0;
+      for (ObjectName one : all) {
+        for (Attribute found : beans.getAttributes(one, attribute).asList()) {
+          sum += ((Number) found.getValue()).longValue();
+        }
+      }
+      return all.isEmpty() ? "" : String.valueOf(sum);
+    } catch (JMException | RuntimeException notYetOrGone) {
+      return "";
+    }
+  }
+
+  /**
+   * A broker waits five minutes for a controller to take its partitions, also when all stop at
+   * once. Interrupted, it closes its logs in order; killed, it would have to check them.
+   */
+  private static void giveUpHandOver() throws InterruptedException, JMException {
+    Thread.sleep(HAND_OVER_MS);
+    if (value("kafka.server/KafkaServer/BrokerState/Value").equals(STOPPING)) {
+      Thread.getAllStackTraces()
+          .forEach((thread, stack) -> {
+            if (thread.getName().equals("kafka-shutdown-hook")
+                && Arrays.toString(stack).contains("CompletableFuture.timedGet")) {
+              thread.interrupt();
+            }
+          });
+    }
+  }
+
+  private interface Work {
+    void run() throws IOException, InterruptedException, JMException;
+  }
+
+  private static void background(Work work) {
+    var thread =
+        new Thread(
+            () -> {
+              try {
+                work.run();
+              } catch (IOException | InterruptedException | JMException e) {
+                System.err.println("UPM's launcher: " + e);
+              }
+            },
+            "upm-launcher");
+    thread.setDaemon(true);
+    thread.start();
+  }
+}

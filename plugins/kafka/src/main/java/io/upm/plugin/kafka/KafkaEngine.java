@@ -1,0 +1,127 @@
+package io.upm.plugin.kafka;
+
+import io.upm.spi.engine.Account;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineSeries;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Mode;
+import io.upm.spi.engine.Port;
+import io.upm.spi.engine.Volume;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** What Kafka is to UPM. */
+public final class KafkaEngine {
+  public static final String KIND = "KafkaCluster";
+  public static final String COMBINED = "combined";
+  public static final String CONTROLLERS = "controller";
+  public static final String BROKERS = "broker";
+  public static final List<String> CLUSTERED = List.of(COMBINED, CONTROLLERS, BROKERS);
+
+  /** Variable of a set of brokers, with the name of their controllers' UnitSet. */
+  public static final String CONTROLLERS_SET = "KAFKA_CONTROLLERS";
+
+  /** Ids of nodes that are only controllers begin here; a broker's is its unit's number. */
+  public static final int FIRST_CONTROLLER = 9000;
+
+  public static final Port CLIENT = new Port("kafka", 9092, true);
+  public static final Port TLS = new Port("kafka-tls", 9093, true);
+  public static final Port OUTSIDE = new Port("outside", 9094, true);
+  public static final Port OUTSIDE_TLS = new Port("outside-tls", 9095, true);
+
+  /** This and the next keep their numbers, as nodes that nobody has told yet ask there. */
+  public static final Port REPLICATION = new Port("replication", 9091, false);
+
+  public static final Port CONTROLLER = new Port("controller", 9090, false);
+
+  public static final Account ADMIN =
+      new Account("admin", "ADM_USER", "admin", true, "For people and tools; no ACL holds for it.");
+  public static final Account NODE =
+      new Account(
+          "node",
+          "REPL_USER",
+          "replication",
+          true,
+          "Nodes and UPM log in at nodes with its password.");
+
+  /** Apache's own image has musl, on which the agent doesn't run. */
+  private static final String IMAGE = "quay.io/strimzi/kafka:latest-kafka-{version}";
+
+  public static final EngineDescriptor DESCRIPTOR =
+      EngineDescriptor.of("kafka", "Kafka")
+          // 3.9.0 doesn't run on the Java of later images, and earlier ones can't change their
+          // voters.
+          .series(EngineSeries.of("3.9", "3.9.1", "3.10", IMAGE))
+          .series(EngineSeries.of("4.x", "4.0", "5.0", IMAGE))
+          .port(CLIENT)
+          .port(TLS)
+          .port(OUTSIDE)
+          .port(OUTSIDE_TLS)
+          .port(REPLICATION)
+          .port(CONTROLLER)
+          .volume(new Volume("data", Volume.Purpose.DATA, true))
+          .volume(new Volume("disk2", Volume.Purpose.LOG, false))
+          .volume(new Volume("disk3", Volume.Purpose.LOG, false))
+          .volume(new Volume("disk4", Volume.Purpose.LOG, false))
+          .account(ADMIN)
+          .account(NODE)
+          .mode(
+              new Mode("standalone", 1, "", "One node, which can become a combined cluster later."))
+          .mode(
+              new Mode(COMBINED, 1, KIND, "Each unit is a broker and a controller; up to 5 vote."))
+          .mode(new Mode(CONTROLLERS, 1, KIND, "Controllers for a set of brokers; up to 5 vote."))
+          .mode(
+              new Mode(
+                  BROKERS, 1, KIND, "Brokers of the controllers that KAFKA_CONTROLLERS names."))
+          .userId(1000)
+          .minimum(new Limits(768L << 20, 100))
+          .build();
+
+  private KafkaEngine() {}
+
+  /** Its {@code node.id}. */
+  public static int id(String mode, int ordinal) {
+    return mode.equals(CONTROLLERS) ? FIRST_CONTROLLER + ordinal : ordinal;
+  }
+
+  public static int id(Instance instance) {
+    return id(instance.mode(), instance.identity().ordinal());
+  }
+
+  /** One of {@link #CLUSTERED}: a node on its own is a combined one. */
+  public static String roles(Instance instance) {
+    return CLUSTERED.contains(instance.mode()) ? instance.mode() : COMBINED;
+  }
+
+  public static boolean isBroker(Instance instance) {
+    return !instance.mode().equals(CONTROLLERS);
+  }
+
+  /** Where UPM and other nodes reach a node of that mode. */
+  public static int nodePort(String mode) {
+    return (mode.equals(CONTROLLERS) ? CONTROLLER : REPLICATION).number();
+  }
+
+  /**
+   * Hosts that are asked for the leader. One of the first three units is in every majority, as at
+   * most five vote; and they are the same at any size of the set.
+   */
+  public static List<String> controllers(Instance instance) {
+    Instance.Identity self = instance.identity();
+    String set =
+        instance.mode().equals(BROKERS)
+            ? instance.settings().getOrDefault(CONTROLLERS_SET, "").strip()
+            : self.set();
+    String domain = self.host().replaceFirst("^[^.]*\\.[^.]*", "");
+    return IntStream.range(0, 3)
+        .mapToObj(at ->
+            instance.peers().stream()
+                .filter(peer -> peer.unit().equals(set + "-" + at))
+                .map(Peer::host)
+                .findFirst()
+                .orElse(set + "-" + at + "." + set + "-headless-svc" + domain))
+        .toList();
+  }
+}

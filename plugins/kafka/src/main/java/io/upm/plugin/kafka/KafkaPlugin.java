@@ -1,0 +1,70 @@
+package io.upm.plugin.kafka;
+
+import io.upm.plugin.kafka.action.ApplyKafkaUser;
+import io.upm.plugin.kafka.action.ApplyTopic;
+import io.upm.plugin.kafka.action.DropKafkaUser;
+import io.upm.plugin.kafka.action.DropTopic;
+import io.upm.plugin.kafka.action.PlaceNode;
+import io.upm.plugin.kafka.cluster.KafkaCluster;
+import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.engine.KafkaLifecycle;
+import io.upm.spi.EnginePlugin;
+import io.upm.spi.RuntimeContext;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.topology.TopologyManager;
+import java.util.List;
+import java.util.Optional;
+
+/** Kafka 3.9 and 4. */
+public final class KafkaPlugin implements EnginePlugin {
+  @Override
+  public EngineDescriptor descriptor() {
+    return KafkaEngine.DESCRIPTOR;
+  }
+
+  @Override
+  public ParameterCatalog parameters(EngineVersion version) {
+    return KafkaSettings.PARAMETERS;
+  }
+
+  @Override
+  public Optional<String> insteadOfParameter(String name, EngineVersion version) {
+    return KafkaSettings.insteadOf(name);
+  }
+
+  @Override
+  public boolean membersVote(String mode) {
+    return KafkaEngine.CLUSTERED.contains(mode);
+  }
+
+  @Override
+  public ConfigRenderer config() {
+    return new KafkaSettings();
+  }
+
+  @Override
+  public EngineLifecycle lifecycle(AgentContext context) {
+    return new KafkaLifecycle(context);
+  }
+
+  @Override
+  public List<AgentAction<?>> actions(AgentContext context) {
+    return List.of(
+        new PlaceNode(),
+        new ApplyTopic(),
+        new DropTopic(),
+        new ApplyKafkaUser(),
+        new DropKafkaUser());
+  }
+
+  @Override
+  public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
+    return List.of(new KafkaCluster());
+  }
+}

@@ -1,0 +1,118 @@
+package io.upm.plugin.kafka.action;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.ScramUsers;
+import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.plugin.kit.action.DeclaredUsers;
+import io.upm.spi.Password;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.ProvisionDescriptor;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a user its password, its rights and its quotas. */
+public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.DeclaredClient> {
+  private static final String RESOURCE =
+      "cluster:|(group|transactionalId):[^\\s]+|[A-Za-z0-9._-]+\\*?|\\*";
+  private static final String RESOURCE_WORDS =
+      "a topic, group:NAME, transactionalId:NAME or cluster:, where a name may end with *";
+  private static final String RATE = " *[1-9][0-9]{0,14} *[KMG]?i?B? *";
+  private static final String RATE_WORDS = "a whole number above 0, which may end with K, M or G";
+
+  /** Parameters of the action. */
+  public record DeclaredClient(
+      @JsonPropertyDescription("User name.")
+          @NotNull
+          @Pattern(regexp = ScramUsers.NAME, message = ScramUsers.NAME_WORDS)
+          String name,
+      @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
+      @JsonPropertyDescription(
+              "All that the user may do from any host; what else it may is taken away.")
+          List<TopicGrant> grants,
+      @JsonPropertyDescription("Its quotas on each broker; those that are left out are taken away.")
+          @Nullable ClientQuotas options,
+      @JsonPropertyDescription("Of no effect: Kafka keeps one password.")
+          @Nullable Boolean discardFormer) {}
+
+  /** What a user may do with one resource, or with all whose names begin alike. */
+  public record TopicGrant(
+      @JsonPropertyDescription(
+              "A topic, group:NAME, transactionalId:NAME or cluster:. A name may end with *.")
+          @NotNull
+          @Pattern(regexp = RESOURCE, message = RESOURCE_WORDS)
+          String database,
+      @JsonPropertyDescription("Kafka's operations.") @NotEmpty List<Operation> privileges) {}
+
+  /** Those of Kafka's that clients have a use for. */
+  public enum Operation {
+    ALL,
+    READ,
+    WRITE,
+    CREATE,
+    DELETE,
+    ALTER,
+    DESCRIBE,
+    DESCRIBE_CONFIGS,
+    ALTER_CONFIGS,
+    IDEMPOTENT_WRITE
+  }
+
+  /** What only Kafka has. */
+  public record ClientQuotas(
+      @JsonPropertyDescription("Bytes a second that it may write.")
+          @Pattern(regexp = RATE, message = RATE_WORDS)
+          @Nullable String producerByteRate,
+      @JsonPropertyDescription("Bytes a second that it may read.")
+          @Pattern(regexp = RATE, message = RATE_WORDS)
+          @Nullable String consumerByteRate,
+      @JsonPropertyDescription("Percent of one thread's time that its requests may take.")
+          @Pattern(regexp = RATE, message = RATE_WORDS)
+          @Nullable String requestPercentage,
+      @JsonPropertyDescription("Partitions a second that it may create or delete.")
+          @Pattern(regexp = RATE, message = RATE_WORDS)
+          @Nullable String controllerMutationRate) {
+    static final ClientQuotas NONE = new ClientQuotas(null, null, null, null);
+  }
+
+  @Override
+  public String description() {
+    return "Creates a declared user, or sets their password, ACLs and quotas.";
+  }
+
+  @Override
+  public ActionDescriptor<DeclaredClient> descriptor() {
+    return new ActionDescriptor<>(
+        "apply-user", DeclaredClient.class, false, ActionDescriptor.Engine.RUNNING, false);
+  }
+
+  @Override
+  public Optional<ProvisionDescriptor> provision() {
+    return Optional.of(
+        new ProvisionDescriptor(ProvisionDescriptor.Subject.USER, DropKafkaUser.NAME));
+  }
+
+  @Override
+  public ActionResult run(DeclaredClient wanted, ActionContext context) {
+    DeclaredUsers.refuseOwn(wanted.name(), KafkaEngine.DESCRIPTOR, context.instance());
+    Password password = DeclaredUsers.password(wanted.passwordKey(), context);
+    try (KafkaWire wire = LocalNode.of(context).connect()) {
+      var rights = new UserRights(wire, wanted.name());
+      rights.grant(wanted.grants());
+      rights.limit(Objects.requireNonNullElse(wanted.options(), ClientQuotas.NONE));
+      ScramUsers.set(wire, wanted.name(), password);
+    }
+    return new ActionResult("user %s is as declared".formatted(wanted.name()), Map.of());
+  }
+}

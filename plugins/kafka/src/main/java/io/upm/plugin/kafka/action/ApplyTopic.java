@@ -1,0 +1,136 @@
+package io.upm.plugin.kafka.action;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.ProvisionDescriptor;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
+
+/** Makes a topic, or gives one its declared partitions and settings. Other settings stay. */
+public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
+  static final String NAME = "(_?[A-Za-z0-9.-][A-Za-z0-9._-]{0,247})";
+  static final String NAME_WORDS =
+      "up to 248 letters, digits, dots, dashes and underscores, and not two underscores first";
+
+  private static final int DEFAULT = -1;
+
+  /** Parameters of the action. */
+  public record DeclaredTopic(
+      @JsonPropertyDescription("Name of the topic.")
+          @NotNull
+          @Pattern(regexp = NAME, message = NAME_WORDS)
+          String name,
+      @JsonPropertyDescription(
+              "Any of partitions, replicas, and Kafka's settings of a topic, such as retention.ms.")
+          Map<String, String> options) {}
+
+  @Override
+  public String description() {
+    return "Creates a declared topic, or gives it more partitions and its settings.";
+  }
+
+  @Override
+  public ActionDescriptor<DeclaredTopic> descriptor() {
+    return new ActionDescriptor<>(
+        "apply-database", DeclaredTopic.class, false, ActionDescriptor.Engine.RUNNING, false);
+  }
+
+  @Override
+  public Optional<ProvisionDescriptor> provision() {
+    return Optional.of(
+        new ProvisionDescriptor(ProvisionDescriptor.Subject.DATABASE, DropTopic.NAME));
+  }
+
+  @Override
+  public ActionResult run(DeclaredTopic wanted, ActionContext context) {
+    var settings = new TreeMap<String, String>();
+    wanted
+        .options()
+        .forEach((name, value) ->
+            settings.put(name.strip().toLowerCase(Locale.ROOT).replace('_', '.'), value.strip()));
+    int partitions = number(settings, "partitions");
+    int replicas = number(settings, "replicas");
+    try (KafkaWire wire = LocalNode.of(context).connect()) {
+      List<PartitionState> present =
+          PartitionState.read(wire, one -> one.topic().equals(wanted.name()));
+      if (present.isEmpty()) {
+        create(
+            wire,
+            new CreatableTopic()
+                .setName(wanted.name())
+                .setNumPartitions(partitions)
+                .setReplicationFactor((short) replicas),
+            settings);
+        return new ActionResult("topic %s is created".formatted(wanted.name()), Map.of());
+      }
+      require(
+          partitions == DEFAULT || partitions >= present.size(),
+          "partitions",
+          partitions,
+          "at least the %s that the topic has, as Kafka takes none away".formatted(present.size()));
+      int copies = present.stream().mapToInt(one -> one.target().size()).min().orElseThrow();
+      require(
+          replicas <= copies,
+          "replicas",
+          replicas,
+          "the %s that the topic has, until spec.rebalance.leastReplicas of its KafkaCluster has given it more"
+              .formatted(copies));
+      DynamicConfigs.alter(wire, wanted.name(), settings);
+      if (partitions > present.size()) {
+        var request = new CreatePartitionsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+        request
+            .topics()
+            .add(
+                new CreatePartitionsTopic()
+                    .setName(wanted.name())
+                    .setCount(partitions)
+                    .setAssignments(null));
+        wire.ask(request);
+      }
+      return new ActionResult("topic %s is as declared".formatted(wanted.name()), Map.of());
+    }
+  }
+
+  private static void create(KafkaWire wire, CreatableTopic topic, Map<String, String> settings) {
+    settings.values().removeIf(String::isEmpty);
+    settings.forEach((name, value) ->
+        topic.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
+    var request = new CreateTopicsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+    request.topics().add(topic);
+    wire.ask(request);
+  }
+
+  /** Takes it out of the settings. */
+  private static int number(Map<String, String> settings, String name) {
+    String text = Objects.requireNonNullElse(settings.remove(name), "");
+    require(text.matches("|[1-9]\\d{0,3}"), name, text, "a whole number from 1 to 9999");
+    return text.isEmpty() ? DEFAULT : Integer.parseInt(text);
+  }
+
+  private static void require(boolean holds, String option, Object value, String allowed) {
+    if (!holds) {
+      throw PluginException.user(
+          new Problem("spec.options." + option, value.toString(), allowed).sentence());
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.upm.plugin.kafka.action;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.NodeStart;
+import io.upm.plugin.kafka.engine.NodeVolumes;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives a stopped node its cluster and its place, as the topology has decided. */
+public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
+  public static final String NAME = "place";
+
+  private static final String ID = "[A-Za-z0-9_-]{22}";
+
+  /** Parameters of the action. */
+  public record Placing(
+      @JsonPropertyDescription(
+              "State of the volume that this was decided for; the topology gives it.")
+          @NotNull
+          @Pattern(regexp = ID)
+          String token,
+      @JsonPropertyDescription("Id of the cluster; the same as token for its founder.")
+          @NotNull
+          @Pattern(regexp = ID)
+          String cluster,
+      @JsonPropertyDescription(
+              "Rack, outside host and its two ports, with commas between; or retired.")
+          @NotNull
+          @Pattern(regexp = NodePlace.TEXT)
+          String place) {}
+
+  @Override
+  public String description() {
+    return "Makes the unit a node of its cluster, or gives it another address. The topology does this by itself.";
+  }
+
+  @Override
+  public ActionDescriptor<Placing> descriptor() {
+    return new ActionDescriptor<>(
+        NAME, Placing.class, false, ActionDescriptor.Engine.STOPPED, false);
+  }
+
+  @Override
+  public ActionResult run(Placing wanted, ActionContext context) {
+    var volumes = new NodeVolumes(context.instance());
+    Optional<NodeNote> note =
+        volumes
+            .note()
+            .filter(one -> one.token().equals(wanted.token()))
+            .filter(one -> one.cluster().isEmpty() || one.cluster().equals(wanted.cluster()));
+    note.ifPresent(one ->
+        volumes.place(
+            one,
+            wanted.cluster(),
+            wanted.place(),
+            new NodeStart(context.instance(), context.accounts(), context.processes())));
+    return new ActionResult(
+        note.isPresent()
+            ? "it is of cluster " + wanted.cluster()
+            : "the volume has changed since, and is left as it is",
+        Map.of());
+  }
+}

@@ -1,0 +1,87 @@
+package io.upm.plugin.kafka.client;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Settings that the cluster keeps: of topics, of one broker, and the defaults of all brokers. */
+public final class DynamicConfigs {
+  /** Stands where a topic's name does, for the defaults of all brokers. */
+  public static final String ALL_BROKERS = "";
+
+  private static final byte SET = 0;
+  private static final byte DELETE = 1;
+  private static final byte FROM_TOPIC = 1;
+
+  /**
+   * @param inherited whether a topic has it from the brokers
+   */
+  public record Value(String text, boolean inherited) {}
+
+  private DynamicConfigs() {}
+
+  /** These settings, by topic and name; without those that have no value. */
+  public static Map<String, Map<String, Value>> read(
+      KafkaWire wire, Collection<String> topics, Collection<String> names) {
+    var request = new DescribeConfigsRequestData();
+    topics.forEach(topic ->
+        request
+            .resources()
+            .add(
+                new DescribeConfigsResource()
+                    .setResourceType(type(topic))
+                    .setResourceName(topic)
+                    .setConfigurationKeys(List.copyOf(names))));
+    DescribeConfigsResponseData answer = wire.ask(request, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    var found = new HashMap<String, Map<String, Value>>();
+    for (var result : answer.results()) {
+      var values = new HashMap<String, Value>();
+      boolean ofTopic = !result.resourceName().equals(ALL_BROKERS);
+      result.configs().stream()
+          .filter(one -> one.value() != null)
+          .forEach(one ->
+              values.put(
+                  one.name(), new Value(one.value(), ofTopic && one.configSource() != FROM_TOPIC)));
+      found.put(result.resourceName(), values);
+    }
+    return found;
+  }
+
+  /** All of them or none; an empty value takes a setting away. */
+  public static void alter(KafkaWire wire, String topic, Map<String, String> values) {
+    alter(wire, type(topic), topic, values);
+  }
+
+  public static void alterBroker(KafkaWire wire, int id, Map<String, String> values) {
+    alter(wire, type(ALL_BROKERS), String.valueOf(id), values);
+  }
+
+  private static void alter(KafkaWire wire, byte type, String name, Map<String, String> values) {
+    var resource = new AlterConfigsResource().setResourceType(type).setResourceName(name);
+    values.forEach((key, value) ->
+        resource
+            .configs()
+            .add(
+                new AlterableConfig()
+                    .setName(key)
+                    .setValue(value)
+                    .setConfigOperation(value.isEmpty() ? DELETE : SET)));
+    var request = new IncrementalAlterConfigsRequestData();
+    request.resources().add(resource);
+    wire.ask(request);
+  }
+
+  private static byte type(String topic) {
+    return (topic.equals(ALL_BROKERS) ? ConfigResource.Type.BROKER : ConfigResource.Type.TOPIC)
+        .id();
+  }
+}

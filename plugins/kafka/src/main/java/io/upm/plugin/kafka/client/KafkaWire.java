@@ -1,0 +1,160 @@
+package io.upm.plugin.kafka.client;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.regex.Matcher;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
+
+/**
+ * A connection to one node, with one deadline for all that is asked on it. Kafka's own admin client
+ * asks any node that it likes, on threads of its own, and leaves a security provider behind that
+ * keeps the plugin loaded. Requests are those of 3.9, which later series understand.
+ */
+public final class KafkaWire implements AutoCloseable {
+  /** How long a node waits for the controller. */
+  public static final int TIMEOUT_MS = 10_000;
+
+  private static final int LARGEST_ANSWER = 16 << 20;
+  private static final java.util.regex.Pattern WORDS =
+      java.util.regex.Pattern.compile("errorMessage='(.+?)'[,)]");
+
+  private final Socket socket = new Socket();
+  private final String host;
+  private final long deadline;
+  private int asked;
+
+  private KafkaWire(String host, Duration limit) {
+    this.host = host;
+    this.deadline = System.nanoTime() + limit.toNanos();
+  }
+
+  /** Connects, and logs in as a node. */
+  public static KafkaWire open(String host, int port, Password password, Duration limit) {
+    var wire = new KafkaWire(host, limit);
+    try {
+      wire.socket.setTcpNoDelay(true);
+      wire.socket.connect(new InetSocketAddress(host, port), wire.left());
+      wire.logIn(NodeLogin.of(password));
+      return wire;
+    } catch (IOException | GeneralSecurityException | PluginException e) {
+      wire.close();
+      throw e instanceof PluginException told ? told : wire.silent(e);
+    }
+  }
+
+  /** Whether that is why {@link #open} failed. */
+  public static boolean isWrongPassword(PluginException failure) {
+    return failure.getCause() instanceof SaslAuthenticationException;
+  }
+
+  private void logIn(NodeLogin login) throws IOException, GeneralSecurityException {
+    ask(new SaslHandshakeRequestData().setMechanism(ScramMechanism.SCRAM_SHA_512.mechanismName()));
+    var client = new ScramSaslClient(ScramMechanism.SCRAM_SHA_512, login);
+    byte[] sent = client.evaluateChallenge(new byte[0]);
+    while (!client.isComplete()) {
+      SaslAuthenticateResponseData answer =
+          ask(new SaslAuthenticateRequestData().setAuthBytes(sent));
+      sent = client.evaluateChallenge(answer.authBytes());
+    }
+  }
+
+  /**
+   * The answer to a request.
+   *
+   * @param tolerated errors that are left to the caller
+   * @throws PluginException for any other, wherever in the answer it is
+   */
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+  public <A extends ApiMessage> A ask(ApiMessage request, Errors... tolerated) {
+    ApiKeys key = ApiKeys.forId(request.apiKey());
+    var header = new RequestHeader(key, key.latestVersion(false), "upm", ++asked);
+    AbstractResponse answer =
+        AbstractResponse.parseResponse(
+            exchange(
+                RequestUtils.serialize(
+                    header.data(), header.headerVersion(), request, header.apiVersion())),
+            header);
+    for (Errors error : answer.errorCounts().keySet()) {
+      if (error != Errors.NONE && !List.of(tolerated).contains(error)) {
+        throw refusal(error, answer);
+      }
+    }
+    return (A) answer.data();
+  }
+
+  private ByteBuffer exchange(ByteBuffer request) {
+    try {
+      int length = request.remaining();
+      socket
+          .getOutputStream()
+          .write(ByteBuffer.allocate(4 + length).putInt(length).put(request).array());
+      socket.setSoTimeout(left());
+      var in = new DataInputStream(socket.getInputStream());
+      int size = in.readInt();
+      if (size < 0 || size > LARGEST_ANSWER) {
+        throw new IOException("an answer of %s bytes".formatted(size));
+      }
+      var answer = new byte[size];
+      in.readFully(answer);
+      return ByteBuffer.wrap(answer);
+    } catch (IOException e) {
+      throw silent(e);
+    }
+  }
+
+  /** Each kind of answer has its words in another place. */
+  private static PluginException refusal(Errors error, AbstractResponse answer) {
+    Matcher words = WORDS.matcher(answer.data().toString());
+    String sentence = "Kafka says: " + (words.find() ? words.group(1) : error.message());
+    boolean passes =
+        error.exception() instanceof RetriableException
+            || EnumSet.of(
+                    Errors.SASL_AUTHENTICATION_FAILED,
+                    Errors.INVALID_REPLICATION_FACTOR,
+                    Errors.REASSIGNMENT_IN_PROGRESS)
+                .contains(error);
+    return passes
+        ? PluginException.retryable(sentence, error.exception())
+        : PluginException.user(sentence);
+  }
+
+  private int left() throws IOException {
+    long millis = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
+    if (millis <= 0) {
+      throw new java.net.SocketTimeoutException("no answer in time");
+    }
+    return Math.toIntExact(millis);
+  }
+
+  private PluginException silent(Exception cause) {
+    return PluginException.retryable(
+        "%s can't be asked: %s".formatted(host, cause.getClass().getSimpleName()), cause);
+  }
+
+  @Override
+  public void close() {
+    FileWork.run("a connection can't be closed", socket::close);
+  }
+}

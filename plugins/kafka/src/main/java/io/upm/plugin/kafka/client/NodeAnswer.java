@@ -1,0 +1,50 @@
+package io.upm.plugin.kafka.client;
+
+import io.upm.spi.PluginException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
+
+/**
+ * What a node says of itself and of its cluster.
+ *
+ * @param live ids of the brokers that serve; of a controller, those of the controllers
+ * @param supported highest {@code metadata.version} that it understands
+ * @param finalized the one that the cluster uses
+ * @param quorum empty when it neither leads nor reaches the leader
+ */
+public record NodeAnswer(
+    String cluster, Set<Integer> live, int supported, int finalized, Optional<QuorumState> quorum) {
+  public static final String METADATA_VERSION = "metadata.version";
+
+  public static NodeAnswer read(KafkaWire wire, boolean broker) {
+    DescribeClusterResponseData cluster =
+        wire.ask(new DescribeClusterRequestData().setEndpointType((byte) (broker ? 1 : 2)));
+    ApiVersionsResponseData versions = versions(wire);
+    var finalized = versions.finalizedFeatures().find(METADATA_VERSION);
+    return new NodeAnswer(
+        cluster.clusterId(),
+        cluster.brokers().stream().map(DescribeClusterBroker::brokerId).collect(Collectors.toSet()),
+        versions.supportedFeatures().find(METADATA_VERSION).maxVersion(),
+        finalized == null ? 0 : finalized.maxVersionLevel(),
+        quorum(wire));
+  }
+
+  static ApiVersionsResponseData versions(KafkaWire wire) {
+    return wire.ask(
+        new ApiVersionsRequestData().setClientSoftwareName("upm").setClientSoftwareVersion("1"));
+  }
+
+  private static Optional<QuorumState> quorum(KafkaWire wire) {
+    try {
+      return Optional.of(QuorumState.read(wire));
+    } catch (PluginException e) {
+      return Optional.empty();
+    }
+  }
+}

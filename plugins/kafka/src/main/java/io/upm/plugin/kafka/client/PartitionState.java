@@ -1,0 +1,115 @@
+package io.upm.plugin.kafka.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition and its copies, by the ids of their brokers.
+ *
+ * @param leader negative when it has none
+ * @param replicas with those that come and go in a move; the first is the preferred leader
+ */
+public record PartitionState(
+    String topic,
+    int index,
+    int leader,
+    List<Integer> replicas,
+    List<Integer> inSync,
+    List<Integer> adding,
+    List<Integer> removing) {
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  /**
+   * Those that are wanted, at least as fresh as the controller had them when this began. Moves are
+   * listed before and after, as a partition in the middle of one seems to have more copies.
+   */
+  public static List<PartitionState> read(KafkaWire wire, Predicate<PartitionState> wanted) {
+    Map<String, OngoingPartitionReassignment> moves = moves(wire);
+    awaitMetadata(wire);
+    var found = new ArrayList<PartitionState>();
+    var request = new DescribeTopicPartitionsRequestData();
+    do {
+      DescribeTopicPartitionsResponseData page = wire.ask(request, Errors.LEADER_NOT_AVAILABLE);
+      page.topics()
+          .forEach(topic ->
+              topic.partitions().stream()
+                  .map(one ->
+                      new PartitionState(
+                          topic.name(),
+                          one.partitionIndex(),
+                          one.leaderId(),
+                          one.replicaNodes(),
+                          one.isrNodes(),
+                          List.of(),
+                          List.of()))
+                  .filter(wanted)
+                  .forEach(found::add));
+      var next = page.nextCursor();
+      request.setCursor(
+          next == null
+              ? null
+              : new DescribeTopicPartitionsRequestData.Cursor()
+                  .setTopicName(next.topicName())
+                  .setPartitionIndex(next.partitionIndex()));
+    } while (request.cursor() != null);
+    moves.putAll(moves(wire));
+    return found.stream().map(one -> one.in(moves.get(one.name()))).toList();
+  }
+
+  /** Until a broker has applied all that is committed now. It tells how far it is as an epoch. */
+  public static void awaitMetadata(KafkaWire wire) {
+    long committed = QuorumState.read(wire).committed();
+    while (NodeAnswer.versions(wire).finalizedFeaturesEpoch() < committed - 1) {
+      java.util.concurrent.locks.LockSupport.parkNanos(PAUSE.toNanos());
+    }
+  }
+
+  private static Map<String, OngoingPartitionReassignment> moves(KafkaWire wire) {
+    ListPartitionReassignmentsResponseData answer =
+        wire.ask(new ListPartitionReassignmentsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS));
+    var moves = new HashMap<String, OngoingPartitionReassignment>();
+    answer
+        .topics()
+        .forEach(topic ->
+            topic
+                .partitions()
+                .forEach(one -> moves.put(topic.name() + "-" + one.partitionIndex(), one)));
+    return moves;
+  }
+
+  private PartitionState in(@Nullable OngoingPartitionReassignment move) {
+    return move == null
+        ? this
+        : new PartitionState(
+            topic, index, leader, replicas, inSync, move.addingReplicas(), move.removingReplicas());
+  }
+
+  public String name() {
+    return topic + "-" + index;
+  }
+
+  public boolean moves() {
+    return !adding.isEmpty() || !removing.isEmpty();
+  }
+
+  /** Its copies when the move has ended. */
+  public List<Integer> target() {
+    return replicas.stream().filter(id -> !removing.contains(id)).toList();
+  }
+
+  /** Whether that broker has a copy that could be in sync, and isn't. */
+  public boolean isBehindOn(int id) {
+    return leader >= 0 && target().contains(id) && !inSync.contains(id) && !adding.contains(id);
+  }
+}

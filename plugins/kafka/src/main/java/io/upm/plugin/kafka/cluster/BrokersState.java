@@ -1,0 +1,88 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.PartitionState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Brokers and partitions, as one broker knows them that has all of the metadata.
+ *
+ * @param via name of that broker
+ * @param registered those that leave, and that the cluster still knows
+ * @param settings see {@link DynamicConfigs#read}
+ */
+public record BrokersState(
+    String via,
+    Set<Integer> live,
+    Set<Integer> registered,
+    List<PartitionState> partitions,
+    Map<String, Map<String, DynamicConfigs.Value>> settings) {
+  public static final String MIN_ISR = "min.insync.replicas";
+  public static final String THROTTLED = "follower.replication.throttled.replicas";
+  public static final String RATE = "follower.replication.throttled.rate";
+
+  static BrokersState read(KafkaWire wire, KafkaMember via, KafkaClusterSpec spec) {
+    List<PartitionState> partitions = PartitionState.read(wire, _ -> true);
+    List<String> topics =
+        Stream.concat(
+                Stream.of(DynamicConfigs.ALL_BROKERS),
+                partitions.stream().map(PartitionState::topic))
+            .distinct()
+            .toList();
+    var settings = DynamicConfigs.read(wire, topics, List.of(MIN_ISR, THROTTLED, RATE));
+    Set<Integer> registered =
+        spec.leaving().stream()
+            .map(spec::id)
+            .filter(id -> id == spec.id(via) || isRegistered(wire, spec.id(via), id))
+            .collect(Collectors.toSet());
+    return new BrokersState(
+        via.name(), NodeAnswer.read(wire, true).live(), registered, partitions, settings);
+  }
+
+  /** 3.9 lists no broker that is away, but says whether a topic could be put on it. */
+  private static boolean isRegistered(KafkaWire wire, int serving, int id) {
+    var topic =
+        new CreatableTopic()
+            .setName("__upm_never_made")
+            .setNumPartitions(-1)
+            .setReplicationFactor((short) -1);
+    topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(List.of(serving, id)));
+    var request =
+        new CreateTopicsRequestData().setValidateOnly(true).setTimeoutMs(KafkaWire.TIMEOUT_MS);
+    request.topics().add(topic);
+    CreateTopicsResponseData answer = wire.ask(request, Errors.INVALID_REPLICA_ASSIGNMENT);
+    return answer.topics().find(topic.name()).errorCode() == Errors.NONE.code();
+  }
+
+  /** What a topic has itself; empty where it inherits. */
+  String own(String topic, String name) {
+    return value(topic, name)
+        .filter(value -> !value.inherited())
+        .map(DynamicConfigs.Value::text)
+        .orElse("");
+  }
+
+  int minInSync(String topic) {
+    return value(topic, MIN_ISR).map(value -> Integer.parseInt(value.text())).orElse(1);
+  }
+
+  private Optional<DynamicConfigs.Value> value(String topic, String name) {
+    return Optional.ofNullable(settings.getOrDefault(topic, Map.of()).get(name));
+  }
+
+  Stream<PartitionState> on(int id) {
+    return partitions.stream().filter(one -> one.replicas().contains(id));
+  }
+}

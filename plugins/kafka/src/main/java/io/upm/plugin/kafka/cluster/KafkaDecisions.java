@@ -1,0 +1,173 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Step;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The next thing to do for a cluster. What can be done comes before what has to wait. Pure. */
+record KafkaDecisions(KafkaScene scene) {
+  private static final String UPGRADABLE = "upgradable";
+
+  Decision next() {
+    return change().or(this::upgrade).orElseGet(Decision.Nothing::new);
+  }
+
+  /** Empty when the nodes and partitions are as the spec wants them. */
+  Optional<Decision> change() {
+    var admission = new NodeAdmission(scene);
+    return admission
+        .identity()
+        .or(this::returned)
+        .or(this::source)
+        .or(() -> {
+          List<Decision> due =
+              Stream.of(
+                      new VoterChanges(scene).next().stream(),
+                      admission.joins(),
+                      scene.spec().all().stream().filter(scene::isMisplaced).map(this::restart),
+                      scene
+                          .brokers()
+                          .flatMap(state -> new PartitionMoves(scene, state).next())
+                          .stream(),
+                      scene.spec().leaving().stream()
+                          .filter(scene::holdsNothing)
+                          .flatMap(member -> release(member).stream()),
+                      unseen().stream())
+                  .flatMap(decisions -> decisions)
+                  .toList();
+          return due.stream().min(Comparator.comparing(Decision.WaitFor.class::isInstance));
+        });
+  }
+
+  /** A unit that is back may get partitions again, so it has to be released anew. */
+  private Optional<Decision> returned() {
+    Set<String> released = KafkaScene.RELEASED.in(scene.memory());
+    return scene.spec().members().stream()
+        .map(KafkaMember::name)
+        .filter(released::remove)
+        .findFirst()
+        .map(name ->
+            new Decision.Remember(
+                KafkaScene.RELEASED.into(scene.memory(), released), name + " is added again"));
+  }
+
+  /** Declared topics and users are applied there. It is the last that a scale-in removes. */
+  private Optional<Decision> source() {
+    return scene.spec().members().stream()
+        .filter(scene::isReady)
+        .map(KafkaMember::name)
+        .findFirst()
+        .filter(name -> !scene.memory().source().equals(Optional.of(name)))
+        .map(name ->
+            new Decision.Remember(
+                scene.memory().withSource(name), name + " is the first unit that is ready"));
+  }
+
+  private Decision restart(KafkaMember member) {
+    String why = scene.needed(member);
+    if (why.isEmpty() && scene.serves(member) && !scene.holdsNothing(member)) {
+      why =
+          scene.spec().members().stream()
+              .filter(other -> !other.equals(member) && !scene.isReady(other))
+              .findFirst()
+              .map(other -> other.name() + " isn't ready")
+              .orElse("");
+    }
+    return why.isEmpty()
+        ? new NodeAdmission(scene)
+            .place(
+                member,
+                scene.holdsNothing(member) && scene.spec().leaving().contains(member)
+                    ? "it holds nothing, and stops"
+                    : "it has another address or zone")
+        : Decision.WaitFor.forUser(
+            "%s can be restarted, for its address or zone".formatted(member.name()), why);
+  }
+
+  /** It has stopped by now, so no new topic can have put its only copy there. */
+  private Optional<Decision> release(KafkaMember member) {
+    Set<String> released = KafkaScene.RELEASED.in(scene.memory());
+    if (!released.add(member.name()) || scene.isMisplaced(member)) {
+      return Optional.empty();
+    }
+    int id = scene.spec().id(member);
+    if (scene.serves(member)) {
+      return Optional.of(
+          new Decision.WaitFor(
+              member.name() + " has stopped",
+              scene.look().now().plus(PartitionMoves.SOON),
+              "nothing to do"));
+    }
+    return Optional.of(
+        scene
+            .brokers()
+            .filter(state -> state.registered().contains(id))
+            .<Decision>map(state ->
+                new Decision.Perform(
+                    new Step(
+                        KafkaSteps.UNREGISTER,
+                        state.via(),
+                        Map.of("id", String.valueOf(id)),
+                        member.name() + " has left")))
+            .orElseGet(() ->
+                new Decision.Remember(
+                    KafkaScene.RELEASED.into(scene.memory(), released),
+                    member.name() + " holds nothing, and may go")));
+  }
+
+  private Optional<Decision> unseen() {
+    boolean seen =
+        scene.spec().hasBrokers() ? scene.brokers().isPresent() : scene.quorum().isPresent();
+    return seen
+        ? Optional.empty()
+        : Optional.of(
+            Decision.WaitFor.forUser(
+                "a node answers that reaches the leader of the controllers",
+                "see to the units that are not ready; a majority of the controllers has to run with its data"));
+  }
+
+  /** Last of all, and not at once: until then the former version can still read the metadata. */
+  private Optional<Decision> upgrade() {
+    List<NodeAnswer> answers =
+        scene.spec().members().stream()
+            .filter(scene::isReady)
+            .flatMap(member -> scene.answer(member).stream())
+            .toList();
+    int level = answers.stream().mapToInt(NodeAnswer::supported).min().orElse(0);
+    boolean due =
+        scene.spec().hasBrokers()
+            && answers.stream().allMatch(answer -> answer.finalized() < level);
+    Optional<String> since = scene.memory().fact(UPGRADABLE);
+    if (!due || answers.size() < scene.spec().members().size()) {
+      return since.map(_ ->
+          new Decision.Remember(
+              scene.memory().without(UPGRADABLE), "no upgrade of the metadata is due"));
+    }
+    if (since.isEmpty()) {
+      return Optional.of(
+          new Decision.Remember(
+              scene.memory().with(UPGRADABLE, scene.look().now().toString()),
+              "all brokers understand a later metadata.version"));
+    }
+    Instant until = Instant.parse(since.get()).plusSeconds(scene.spec().upgradeHoldSeconds());
+    return Optional.of(
+        scene.look().now().isBefore(until)
+            ? new Decision.WaitFor(
+                "the new version has proven itself; then metadata.version is raised, and there is no way back",
+                until,
+                "set spec.upgradeHoldSeconds for another time")
+            : new Decision.Perform(
+                new Step(
+                    KafkaSteps.UPGRADE,
+                    scene.brokers().orElseThrow().via(),
+                    Map.of("level", String.valueOf(level)),
+                    "all brokers run the new version")));
+  }
+}

@@ -1,0 +1,63 @@
+package io.upm.plugin.kafka.cluster;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kit.topology.Participant;
+import io.upm.spi.engine.Port;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Outside;
+import io.upm.spi.topology.SetView;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import java.util.Optional;
+
+/** A Unit in a {@code KafkaCluster}. */
+public record KafkaMember(
+    @JsonPropertyDescription("Name of the Unit.") @NotBlank String name,
+    @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
+    @JsonPropertyDescription("Port for clients.") @Min(1) @Max(65535) int port,
+    @JsonPropertyDescription("Zone of its node, which is its rack.")
+        @Pattern(regexp = "[A-Za-z0-9._-]*")
+        Optional<String> zone,
+    @JsonPropertyDescription("Where clients outside of Kubernetes reach it.")
+        Optional<OutsidePorts> outside,
+    @JsonPropertyDescription("Whether its Pod is on no node, so that those two aren't known.")
+        @JsonProperty(defaultValue = "false")
+        boolean unscheduled)
+    implements Participant {
+
+  /** A load balancer, or a node. */
+  public record OutsidePorts(
+      @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
+      @JsonPropertyDescription("Port without TLS.") @Min(1) @Max(65535) int port,
+      @JsonPropertyDescription("Port with TLS.") @Min(1) @Max(65535) int tlsPort) {}
+
+  static KafkaMember of(Endpoint unit, SetView set) {
+    Optional<String> zone = Optional.ofNullable(set.zones().get(unit.name()));
+    return new KafkaMember(
+        unit.name(),
+        unit.host(),
+        unit.port(),
+        zone.filter(name -> !name.isEmpty()),
+        Optional.ofNullable(set.outside().get(unit.name()))
+            .map(at ->
+                new OutsidePorts(
+                    at.host(), port(at, KafkaEngine.OUTSIDE), port(at, KafkaEngine.OUTSIDE_TLS))),
+        zone.isEmpty());
+  }
+
+  private static int port(Outside at, Port port) {
+    return at.ports().getOrDefault(port.name(), port.number());
+  }
+
+  NodePlace place() {
+    String rack = zone.orElse("");
+    return outside
+        .map(at -> new NodePlace(rack, at.host(), at.port(), at.tlsPort()))
+        .orElse(new NodePlace(rack, "", 0, 0));
+  }
+}

@@ -1,0 +1,147 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What users are told of a cluster, and the host of who can be spared. Pure. */
+record KafkaReport(KafkaScene scene) {
+  static final List<String> ROLES =
+      List.of("ActiveController", "Voter", "Observer", "Broker", "None");
+
+  TopologyReport report() {
+    List<NodeReport> nodes = scene.spec().all().stream().map(this::node).toList();
+    Optional<String> missing =
+        new KafkaDecisions(scene)
+            .change()
+            .map(decision ->
+                switch (decision) {
+                  case Decision.WaitFor wait -> "it waits until " + wait.predicate();
+                  case Decision.Perform(Step step) -> step.reason();
+                  case Decision.Call call -> call.node() + ": " + call.reason();
+                  default -> "it is being changed";
+                })
+            .or(() ->
+                nodes.stream()
+                    .filter(node -> !node.ready())
+                    .map(node -> node.name() + ": " + node.problem())
+                    .findFirst())
+            .or(this::leaderless);
+    return new TopologyReport(nodes, missing.isEmpty(), missing.orElseGet(this::well));
+  }
+
+  private Optional<String> leaderless() {
+    List<String> names =
+        scene.brokers().stream()
+            .flatMap(state -> state.partitions().stream())
+            .filter(one -> one.leader() < 0)
+            .map(PartitionState::name)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(KafkaScene.some(names) + " has no leader");
+  }
+
+  private String well() {
+    int voters = scene.quorum().orElseThrow().voters().size();
+    return scene
+            .brokers()
+            .map(state ->
+                "%s brokers serve, and all copies are in sync; ".formatted(state.live().size()))
+            .orElse("")
+        + "%s controllers vote, and %s of them may fail".formatted(voters, (voters - 1) / 2);
+  }
+
+  private NodeReport node(KafkaMember member) {
+    String problem = problem(member);
+    boolean routed =
+        scene.spec().hasBrokers()
+            && scene.answer(member).isPresent()
+            && !scene.isStranger(member)
+            && !scene.spec().leaving().contains(member);
+    // This topology's own restart and one of the host's must not meet.
+    String needed =
+        scene.spec().members().stream()
+            .filter(other ->
+                !other.equals(member)
+                    && scene.isMisplaced(other)
+                    && scene.serves(member)
+                    && scene.needed(other).isEmpty()
+                    && scene.isReady(member))
+            .findFirst()
+            .map(other -> other.name() + " is restarted first, for its address or zone")
+            .orElseGet(() -> scene.needed(member));
+    Map<String, Object> details =
+        Map.of(
+            "id",
+            scene.spec().id(member),
+            "partitions",
+            scene.partitions(member).count(),
+            NodeReport.NEEDED,
+            needed);
+    return new NodeReport(
+        member.name(),
+        role(member),
+        problem.isEmpty(),
+        problem,
+        OptionalLong.empty(),
+        "",
+        Optional.of(NodeReport.Route.READWRITE).filter(_ -> routed),
+        details);
+  }
+
+  private String role(KafkaMember member) {
+    if (scene.answer(member).isEmpty() || scene.quorum().isEmpty()) {
+      return "None";
+    }
+    if (scene.votes(member)) {
+      return scene.quorum().orElseThrow().leader() == scene.spec().id(member)
+          ? "ActiveController"
+          : "Voter";
+    }
+    return scene.spec().hasBrokers() ? "Broker" : "Observer";
+  }
+
+  private String problem(KafkaMember member) {
+    if (scene.spec().leaving().contains(member)) {
+      return "it leaves";
+    }
+    if (scene.isStranger(member)) {
+      return "its data are of another cluster or mode";
+    }
+    if (!scene.isReady(member)) {
+      return scene
+          .agent(member)
+          .map(Health::reason)
+          .filter(reason -> !reason.isEmpty())
+          .orElse("its agent tells of no server");
+    }
+    if (scene.answer(member).isEmpty()) {
+      return "unknown: "
+          + Optional.ofNullable(scene.look().answers().get(member.name()))
+              .map(Reading::why)
+              .orElse("");
+    }
+    if (scene.quorum().isEmpty() || (scene.spec().hasBrokers() && !scene.serves(member))) {
+      return "no controller says that it serves";
+    }
+    List<String> behind =
+        scene
+            .partitions(member)
+            .filter(one -> one.isBehindOn(scene.spec().id(member)))
+            .map(PartitionState::name)
+            .toList();
+    if (!behind.isEmpty()) {
+      return "it is behind in " + KafkaScene.some(behind);
+    }
+    return scene.voters().contains(member) && !scene.votes(member) ? "it has no vote yet" : "";
+  }
+}

@@ -1,0 +1,168 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.client.QuorumState;
+import io.upm.plugin.kafka.engine.KafkaLifecycle;
+import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kit.topology.NamesFact;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Reading;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A spec, a look and the memory together. Pure. */
+record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
+  static final String CLUSTER = "cluster";
+
+  /** Units whose Pods may go. */
+  static final NamesFact RELEASED = new NamesFact("released");
+
+  private static final int MOST_VOTERS = 5;
+  private static final int NAMED = 3;
+
+  /** Some names for a sentence, and how many more there are. */
+  static String some(List<String> names) {
+    String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
+    return names.size() > NAMED ? "%s and %s more".formatted(first, names.size() - NAMED) : first;
+  }
+
+  String cluster() {
+    return memory.fact(CLUSTER).orElse("");
+  }
+
+  Optional<Health> agent(KafkaMember member) {
+    return Optional.ofNullable(look.agents().get(member.name()));
+  }
+
+  Optional<NodeNote> note(KafkaMember member) {
+    return agent(member).map(health -> health.facts().get(NodeNote.FACT)).map(NodeNote::parse);
+  }
+
+  Optional<NodeAnswer> answer(KafkaMember member) {
+    return Optional.ofNullable(look.answers().get(member.name())).flatMap(Reading::value);
+  }
+
+  boolean isReady(KafkaMember member) {
+    return agent(member).filter(Health::ready).isPresent();
+  }
+
+  /** Ids of the cluster that a unit says it is of. */
+  Stream<String> clusters(KafkaMember member) {
+    return Stream.concat(
+            note(member).map(NodeNote::cluster).stream(),
+            answer(member).map(NodeAnswer::cluster).stream())
+        .filter(id -> !id.isEmpty());
+  }
+
+  /** Whether its data are another cluster's, or were made for other roles. */
+  boolean isStranger(KafkaMember member) {
+    return (!cluster().isEmpty() && clusters(member).anyMatch(id -> !id.equals(cluster())))
+        || note(member)
+            .filter(note -> !note.directory().isEmpty() && !note.roles().equals(spec.roles()))
+            .isPresent();
+  }
+
+  /** With a stranger it isn't known whose answer that was. */
+  Optional<QuorumState> quorum() {
+    return look.quorum()
+        .filter(_ -> !cluster().isEmpty() && spec.all().stream().noneMatch(this::isStranger));
+  }
+
+  Optional<BrokersState> brokers() {
+    return quorum().flatMap(_ -> look.brokers());
+  }
+
+  /** An even number outlives no more than one less would. */
+  List<KafkaMember> voters() {
+    int most = Math.min(MOST_VOTERS, spec.members().size());
+    return spec.hasControllers() ? spec.members().subList(0, most - (most + 1) % 2) : List.of();
+  }
+
+  boolean votes(KafkaMember member) {
+    return spec.hasControllers()
+        && quorum().flatMap(quorum -> quorum.voter(spec.id(member))).isPresent();
+  }
+
+  boolean serves(KafkaMember member) {
+    return brokers().filter(state -> state.live().contains(spec.id(member))).isPresent();
+  }
+
+  Stream<PartitionState> partitions(KafkaMember member) {
+    return brokers().stream().flatMap(state -> state.on(spec.id(member)));
+  }
+
+  boolean holdsNothing(KafkaMember member) {
+    boolean known = spec.hasBrokers() ? brokers().isPresent() : quorum().isPresent();
+    return known && !votes(member) && partitions(member).findAny().isEmpty();
+  }
+
+  /** As its note should have it; empty while that isn't known. */
+  Optional<String> place(KafkaMember member) {
+    if (!spec.hasBrokers()) {
+      return Optional.of(NodePlace.NOWHERE.text());
+    }
+    if (!spec.leaving().contains(member)) {
+      return Optional.of(member.place().text()).filter(_ -> !member.unscheduled());
+    }
+    return brokers().map(_ -> holdsNothing(member) ? NodePlace.RETIRED : member.place().text());
+  }
+
+  /** Whether it has to restart for its place. */
+  boolean isMisplaced(KafkaMember member) {
+    return note(member)
+        .filter(note ->
+            !note.blank() && place(member).filter(place -> !place.equals(note.place())).isPresent())
+        .isPresent();
+  }
+
+  /** Why the cluster can't do without it now; empty when it can, or has to anyway. */
+  String needed(KafkaMember member) {
+    if (agent(member)
+        .filter(health -> health.facts().containsKey(KafkaLifecycle.RECOVERS))
+        .isPresent()) {
+      return "it checks its logs, and would begin again";
+    }
+    if (spec.all().size() == 1) {
+      return "";
+    }
+    if (spec.hasBrokers() ? brokers().isEmpty() : quorum().isEmpty()) {
+      return isReady(member) ? "it isn't known what the others have" : "";
+    }
+    return serves(member) || !spec.hasBrokers()
+        ? neededByTopics(member).or(() -> neededByQuorum(member)).orElse("")
+        : "";
+  }
+
+  private Optional<String> neededByTopics(KafkaMember member) {
+    int id = spec.id(member);
+    List<String> tight =
+        partitions(member)
+            .filter(
+                one -> one.inSync().contains(id) && !spec.unguardedTopics().contains(one.topic()))
+            .filter(one ->
+                one.inSync().size()
+                    <= Math.min(
+                        one.replicas().size(), brokers().orElseThrow().minInSync(one.topic())))
+            .map(PartitionState::name)
+            .toList();
+    return tight.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("without it %s would have fewer copies in sync than min.insync.replicas. Wait for the other copies, give the topic more by"
+                    + " spec.rebalance.leastReplicas of the KafkaCluster, or list it in spec.unguardedTopics there")
+                .formatted(some(tight)));
+  }
+
+  /** A single voter is restarted as it is: nothing could be awaited. */
+  private Optional<String> neededByQuorum(KafkaMember member) {
+    List<QuorumState.LogReader> voters = quorum().orElseThrow().voters();
+    long others =
+        voters.stream().filter(voter -> voter.inStep() && voter.id() != spec.id(member)).count();
+    return Optional.of("without it the controllers would have no majority")
+        .filter(_ -> votes(member) && voters.size() > 1 && others <= voters.size() / 2);
+  }
+}

@@ -1,0 +1,119 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kit.topology.NamesFact;
+import io.upm.spi.topology.Step;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Does a step. The controller checks each: it takes one change of the voters at a time. */
+public final class KafkaSteps {
+  public static final String ADD_VOTER = "add-voter";
+  public static final String REMOVE_VOTER = "remove-voter";
+  public static final String UNREGISTER = "unregister";
+  public static final String UPGRADE = "raise-metadata-version";
+
+  /** Its arguments are "TOPIC SETTING", with the value; an empty one takes the setting away. */
+  public static final String CONFIGURE = "configure";
+
+  /** Its arguments are "TOPIC PARTITION", with the brokers; none cancel the move. */
+  public static final String REASSIGN = "reassign";
+
+  private KafkaSteps() {}
+
+  static void perform(Step step, KafkaWire wire) {
+    switch (step.kind()) {
+      case ADD_VOTER -> {
+        var request =
+            new AddRaftVoterRequestData()
+                .setClusterId(step.argument("cluster"))
+                .setTimeoutMs(KafkaWire.TIMEOUT_MS)
+                .setVoterId(id(step))
+                .setVoterDirectoryId(directory(step));
+        request
+            .listeners()
+            .add(
+                new AddRaftVoterRequestData.Listener()
+                    .setName("CONTROLLER")
+                    .setHost(step.argument("host"))
+                    .setPort(KafkaEngine.CONTROLLER.number()));
+        wire.ask(request, Errors.DUPLICATE_VOTER);
+      }
+      case REMOVE_VOTER ->
+          wire.ask(
+              new RemoveRaftVoterRequestData()
+                  .setClusterId(step.argument("cluster"))
+                  .setVoterId(id(step))
+                  .setVoterDirectoryId(directory(step)),
+              Errors.VOTER_NOT_FOUND);
+      case UNREGISTER ->
+          wire.ask(
+              new UnregisterBrokerRequestData().setBrokerId(id(step)),
+              Errors.BROKER_ID_NOT_REGISTERED);
+      case UPGRADE -> {
+        var request = new UpdateFeaturesRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+        request
+            .featureUpdates()
+            .add(
+                new UpdateFeaturesRequestData.FeatureUpdateKey()
+                    .setFeature(NodeAnswer.METADATA_VERSION)
+                    .setMaxVersionLevel(Short.parseShort(step.argument("level"))));
+        wire.ask(request);
+      }
+      case CONFIGURE ->
+          byTopic(step).forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
+      case REASSIGN -> reassign(step, wire);
+      default -> throw new IllegalArgumentException("step " + step.kind());
+    }
+  }
+
+  private static void reassign(Step step, KafkaWire wire) {
+    var request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+    byTopic(step)
+        .forEach((name, partitions) -> {
+          var topic = new ReassignableTopic().setName(name);
+          partitions.forEach((index, to) ->
+              topic
+                  .partitions()
+                  .add(
+                      new ReassignablePartition()
+                          .setPartitionIndex(Integer.parseInt(index))
+                          .setReplicas(
+                              to.isEmpty()
+                                  ? null
+                                  : NamesFact.split(to).stream().map(Integer::valueOf).toList())));
+          request.topics().add(topic);
+        });
+    wire.ask(request, Errors.NO_REASSIGNMENT_IN_PROGRESS);
+  }
+
+  private static Map<String, Map<String, String>> byTopic(Step step) {
+    var topics = new TreeMap<String, Map<String, String>>();
+    step.arguments()
+        .forEach((key, value) ->
+            topics
+                .computeIfAbsent(key.split(" ", 2)[0], _ -> new TreeMap<>())
+                .put(key.split(" ", 2)[1], value));
+    return topics;
+  }
+
+  private static int id(Step step) {
+    return Integer.parseInt(step.argument("id"));
+  }
+
+  private static Uuid directory(Step step) {
+    return Uuid.fromString(step.argument("directory"));
+  }
+}

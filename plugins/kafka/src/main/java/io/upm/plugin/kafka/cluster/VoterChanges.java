@@ -1,0 +1,111 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.QuorumState;
+import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kit.quorum.MemberChange;
+import io.upm.plugin.kit.quorum.Roster;
+import io.upm.plugin.kit.quorum.Seat;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Step;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Changes who votes, one at a time. A controller follows the log by itself before. Pure. */
+record VoterChanges(KafkaScene scene) {
+  Optional<Decision> next() {
+    return scene.quorum().filter(_ -> scene.spec().hasControllers()).flatMap(this::next);
+  }
+
+  private Optional<Decision> next(QuorumState quorum) {
+    List<String> wished = scene.voters().stream().map(KafkaMember::name).toList();
+    List<Seat> seats =
+        quorum.readers().stream()
+            .filter(reader ->
+                reader.votes()
+                    || (quorum.voter(reader.id()).isEmpty()
+                        && wished.contains(name(reader.id()))
+                        && presence(reader) != Seat.Presence.EMPTIED))
+            .map(reader -> new Seat(name(reader.id()), reader.votes(), presence(reader)))
+            .toList();
+    return new Roster(seats, name(quorum.leader()))
+        .next(wished, Optional.empty())
+        .map(change ->
+            switch (change) {
+              case MemberChange.Promote(String name) -> promote(quorum, name);
+              case MemberChange.Remove(String name) -> remove(quorum, name);
+              // A leader that is removed resigns when that is committed.
+              case MemberChange.HandOver(String from, String _) -> remove(quorum, from);
+              case MemberChange.Add(String name) -> soon(name + " follows the controllers' log");
+              case MemberChange.Await(String what) -> soon(what);
+            });
+  }
+
+  private Seat.Presence presence(QuorumState.LogReader reader) {
+    Optional<KafkaMember> member = member(reader.id());
+    if (member
+        .flatMap(scene::note)
+        .filter(note -> !note.directory().equals(reader.directory()))
+        .isPresent()) {
+      return Seat.Presence.EMPTIED;
+    }
+    boolean runs = member.flatMap(scene::agent).filter(Health::alive).isPresent();
+    return runs && reader.inStep() ? Seat.Presence.IN_STEP : Seat.Presence.AWAY;
+  }
+
+  private Decision promote(QuorumState quorum, String name) {
+    KafkaMember member =
+        scene.voters().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+    var arguments =
+        Map.of(
+            "id",
+            String.valueOf(scene.spec().id(member)),
+            "directory",
+            scene.note(member).map(NodeNote::directory).orElse(""),
+            "host",
+            member.host());
+    return step(
+        quorum, KafkaSteps.ADD_VOTER, arguments, name + " has the metadata, and gets a vote");
+  }
+
+  private Decision remove(QuorumState quorum, String name) {
+    var voter =
+        quorum.voters().stream()
+            .filter(one -> name(one.id()).equals(name))
+            .findFirst()
+            .orElseThrow();
+    String why =
+        presence(voter) == Seat.Presence.EMPTIED
+            ? " has lost its metadata, and with them its vote"
+            : " isn't to vote";
+    return step(
+        quorum,
+        KafkaSteps.REMOVE_VOTER,
+        Map.of("id", String.valueOf(voter.id()), "directory", voter.directory()),
+        name + why);
+  }
+
+  private Decision step(
+      QuorumState quorum, String kind, Map<String, String> arguments, String why) {
+    var all = new HashMap<>(arguments);
+    all.put("cluster", scene.cluster());
+    return new Decision.Perform(
+        new Step(
+            kind, scene.brokers().map(BrokersState::via).orElse(name(quorum.leader())), all, why));
+  }
+
+  private Decision soon(String what) {
+    return new Decision.WaitFor(
+        what, scene.look().now().plus(PartitionMoves.SOON), "see to the units that are not ready");
+  }
+
+  private Optional<KafkaMember> member(int id) {
+    return scene.spec().all().stream().filter(member -> scene.spec().id(member) == id).findFirst();
+  }
+
+  private String name(int id) {
+    return member(id).map(KafkaMember::name).orElse("node " + id);
+  }
+}

@@ -1,0 +1,3 @@
+/** Parameters, and the files that are rendered from them. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.kafka.config;

@@ -1,0 +1,114 @@
+package io.upm.plugin.kafka.engine;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.config.PropertiesFile;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.config.SettingChanges;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterChange;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveParameters;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Dynamic parameters. They are defaults of all brokers, which outweigh each server's own file. */
+record BrokerDefaults(Accounts accounts) implements LiveParameters {
+  @Override
+  public List<ParameterChange> changes(Instance instance, Path before, Path after) {
+    return SettingChanges.between(KafkaSettings.PARAMETERS, withJava(before), withJava(after));
+  }
+
+  private static Map<String, String> withJava(Path configuration) {
+    Map<String, String> values = KafkaSettings.read(configuration);
+    List<String> lines =
+        FileWork.get(
+            "the configuration can't be read",
+            () -> Files.readAllLines(configuration.resolve(KafkaSettings.JVM)));
+    values.put(
+        KafkaSettings.JVM,
+        lines.stream().filter(line -> line.startsWith("-")).collect(Collectors.joining(" ")));
+    return values;
+  }
+
+  @Override
+  public void apply(Instance instance, List<ParameterChange> changes) {
+    var node = new LocalNode(instance, accounts);
+    // One that doesn't serve yet catches up when it does.
+    if (node.serves()) {
+      try (KafkaWire wire = node.connect()) {
+        give(
+            instance,
+            wire,
+            KafkaSettings.forServer(
+                changes.stream()
+                    .collect(Collectors.toMap(ParameterChange::name, ParameterChange::after))));
+      }
+    }
+  }
+
+  /**
+   * Gives the cluster what has changed while this broker was away, and nothing else: one that
+   * restarts with an older configuration must not shorten the retention again.
+   */
+  static void catchUp(Instance instance, KafkaWire wire) {
+    Map<String, String> wanted = dynamic(instance.layout().config());
+    wanted.entrySet().removeAll(PropertiesFile.read(given(instance)).entrySet());
+    if (!wanted.isEmpty()) {
+      give(instance, wire, wanted);
+    }
+  }
+
+  private static void give(Instance instance, KafkaWire wire, Map<String, String> values) {
+    DynamicConfigs.alter(wire, DynamicConfigs.ALL_BROKERS, values);
+    Map<String, String> all = PropertiesFile.read(given(instance));
+    all.putAll(values);
+    PropertiesFile.write(given(instance), all);
+  }
+
+  @Override
+  public List<String> drift(Instance instance, Path configuration) {
+    if (!KafkaEngine.isBroker(instance)) {
+      return List.of();
+    }
+    Map<String, String> wanted = dynamic(configuration);
+    try (KafkaWire wire = new LocalNode(instance, accounts).connect()) {
+      PartitionState.awaitMetadata(wire);
+      return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), wanted.keySet())
+          .values()
+          .stream()
+          .flatMap(values -> new TreeMap<>(values).entrySet().stream())
+          .filter(one ->
+              wanted.containsKey(one.getKey())
+                  && !one.getValue().text().equals(wanted.get(one.getKey())))
+          .map(one ->
+              "%s is %s for all brokers, and should be %s: set it back with kafka-configs.sh --entity-type brokers --entity-default"
+                  .formatted(one.getKey(), one.getValue().text(), wanted.get(one.getKey())))
+          .toList();
+    }
+  }
+
+  private static Map<String, String> dynamic(Path configuration) {
+    Map<String, String> values = KafkaSettings.read(configuration);
+    values
+        .keySet()
+        .removeIf(name ->
+            KafkaSettings.PARAMETERS
+                .find(name)
+                .filter(one -> one.impact() == Impact.DYNAMIC)
+                .isEmpty());
+    return KafkaSettings.forServer(values);
+  }
+
+  private static Path given(Instance instance) {
+    return new NodeVolumes(instance).home().resolve("given.properties");
+  }
+}

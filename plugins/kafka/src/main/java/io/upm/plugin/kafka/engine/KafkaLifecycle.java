@@ -1,0 +1,275 @@
+package io.upm.plugin.kafka.engine;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.metric.KafkaMetrics;
+import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.CertificateRenewal;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PemStore;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveAccounts;
+import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.instance.StopRequest;
+import io.upm.spi.metric.EngineMetrics;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Beside each server. A node starts with what its volumes have, and asks nobody: so all come back
+ * at once. An empty volume waits for the topology.
+ */
+public final class KafkaLifecycle implements EngineLifecycle {
+  /** Fact of a broker that checks its logs. */
+  public static final String RECOVERS = "recovers";
+
+  /** File of a broker that has had all its partitions since it started; it stays ready then. */
+  static final String SETTLED = "settled";
+
+  private static final String RAFT = "kafka.server/raft-metrics//current-state";
+  private static final String LEADER = "kafka.server/raft-metrics//current-leader";
+  private static final String BEHIND =
+      "kafka.server/ReplicaManager/UnderReplicatedPartitions/Value";
+  private static final String OFFLINE = "kafka.log/LogManager/OfflineLogDirectoryCount/Value";
+  private static final String UNCHECKED = "kafka.log/LogManager/remainingLogsToRecover/Value";
+  private static final Duration PROBE = Duration.ofMillis(2500);
+
+  private final AgentContext context;
+  private final CertificateRenewal renewal;
+
+  public KafkaLifecycle(AgentContext context) {
+    this.context = context;
+    this.renewal = new CertificateRenewal(context.clock(), Duration.ofSeconds(20), this::renew);
+  }
+
+  @Override
+  public boolean isInitialized(Instance instance) {
+    return new NodeVolumes(instance)
+        .note()
+        .filter(note -> !note.blank() || !isAlone(instance))
+        .isPresent();
+  }
+
+  @Override
+  public void initialize(Instance instance) {
+    var volumes = new NodeVolumes(instance);
+    if (volumes.note().isEmpty()) {
+      volumes.begin(
+          instance.mode().equals(KafkaEngine.BROKERS) ? clusterOfControllers(instance) : "");
+    }
+    NodeNote note = volumes.note().orElseThrow();
+    if (isAlone(instance) && instance.identity().ordinal() == 0 && note.blank()) {
+      volumes.place(
+          note,
+          note.cluster().isEmpty() ? note.token() : note.cluster(),
+          NodePlace.NOWHERE.text(),
+          starter(instance));
+    }
+  }
+
+  private String clusterOfControllers(Instance instance) {
+    String set = instance.settings().getOrDefault(KafkaEngine.CONTROLLERS_SET, "").strip();
+    if (!set.matches("[a-z0-9][a-z0-9-]*")) {
+      throw PluginException.user(
+          new Problem(
+                  "spec.env." + KafkaEngine.CONTROLLERS_SET,
+                  set,
+                  "the name of a UnitSet in mode controller")
+              .sentence());
+    }
+    String why = "none leads";
+    for (String host : KafkaEngine.controllers(instance).reversed()) {
+      try (KafkaWire wire = node(instance).connect(host, KafkaEngine.CONTROLLER.number(), PROBE)) {
+        NodeAnswer answer = NodeAnswer.read(wire, false);
+        if (answer.live().stream().anyMatch(id -> id >= KafkaEngine.FIRST_CONTROLLER)) {
+          return answer.cluster();
+        }
+        why = "their mode isn't controller";
+      } catch (PluginException e) {
+        why = String.valueOf(e.getMessage());
+      }
+    }
+    throw PluginException.retryable(
+        "it waits for the controllers of UnitSet %s: %s".formatted(set, why), null);
+  }
+
+  @Override
+  public Optional<Health> awaits(Instance instance) {
+    return obstacle(instance).map(why -> withNote(Health.down(why), instance));
+  }
+
+  private static Optional<String> obstacle(Instance instance) {
+    if (isAlone(instance) && instance.identity().ordinal() > 0) {
+      return Optional.of(
+          "several units have to be one cluster: set spec.topology.mode to combined");
+    }
+    var volumes = new NodeVolumes(instance);
+    Optional<NodeNote> note = volumes.note();
+    return volumes
+        .misfit()
+        .or(() ->
+            note.filter(one -> one.blank() && !isAlone(instance))
+                .map(_ -> "it waits to found the cluster, or to join it"))
+        .or(() ->
+            note.filter(one -> one.place().equals(NodePlace.RETIRED))
+                .map(_ -> "it has left the cluster"));
+  }
+
+  @Override
+  public ProcessSpec start(Instance instance) {
+    // The agent starts an engine whose plugin fails to say what it waits for.
+    obstacle(instance)
+        .ifPresent(why -> {
+          throw PluginException.retryable(why, null);
+        });
+    var volumes = new NodeVolumes(instance);
+    Optional<NodeNote> note = volumes.note();
+    note.ifPresent(volumes::addVolumes);
+    return starter(instance)
+        .server(note.map(one -> NodePlace.parse(one.place())).orElse(NodePlace.NOWHERE));
+  }
+
+  @Override
+  public StopRequest stop(Instance instance, Duration budget) {
+    return new StopRequest(StopRequest.Signal.TERM, budget);
+  }
+
+  @Override
+  public Health probe(Instance instance) {
+    try {
+      Map<String, String> beans =
+          node(instance).beans(List.of(LocalNode.STATE, RAFT, LEADER, BEHIND, OFFLINE));
+      String why = whyNotReady(instance, beans);
+      var facts = new HashMap<String, String>();
+      // A change of these has the topology look again who can be spared.
+      facts.put("controller", beans.getOrDefault(LEADER, "").replace(".0", ""));
+      facts.put("underReplicated", beans.getOrDefault(BEHIND, ""));
+      if (LocalNode.RECOVERING.equals(beans.get(LocalNode.STATE)) && why.contains("logs")) {
+        facts.put(RECOVERS, "true");
+      }
+      if (why.isEmpty() && KafkaEngine.isBroker(instance)) {
+        renewal.refresh(instance).ifPresent(refusal -> facts.put("advice.certificate", refusal));
+      }
+      return withNote(
+          new Health(true, why.isEmpty(), beans.getOrDefault(RAFT, ""), why, facts, Map.of()),
+          instance);
+    } catch (PluginException e) {
+      return withNote(Health.down(String.valueOf(e.getMessage())), instance);
+    }
+  }
+
+  /** Drains count on those that are ready, so a broker is only once its copies are in sync. */
+  private String whyNotReady(Instance instance, Map<String, String> beans) {
+    if (!KafkaEngine.isBroker(instance)) {
+      return beans.getOrDefault(LEADER, "").matches("\\d.*") ? "" : "it looks for the leader";
+    }
+    if (beans.getOrDefault(OFFLINE, "").matches("[1-9]\\d*")) {
+      return "Kafka has given up a volume: make it larger if it is full, then delete the Pod";
+    }
+    return switch (beans.getOrDefault(LocalNode.STATE, "")) {
+      case LocalNode.RUNNING -> settle(instance);
+      case LocalNode.RECOVERING -> {
+        String left = node(instance).beans(List.of(UNCHECKED)).getOrDefault(UNCHECKED, "");
+        yield left.isEmpty()
+            ? "it waits for the controller to let it serve"
+            : "it checks its logs, of which %s are left".formatted(left);
+      }
+      case "6", "7" -> "it stops";
+      default -> "it starts, or looks for the controller";
+    };
+  }
+
+  private String settle(Instance instance) {
+    Path settled = instance.layout().run().resolve(SETTLED);
+    if (Files.exists(settled)) {
+      return "";
+    }
+    int id = KafkaEngine.id(instance);
+    try (KafkaWire wire = connect(instance)) {
+      List<PartitionState> behind = PartitionState.read(wire, one -> one.isBehindOn(id));
+      if (behind.stream().anyMatch(one -> one.isBehindOn(id))) {
+        return "it copies what it lacks of its partitions";
+      }
+      BrokerDefaults.catchUp(instance, wire);
+      node(instance).setAdmin(wire);
+      FileWork.run("the run directory can't be written to", () -> Files.writeString(settled, ""));
+      return "";
+    } catch (PluginException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /** Told of the same file once more, a listener reads it again. */
+  private Optional<String> renew(Instance instance, CertificateFiles files) {
+    String keys = instance.layout().run().resolve(PemStore.KEYS).toString();
+    return PemStore.write(instance, files)
+        .or(() -> {
+          try (KafkaWire wire = connect(instance)) {
+            DynamicConfigs.alterBroker(
+                wire,
+                KafkaEngine.id(instance),
+                Map.of(
+                    "listener.name.tls.ssl.keystore.location",
+                    keys,
+                    "listener.name.outsidetls.ssl.keystore.location",
+                    keys));
+            return Optional.empty();
+          } catch (PluginException e) {
+            return Optional.of("the certificate isn't loaded: " + e.getMessage());
+          }
+        });
+  }
+
+  private KafkaWire connect(Instance instance) {
+    return node(instance)
+        .connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), PROBE);
+  }
+
+  private static Health withNote(Health health, Instance instance) {
+    return new NodeVolumes(instance)
+        .note()
+        .map(note -> health.withFact(NodeNote.FACT, note.text()))
+        .orElse(health);
+  }
+
+  @Override
+  public Optional<LiveParameters> live() {
+    return Optional.of(new BrokerDefaults(context.accounts()));
+  }
+
+  @Override
+  public Optional<LiveAccounts> liveAccounts() {
+    return Optional.of(new NodeLogins(context.accounts()));
+  }
+
+  @Override
+  public Optional<EngineMetrics> metrics() {
+    return Optional.of(new KafkaMetrics(context.accounts()));
+  }
+
+  private LocalNode node(Instance instance) {
+    return new LocalNode(instance, context.accounts());
+  }
+
+  private NodeStart starter(Instance instance) {
+    return new NodeStart(instance, context.accounts(), context.processes());
+  }
+
+  private static boolean isAlone(Instance instance) {
+    return !KafkaEngine.CLUSTERED.contains(instance.mode());
+  }
+}

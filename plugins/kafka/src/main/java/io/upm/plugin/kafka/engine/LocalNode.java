@@ -1,0 +1,88 @@
+package io.upm.plugin.kafka.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.ScramUsers;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.engine.Account;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The server beside the agent. */
+public record LocalNode(Instance instance, Accounts accounts) {
+  static final String STATE = "kafka.server/KafkaServer/BrokerState/Value";
+  static final String RECOVERING = "2";
+  static final String RUNNING = "3";
+
+  private static final Duration USUAL = Duration.ofSeconds(20);
+
+  public static LocalNode of(ActionContext context) {
+    return new LocalNode(context.instance(), context.accounts());
+  }
+
+  /** Values of MBeans, by names as the launcher takes them; empty for one that isn't there. */
+  public Map<String, String> beans(List<String> names) {
+    // The agent interrupts a call that takes too long, which closes the channel.
+    try (SocketChannel channel =
+        SocketChannel.open(
+            UnixDomainSocketAddress.of(instance.layout().run().resolve("beans.sock")))) {
+      Channels.newOutputStream(channel).write((String.join(" ", names) + "\n").getBytes(UTF_8));
+      var lines = new BufferedReader(Channels.newReader(channel, UTF_8));
+      var values = new HashMap<String, String>();
+      for (String name : names) {
+        values.put(name, Objects.requireNonNullElse(lines.readLine(), ""));
+      }
+      return values;
+    } catch (IOException e) {
+      throw PluginException.retryable("its Java doesn't answer", e);
+    }
+  }
+
+  /** Whether it is a broker that takes clients; fails when there is no server. */
+  public boolean serves() {
+    return RUNNING.equals(beans(List.of(STATE)).get(STATE));
+  }
+
+  /** To its broker. */
+  public KafkaWire connect() {
+    if (!serves()) {
+      throw KafkaEngine.isBroker(instance)
+          ? PluginException.retryable("its broker doesn't serve yet", null)
+          : PluginException.user("these are controllers: name the UnitSet of their brokers");
+    }
+    return connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), USUAL);
+  }
+
+  /** To any node of its cluster. */
+  public KafkaWire connect(String host, int port, Duration limit) {
+    return KafkaWire.open(host, port, password(KafkaEngine.NODE), limit);
+  }
+
+  Password password(Account account) {
+    String user = instance.user(account);
+    return accounts
+        .password(user)
+        .filter(one -> !one.isEmpty())
+        .orElseThrow(() ->
+            PluginException.user(
+                "the Secret has no password under the key \"%s\"".formatted(user)));
+  }
+
+  void setAdmin(KafkaWire wire) {
+    ScramUsers.set(wire, instance.user(KafkaEngine.ADMIN), password(KafkaEngine.ADMIN));
+  }
+}

@@ -1,0 +1,168 @@
+package io.upm.plugin.kafka.engine;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PemStore;
+import io.upm.plugin.kit.config.ConfigTemplates;
+import io.upm.spi.PluginException;
+import io.upm.spi.engine.Port;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Writes what a server is started with into the run directory. */
+public record NodeStart(Instance instance, Accounts accounts, ProcessRunner processes) {
+  private static final String EMBEDDED = "io/upm/plugin/kafka/embedded/";
+  private static final List<String> CLASSES =
+      List.of("KafkaLauncher", "KafkaLauncher$Work", "NodeLoginHandler", "NodePrincipals");
+  private static final String UNWRITABLE = "the run directory can't be written to";
+
+  ProcessSpec server(NodePlace place) {
+    Path properties = prepare(place, new NodeVolumes(instance).logs().values());
+    return java("io.upm.plugin.kafka.embedded.KafkaLauncher", properties.toString());
+  }
+
+  /** Writes the metadata of a cluster whose only voter is this node. */
+  void found(String cluster) {
+    Path properties = prepare(NodePlace.NOWHERE, List.of(new NodeVolumes(instance).metadata()));
+    ProcessSpec tool =
+        java(
+            "-XX:TieredStopAtLevel=1",
+            "kafka.tools.StorageTool",
+            "format",
+            "--standalone",
+            "--cluster-id=" + cluster,
+            "--config=" + properties);
+    ProcessRunner.Result result = processes.run(tool, new byte[0], Duration.ofMinutes(10));
+    if (!result.succeeded()) {
+      throw PluginException.retryable(
+          "Kafka doesn't format the volume: " + result.output().strip(), null);
+    }
+  }
+
+  private ProcessSpec java(String... arguments) {
+    Layout layout = instance.layout();
+    String libraries = instance.settings().getOrDefault("KAFKA_HOME", "/opt/kafka") + "/libs/*";
+    var command =
+        new ArrayList<>(
+            List.of(
+                "java",
+                "@" + layout.config().resolve(KafkaSettings.JVM),
+                "-Dupm.run=" + layout.run(),
+                "-cp",
+                libraries + ":" + layout.run().resolve("classes")));
+    command.addAll(List.of(arguments));
+    return new ProcessSpec(command, Map.of(), layout.run());
+  }
+
+  private Path prepare(NodePlace place, Collection<Path> logs) {
+    Path run = instance.layout().run();
+    Optional<CertificateFiles> certificate = CertificateFiles.of(instance);
+    certificate
+        .flatMap(files -> PemStore.write(instance, files))
+        .ifPresent(why -> {
+          throw PluginException.retryable(why, null);
+        });
+    NodeLogins.write(instance, List.of(accounts));
+    Map<String, String> parameters = KafkaSettings.read(instance.layout().config());
+    var values = new HashMap<String, Object>();
+    values.put("settings", KafkaSettings.forServer(parameters));
+    values.put("id", String.valueOf(KafkaEngine.id(instance)));
+    values.put("roles", KafkaEngine.roles(instance));
+    values.put("metadata", new NodeVolumes(instance).metadata().toString());
+    values.put("logs", logs.stream().map(Path::toString).collect(Collectors.joining(",")));
+    values.put(
+        "cleaner", String.valueOf(Math.min(128, KafkaSettings.heapMiB(instance) / 16) << 20));
+    values.put("rack", place.rack());
+    values.put("listeners", listeners(place, certificate.isPresent()));
+    values.put(
+        "controllers",
+        KafkaEngine.controllers(instance).stream()
+            .map(host -> host + ":" + KafkaEngine.CONTROLLER.number())
+            .collect(Collectors.joining(",")));
+    values.put("sasl", "false".equals(parameters.get("require_sasl")) ? "" : "SASL_");
+    values.put("admin", instance.user(KafkaEngine.ADMIN));
+    values.put("keys", certificate.map(_ -> run.resolve(PemStore.KEYS).toString()).orElse(""));
+    String text = new ConfigTemplates(NodeStart.class).render("server.properties.peb", values);
+    return FileWork.get(
+        UNWRITABLE,
+        () -> {
+          Files.deleteIfExists(run.resolve(KafkaLifecycle.SETTLED));
+          copyClasses(Files.createDirectories(run.resolve("classes").resolve(EMBEDDED)));
+          return Files.writeString(run.resolve("server.properties"), text);
+        });
+  }
+
+  /** A client is told the addresses of the listener that it came by. */
+  private Map<String, Map<String, String>> listeners(NodePlace place, boolean tls) {
+    var listeners = new LinkedHashMap<String, Map<String, String>>();
+    String host = instance.identity().host();
+    if (!instance.mode().equals(KafkaEngine.BROKERS)) {
+      listeners.put(
+          "CONTROLLER",
+          listener(KafkaEngine.CONTROLLER.number(), host, KafkaEngine.CONTROLLER.number()));
+    }
+    if (KafkaEngine.isBroker(instance)) {
+      listeners.put(
+          "REPLICATION",
+          listener(KafkaEngine.REPLICATION.number(), host, KafkaEngine.REPLICATION.number()));
+      listeners.put(
+          "CLIENT", listener(number(KafkaEngine.CLIENT), host, number(KafkaEngine.CLIENT)));
+      listeners.put("TLS", listener(number(KafkaEngine.TLS), host, number(KafkaEngine.TLS)));
+      listeners.put(
+          "OUTSIDE", listener(number(KafkaEngine.OUTSIDE), place.outside(), place.port()));
+      listeners.put(
+          "OUTSIDETLS",
+          listener(number(KafkaEngine.OUTSIDE_TLS), place.outside(), place.tlsPort()));
+    }
+    listeners
+        .keySet()
+        .removeIf(name ->
+            (name.endsWith("TLS") && !tls)
+                || (name.startsWith("OUTSIDE") && place.outside().isEmpty()));
+    return listeners;
+  }
+
+  private static Map<String, String> listener(int port, String host, int announced) {
+    return Map.of(
+        "port",
+        String.valueOf(port),
+        "announced",
+        (host.contains(":") ? "[" + host + "]" : host) + ":" + announced);
+  }
+
+  private int number(Port port) {
+    return instance.ports().getOrDefault(port.name(), port.number());
+  }
+
+  private static void copyClasses(Path folder) throws IOException {
+    for (String name : CLASSES) {
+      try (InputStream code =
+          NodeStart.class.getResourceAsStream("/embedded/" + EMBEDDED + name + ".class")) {
+        Files.copy(
+            Objects.requireNonNull(code, name),
+            folder.resolve(name + ".class"),
+            StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.upm.plugin.kafka.metric;
+
+import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.plugin.kit.metric.MetricTable;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.metric.EngineMetrics;
+import io.upm.spi.metric.MetricFamily;
+import io.upm.spi.metric.MetricSample;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** The server's MBeans, of which the table beside this class has the names, and the groups' lag. */
+public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
+  private static final MetricTable TABLE = MetricTable.read(KafkaMetrics.class);
+
+  /** The largest ones: clients can make any number of groups. */
+  private static final int MOST_LAGS = 500;
+
+  @Override
+  public List<MetricFamily> families() {
+    return TABLE.families();
+  }
+
+  @Override
+  public List<MetricSample> collect(Instance instance, Duration limit) {
+    var node = new LocalNode(instance, accounts);
+    List<MetricSample> samples = TABLE.samples("beans", node.beans(TABLE.names("beans")));
+    if (node.serves()) {
+      new GroupLags(node, limit.dividedBy(3))
+          .read().entrySet().stream()
+              .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
+              .limit(MOST_LAGS)
+              .forEach(lag ->
+                  samples.add(
+                      TABLE.sample(
+                          "kafka_consumer_group_lag_records",
+                          lag.getValue(),
+                          lag.getKey().toArray(String[]::new))));
+    }
+    return samples;
+  }
+}

@@ -1,0 +1,3 @@
+/** Kafka in KRaft mode. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.kafka;

@@ -1,0 +1,18 @@
+package io.upm.plugin.kafka;
+
+import io.upm.spi.EnginePlugin;
+import io.upm.testkit.PackageContract;
+import java.util.List;
+
+/** That part of the contract which takes the plugin's zip. */
+class KafkaPackageIT implements PackageContract {
+  @Override
+  public EnginePlugin plugin() {
+    return new KafkaPlugin();
+  }
+
+  @Override
+  public List<String> documentedManifests() {
+    return List.of(KafkaContractTest.MANIFEST);
+  }
+}

@@ -1,0 +1,79 @@
+package io.upm.plugin.kafka.it;
+
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Kafka's own clients, as a user sets them up. */
+public record KafkaClients(
+    String addresses, String user, String password, Map<String, Object> more) {
+  public KafkaClients(String addresses, String user, String password) {
+    this(addresses, user, password, Map.of());
+  }
+
+  public KafkaClients with(String name, Object value) {
+    var all = new HashMap<>(more);
+    all.put(name, value);
+    return new KafkaClients(addresses, user, password, all);
+  }
+
+  public Admin admin() {
+    return Admin.create(settings());
+  }
+
+  public KafkaProducer<String, String> producer() {
+    return new KafkaProducer<>(settings(), new StringSerializer(), new StringSerializer());
+  }
+
+  public KafkaConsumer<String, String> consumer() {
+    return new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
+  }
+
+  /** All that a topic has now. */
+  public List<String> read(String topic) {
+    try (KafkaConsumer<String, String> consumer = consumer()) {
+      List<TopicPartition> partitions =
+          consumer.partitionsFor(topic).stream()
+              .map(one -> new TopicPartition(topic, one.partition()))
+              .toList();
+      consumer.assign(partitions);
+      consumer.seekToBeginning(partitions);
+      Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+      var values = new ArrayList<String>();
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInSameThread()
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            return ends.entrySet().stream()
+                .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+          });
+      return values;
+    }
+  }
+
+  private Map<String, Object> settings() {
+    var settings = new HashMap<String, Object>();
+    settings.put("bootstrap.servers", addresses);
+    settings.put("security.protocol", "SASL_PLAINTEXT");
+    settings.put("sasl.mechanism", "SCRAM-SHA-512");
+    settings.put(
+        "sasl.jaas.config",
+        "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
+            .formatted(user, password.replace("\\", "\\\\").replace("\"", "\\\"")));
+    settings.put("config.providers", "");
+    settings.putAll(more);
+    return settings;
+  }
+}

@@ -1,0 +1,269 @@
+package io.upm.plugin.kafka.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.KafkaPlugin;
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.config.ConfigFile;
+import io.upm.spi.config.ConfigInput;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Port;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.Peer;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.topology.Endpoint;
+import io.upm.testkit.engine.BenchContext;
+import io.upm.testkit.engine.EngineBox;
+import io.upm.testkit.engine.LocalImages;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** A server in a container, and what its agent does for it. */
+final class KafkaUnit implements AutoCloseable {
+  /** With all that a JAAS line, or SCRAM, may take amiss. */
+  static final String ADMIN_PASSWORD = "a\"b\\c ${java.home} ,=;ü";
+
+  static final String NODE_PASSWORD = "node's $ecret\n";
+
+  /** A start costs half with these. */
+  private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+  final Map<String, String> passwords =
+      new ConcurrentHashMap<>(Map.of("admin", ADMIN_PASSWORD, "replication", NODE_PASSWORD));
+
+  /** The machine is busy with other tests. */
+  final Map<String, String> parameters =
+      new HashMap<>(
+          Map.of(
+              "offsets_topic_num_partitions",
+              "2",
+              "broker_session_timeout_ms",
+              "6000",
+              "controller_quorum_fetch_timeout_ms",
+              "4000",
+              "group_initial_rebalance_delay_ms",
+              "0"));
+
+  final Map<String, String> settings = new HashMap<>();
+  final Map<String, Path> volumes = new HashMap<>();
+  final EngineBox box;
+  final EngineLifecycle lifecycle;
+
+  private final KafkaPlugin plugin = new KafkaPlugin();
+  private final Agent agent;
+  private final String set;
+  private final int ordinal;
+  private final String mode;
+  private final Supplier<List<Peer>> peers;
+  private String image;
+  private boolean started;
+
+  private record Agent(ProcessRunner processes, Accounts accounts, Clock clock)
+      implements AgentContext {}
+
+  KafkaUnit(String image, String name, String mode, Supplier<List<Peer>> peers) {
+    this.box = new EngineBox(image, "java", 1024, 0);
+    this.image = image;
+    this.set = name.substring(0, name.lastIndexOf('-'));
+    this.ordinal = Integer.parseInt(name.substring(set.length() + 1));
+    this.mode = mode;
+    this.peers = peers;
+    volumes.put("data", box.root().resolve("DATA_MOUNT"));
+    volumes.put("certificate", box.root().resolve("certificate"));
+    agent =
+        new Agent(
+            box,
+            user -> Optional.ofNullable(passwords.get(user)).map(Password::of),
+            Clock.systemUTC());
+    lifecycle = plugin.lifecycle(agent);
+  }
+
+  Instance instance() {
+    Path data = box.root().resolve("DATA_MOUNT");
+    return new Instance(
+        new Instance.Identity("shop", set, name(), ordinal, box.address()),
+        LocalImages.version(image),
+        mode,
+        new Limits(768L << 20, 1000),
+        new Layout(data, data.resolve("conf"), box.root().resolve("run"), volumes),
+        settings,
+        Map.of(),
+        peers.get());
+  }
+
+  String name() {
+    return set + "-" + ordinal;
+  }
+
+  Peer peer() {
+    return new Peer(name(), ordinal, box.address());
+  }
+
+  Endpoint endpoint() {
+    return new Endpoint(name(), box.address(), KafkaEngine.CLIENT.number());
+  }
+
+  String address(Port port) {
+    return box.address() + ":" + port.number();
+  }
+
+  /**
+   * Starts the server unless it was, or waits for something. One that has ended by itself fails the
+   * test.
+   */
+  Health tend() {
+    Instance instance = instance();
+    if (started) {
+      Health health = lifecycle.probe(instance);
+      assertThat(health.alive() || box.isRunning()).as(this::log).isTrue();
+      return health;
+    }
+    configure(instance.layout().config());
+    if (!lifecycle.isInitialized(instance)) {
+      try {
+        lifecycle.initialize(instance);
+      } catch (PluginException e) {
+        assertThat(mode).as(e.getMessage()).isEqualTo(KafkaEngine.BROKERS);
+        return Health.down(String.valueOf(e.getMessage()));
+      }
+    }
+    return lifecycle.awaits(instance).orElseGet(() -> start(instance));
+  }
+
+  private Health start(Instance instance) {
+    ProcessSpec spec = lifecycle.start(instance);
+    // So that partitions are always read in several pages.
+    FileWork.run(
+        "append",
+        () ->
+            Files.writeString(
+                Path.of(spec.command().getLast()),
+                "\nmax.request.partition.size.limit=4\n",
+                java.nio.file.StandardOpenOption.APPEND));
+    var command = new ArrayList<>(spec.command());
+    command.addAll(1, CHEAP);
+    command.addAll(
+        0, List.of("sh", "-c", "\"$@\" >>%s/log 2>&1 &".formatted(spec.directory()), "sh"));
+    // As this process' user, whose files it has to read as soon as they are written.
+    box.exec("0:0", command);
+    await().untilAsserted(() -> assertThat(box.isRunning()).as(this::log).isTrue());
+    started = true;
+    return lifecycle.probe(instance);
+  }
+
+  void awaitReady() {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(200))
+        .failFast(() -> started && !box.isRunning() && fail())
+        .untilAsserted(() -> assertThat(tend()).as(this::log).matches(Health::ready));
+  }
+
+  private boolean fail() {
+    throw new IllegalStateException(log());
+  }
+
+  Path configure(Path directory) {
+    var input = new ConfigInput(instance(), parameters);
+    assertThat(plugin.config().check(input)).isEmpty();
+    FileWork.run(
+        "configure",
+        () -> {
+          for (ConfigFile file : plugin.config().render(input)) {
+            Files.writeString(
+                Files.createDirectories(directory).resolve(file.path()), file.content());
+          }
+        });
+    return directory;
+  }
+
+  void end(String signal) {
+    box.signal(signal);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(box.isRunning()).as(this::log).isFalse());
+    started = false;
+  }
+
+  void loseVolume() {
+    end("KILL");
+    FileWork.run("empty", () -> Directories.deleteAll(instance().layout().data(), ""));
+  }
+
+  /** From its next start on it runs the jars of that one. */
+  void takeProgramOf(KafkaUnit other) {
+    Path home = box.root().resolve("kafka-" + LocalImages.version(other.image));
+    if (Files.notExists(home)) {
+      Path copy = other.box.root().resolve("copy");
+      assertThat(
+              other
+                  .box
+                  .exec("0:0", List.of("cp", "-r", "/opt/kafka", copy.toString()))
+                  .getExitCode())
+          .isZero();
+      FileWork.run("move", () -> Files.move(copy, home));
+    }
+    settings.put("KAFKA_HOME", home.toString());
+    image = other.image;
+  }
+
+  /**
+   * Runs an action, with the server stopped if it needs that. The action's Secret has one key for
+   * each text.
+   */
+  <P extends Record> ActionResult run(AgentAction<P> action, P parameters) {
+    if (action.descriptor().engine() == ActionDescriptor.Engine.STOPPED) {
+      end("TERM");
+    }
+    return action.run(
+        parameters,
+        new BenchContext(instance(), passwords, box) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(key));
+          }
+        });
+  }
+
+  /** The end of it. */
+  String log() {
+    List<String> lines =
+        box.log()
+            .lines()
+            .filter(line -> !line.startsWith("\t") && !line.isBlank())
+            .map(line -> line.substring(0, Math.min(300, line.length())))
+            .toList();
+    return endpoint()
+        + "\n"
+        + String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
+  }
+
+  @Override
+  public void close() {
+    box.close();
+  }
+}
