@@ -4529,6 +4529,9 @@ spec:
                     description: What you can do; missing when there is nothing to do.
                     type: string
                 type: object
+              zone:
+                description: "Zone of that node, by its label topology.kubernetes.io/zone."
+                type: string
             type: object
             x-kubernetes-preserve-unknown-fields: true
         type: object

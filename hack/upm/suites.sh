@@ -16,7 +16,7 @@ declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/age
 COMMON_INPUTS=(pom.xml .mvn upm hack images)
 
 # All but pages and the other engines.
-MYSQL_ON_NODES="acceptance agent charts crds docs/plugin-authors.md examples plugins/kit plugins/mysql plugins/mysql-router upm-archetype
+MYSQL_ON_NODES="acceptance agent charts crds docs/plugin-authors.md examples plugins/kafka/src/test/clients plugins/kit plugins/mysql plugins/mysql-router upm-archetype
   upm-host upm-runtime upm-spi upm-testkit"
 
 # What tests read beside their module and those that its POM names.

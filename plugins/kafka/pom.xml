@@ -32,6 +32,16 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The tests on nodes use these clients, too. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/test/clients</compileSourceRoot>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+          <execution>
             <!-- These classes run in Kafka's Java, not in ours. -->
             <id>embedded</id>
             <phase>compile</phase>
@@ -51,6 +61,16 @@
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
+          <execution>
+            <id>protocol</id>
+            <phase>prepare-package</phase>
+            <goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/main/assembly/protocol.xml</descriptor></descriptors>
+              <finalName>kafka-clients</finalName>
+              <attach>false</attach>
+            </configuration>
+          </execution>
           <execution>
             <id>plugin</id>
             <phase>package</phase>

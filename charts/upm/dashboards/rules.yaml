@@ -275,6 +275,71 @@
       annotations:
         summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the files and sockets open that it may"
         description: "Let applications keep fewer connections, or lower spec.parameters.max_client_cnxns."
+- name: upm-kafka
+  rules:
+    - alert: UpmKafkaPartitionsAreOffline
+      expr: 'kafka_offline_partitions > 0 and kafka_active_controller == 1'
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $value }} partitions of {{ $labels.unitset }} have no leader"
+        description: "Bring back the brokers that have them: upm status says which are missing."
+    - alert: UpmKafkaRefusesWrites
+      expr: 'kafka_under_min_isr_partitions > 0'
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $value }} partitions on {{ $labels.pod }} have too few copies in sync"
+        description: "They refuse writes with acks=all: upm status says which brokers are missing or behind."
+    - alert: UpmKafkaCopiesAreBehind
+      expr: 'kafka_under_replicated_partitions > 0'
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $value }} partitions on {{ $labels.pod }} have a copy that isn't in sync"
+        description: "Restarts wait for them: upm status says which broker is behind."
+    - alert: UpmKafkaHasNoController
+      expr: 'sum by (namespace, unitset) (kafka_active_controller) == 0'
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: "No controller of {{ $labels.unitset }} leads"
+        description: "No broker is replaced and no topic changes until a majority of the controllers runs: see upm status."
+    - alert: UpmKafkaElectsOften
+      expr: 'max by (namespace, unitset) (changes(kafka_controller_epoch[1h])) > 10'
+      for: 0m
+      labels: {severity: warning}
+      annotations:
+        summary: "The controllers of {{ $labels.unitset }} elected {{ $value }} times within an hour"
+        description: "Look at their volumes and processors, or raise spec.parameters.controller_quorum_fetch_timeout_ms."
+    - alert: UpmKafkaVolumeIsOffline
+      expr: 'kafka_offline_volumes > 0'
+      for: 0m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $labels.pod }} has given up a volume"
+        description: "Make it larger in spec.storages if it is full, then delete the Pod."
+    - alert: UpmKafkaConsumersFallBehind
+      expr: 'min_over_time(kafka_consumer_group_lag_records[30m]) > 10000 and deriv(kafka_consumer_group_lag_records[30m]) > 0'
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: "Group {{ $labels.group }} is {{ $value | humanize }} records behind in {{ $labels.topic }}, and that grows"
+        description: "Start or add consumers before the retention deletes what they have not read."
+    - alert: UpmKafkaCertificateExpires
+      expr: 'kafka_certificate_expiry_timestamp_seconds - time() < 7 * 86400'
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "The certificate of {{ $labels.pod }} expires within a week"
+        description: "Renew it in its Secret: the broker takes it without a restart."
+    - alert: UpmKafkaFilesRunOut
+      expr: 'kafka_open_files / kafka_max_open_files > 0.9'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the files and sockets open that it may"
+        description: "Add brokers, or let topics have larger segments."
 - name: upm-postgresql
   rules:
     - alert: UpmPostgresqlTransactionIdsRunOut

@@ -17,6 +17,7 @@ public final class NamedMetrics {
   static final List<Path> DASHBOARDS =
       Stream.of(
               "upm.json",
+              "upm-kafka.json",
               "upm-mysql.json",
               "upm-postgresql.json",
               "upm-redis.json",
@@ -29,7 +30,7 @@ public final class NamedMetrics {
   private static final Pattern EXPRESSION =
       Pattern.compile("\"?(?:expr|query)\"?: (?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)')");
   private static final Pattern NAME =
-      Pattern.compile("\\b(?:upm|mysql|postgresql|redis|zookeeper|jvm|process)_[a-z_]+");
+      Pattern.compile("\\b(?:upm|kafka|mysql|postgresql|redis|zookeeper|jvm|process)_[a-z_]+");
 
   private NamedMetrics() {}
 

@@ -285,7 +285,7 @@ class CliIT {
         .forEach(line -> served.add(line.split("[ {]", 2)[0]));
 
     assertThat(NamedMetrics.named())
-        .filteredOn(name -> !name.matches("(postgresql|redis|zookeeper)_.*"))
+        .filteredOn(name -> !name.matches("(kafka|postgresql|redis|zookeeper)_.*"))
         .isSubsetOf(served);
   }
 

@@ -21,6 +21,7 @@ final class Scene {
           "RedisReplication",
           "RedisCluster",
           "PostgresReplication",
+          "KafkaCluster",
           "ZookeeperEnsemble");
 
   private Scene() {}

@@ -100,15 +100,14 @@ final class DecideEviction {
 
   private Verdict decide() {
     boolean due = !view.now().isBefore(deadline);
-    boolean leaves = view.pod().ready() && !view.pod().staying();
-    if (due || view.refused() || !leaves) {
+    if (due || view.refused() || view.pod().staying()) {
       return PASS;
     }
     String needed = needed(view.topology(), view.pod().name());
     if (!needed.isEmpty()) {
       return putOff("%s is needed: %s".formatted(view.pod().name(), needed), Optional.empty());
     }
-    if (preference.node().isEmpty()) {
+    if (!view.pod().ready() || preference.node().isEmpty()) {
       return PASS;
     }
     return memory.intent().map(this::changing).orElseGet(this::handOver);

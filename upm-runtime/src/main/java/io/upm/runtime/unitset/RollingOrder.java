@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  *   <li>Then those that take no writes, the highest number first; the one that takes writes is
  *       last, alone, and only when all others serve and have caught up with it. If another can take
  *       over, it does so before; the one that took writes is then like any other.
- *   <li>A unit that its topology needs is passed over. Where a topology tells that, one unit is
- *       away at a time.
+ *   <li>A unit that its topology needs is passed over. Where a topology tells that, units that
+ *       serve go one at a time, and the others at once: one may not come back without another.
  *   <li>Units below {@code partition} keep what they have.
  *   <li>When no unit serves, there is nothing to protect: all change at once.
  *   <li>A version that the source was prepared for goes {@link #apart}.
@@ -89,6 +89,9 @@ final class RollingOrder {
     List<Candidate> due = outdated.stream().filter(held.negate()).toList();
     int limit = needed.isEmpty() ? strategy.maxUnavailable() : 1;
     Turn turn = turn(units, due, outdated.size() == 1, limit, source);
+    if (!needed.isEmpty()) {
+      turn.now().addAll(outdated(due.stream().filter(unit -> !unit.serving()).toList()));
+    }
     List<String> left =
         outdated.stream()
             .filter(unit -> !turn.now().contains(unit.ordinal()))
@@ -126,7 +129,7 @@ final class RollingOrder {
     long changing = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).count();
     long away = units.stream().filter(unit -> !unit.serving()).count();
     if (away == units.size() && changing == 0) {
-      return new Turn(outdated(due), Optional.empty());
+      return new Turn(new TreeSet<>(outdated(due)), Optional.empty());
     }
     var now = new TreeSet<Integer>();
     for (Candidate unit : due) {

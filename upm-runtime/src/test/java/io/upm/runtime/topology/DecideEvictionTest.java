@@ -172,6 +172,21 @@ class DecideEvictionTest {
     assertThat(decide("spec/source=")).isInstanceOf(Verdict.Pass.class);
   }
 
+  @Test
+  void putsOffAUnitThatIsNeededWhateverItsRoleUntilTheDeadline() {
+    String needed = "status/topology/db-2={ready: true, needed: it has the last copy}";
+    pod = evicted("db-2", Optional.empty());
+
+    assertThat(DecideEviction.concerns(object(), "db-2")).isFalse();
+    assertThat(DecideEviction.concerns(object(needed), "db-2")).isTrue();
+    assertThat(putOff(needed, "spec/source=").why())
+        .contains("db-2 is needed: it has the last copy");
+    pod = unit("db-2", false, false, Optional.empty());
+    assertThat(decide(needed)).as("though it isn't ready").isInstanceOf(Verdict.PutOff.class);
+    pod = evicted("db-2", Optional.of(NOW));
+    assertThat(decide(needed)).isInstanceOf(Verdict.Pass.class);
+  }
+
   private static Optional<String> preferred(Verdict.PutOff putOff) {
     return new Preference(putOff.spec().orElseThrow(), 0).node();
   }

@@ -213,6 +213,14 @@ class RollingOrderTest {
         .containsExactly(2);
   }
 
+  @Test
+  void brokenUnitsOfAQuorumDontWaitForEachOther() {
+    var needed = Map.of("db-0", "", "db-1", "", "db-2", "", "db-3", "");
+
+    assertThat(RollingOrder.next(units("oOON"), ROLLING, source(""), needed).now())
+        .containsExactly(1, 2);
+  }
+
   private static RollingOrder.Roll next(
       List<RollingOrder.Candidate> units, UpdateStrategySpec strategy, RollingOrder.Source source) {
     return RollingOrder.next(units, strategy, source, Map.of());

@@ -212,6 +212,26 @@ class ScaleInTest {
     assertThat(world.unit(2).getSpec().claimOwner()).isEqualTo(UnitSpec.ClaimOwner.RETAIN);
   }
 
+  @Test
+  void keepsTheServiceOfAUnitForAsLongAsItsTopologyHasIt() {
+    String[] spec = {
+      "spec/topology={mode: pair}", "spec/unitService={type: NodePort}", "spec/units=3"
+    };
+    var world = new SetWorld(spec);
+    world.topology =
+        Optional.of(new TopologyState(true, "", "db-0", Set.of("db-0", "db-1", "db-2"), Set.of()));
+    world.run();
+
+    spec[2] = "spec/units=2";
+    world.edit(spec).run();
+    assertThat(world.services).containsKey("db-2-svc");
+
+    world.topology =
+        Optional.of(new TopologyState(true, "", "db-0", Set.of("db-0", "db-1"), Set.of()));
+    world.run();
+    assertThat(world.services).doesNotContainKey("db-2-svc");
+  }
+
   private static Condition condition(SetWorld world, String type) {
     return Conditions.find(world.set.getStatus().conditions(), type).orElseThrow();
   }

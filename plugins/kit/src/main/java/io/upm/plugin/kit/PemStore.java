@@ -13,7 +13,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -35,10 +37,7 @@ public final class PemStore {
   public static Optional<String> write(Instance instance, CertificateFiles files) {
     try {
       String chain = Files.readString(files.chain());
-      PublicKey shown =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(chain.getBytes(UTF_8)))
-              .getPublicKey();
+      PublicKey shown = first(chain).getPublicKey();
       byte[] key = pkcs8(Files.readString(files.key()), shown);
       checkPair(key, shown);
       Path run = instance.layout().run();
@@ -54,6 +53,23 @@ public final class PemStore {
       return Optional.of(
           "the certificate can't be used: tls.crt and tls.key have to be a pair, of RSA or ECDSA, in PEM without a password");
     }
+  }
+
+  /** When the certificate ends that was written last; empty when there is none. */
+  public static Optional<Instant> ends(Instance instance) {
+    try {
+      String chain =
+          Files.readString(instance.layout().run().resolve(KEYS)).split("END PRIVATE KEY-+", 2)[1];
+      return Optional.of(first(chain).getNotAfter().toInstant());
+    } catch (IOException | GeneralSecurityException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static X509Certificate first(String chain) throws GeneralSecurityException {
+    return (X509Certificate)
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(chain.getBytes(UTF_8)));
   }
 
   private static void checkPair(byte[] key, PublicKey shown) throws GeneralSecurityException {

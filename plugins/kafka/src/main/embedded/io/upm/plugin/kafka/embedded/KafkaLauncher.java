@@ -12,7 +12,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Set;
 import javax.management.Attribute;
 import javax.management.JMException;
@@ -24,7 +23,7 @@ import javax.management.ObjectName;
  * does before it takes connections, and JMX itself would need a port and a login.
  */
 public final class KafkaLauncher {
-  private static final String STOPPING = "6";
+
   private static final long HAND_OVER_MS = 15_000;
 
   private KafkaLauncher() {}
@@ -75,7 +74,7 @@ public final class KafkaLauncher {
       long sum = 0;
       for (ObjectName one : all) {
         for (Attribute found : beans.getAttributes(one, attribute).asList()) {
-          sum += ((Number) found.getValue()).longValue();
+          sum += found.getValue() instanceof Number number ? number.longValue() : 0;
         }
       }
       return all.isEmpty() ? "" : String.valueOf(sum);
@@ -88,17 +87,18 @@ public final class KafkaLauncher {
    * A broker waits five minutes for a controller to take its partitions, also when all stop at
    * once. Interrupted, it closes its logs in order; killed, it would have to check them.
    */
-  private static void giveUpHandOver() throws InterruptedException, JMException {
+  private static void giveUpHandOver() throws InterruptedException {
     Thread.sleep(HAND_OVER_MS);
-    if (value("kafka.server/KafkaServer/BrokerState/Value").equals(STOPPING)) {
-      Thread.getAllStackTraces()
-          .forEach((thread, stack) -> {
-            if (thread.getName().equals("kafka-shutdown-hook")
-                && Arrays.toString(stack).contains("CompletableFuture.timedGet")) {
+    // Its MBeans are gone by now, so only the stack tells what it waits for.
+    Thread.getAllStackTraces()
+        .forEach((thread, stack) -> {
+          for (int at = 1; at < stack.length; at++) {
+            if (stack[at].toString().contains("kafka.server.BrokerServer.shutdown(")
+                && stack[at - 1].toString().contains("CompletableFuture.get(")) {
               thread.interrupt();
             }
-          });
-    }
+          }
+        });
   }
 
   private interface Work {

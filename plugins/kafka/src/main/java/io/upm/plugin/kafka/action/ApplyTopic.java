@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.engine.LocalNode;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -74,13 +75,20 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
       List<PartitionState> present =
           PartitionState.read(wire, one -> one.topic().equals(wanted.name()));
       if (present.isEmpty()) {
-        create(
-            wire,
+        // Kafka would take the defaults that the active controller has started with.
+        Map<String, String> defaults = KafkaSettings.read(context.instance().layout().config());
+        var topic =
             new CreatableTopic()
                 .setName(wanted.name())
-                .setNumPartitions(partitions)
-                .setReplicationFactor((short) replicas),
-            settings);
+                .setNumPartitions(
+                    partitions == DEFAULT
+                        ? Integer.parseInt(defaults.get("num_partitions"))
+                        : partitions)
+                .setReplicationFactor(
+                    replicas == DEFAULT
+                        ? Short.parseShort(defaults.get("default_replication_factor"))
+                        : (short) replicas);
+        create(wire, topic, settings);
         return new ActionResult("topic %s is created".formatted(wanted.name()), Map.of());
       }
       require(

@@ -54,7 +54,7 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
     Optional<NodeNote> note =
         volumes
             .note()
-            .filter(one -> one.token().equals(wanted.token()))
+            .filter(one -> one.token().equals(wanted.token()) && volumes.misfit().isEmpty())
             .filter(one -> one.cluster().isEmpty() || one.cluster().equals(wanted.cluster()));
     note.ifPresent(one ->
         volumes.place(

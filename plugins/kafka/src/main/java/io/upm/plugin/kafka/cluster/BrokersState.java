@@ -4,6 +4,7 @@ import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.NodeAnswer;
 import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.spi.PluginException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param via name of that broker
  * @param registered those that leave, and that the cluster still knows
+ * @param upgradeRefusal why the controller wouldn't raise the metadata to this broker's version
  * @param settings see {@link DynamicConfigs#read}
  */
 public record BrokersState(
@@ -28,12 +30,16 @@ public record BrokersState(
     Set<Integer> live,
     Set<Integer> registered,
     List<PartitionState> partitions,
-    Map<String, Map<String, DynamicConfigs.Value>> settings) {
+    Map<String, Map<String, DynamicConfigs.Value>> settings,
+    Optional<String> upgradeRefusal) {
   public static final String MIN_ISR = "min.insync.replicas";
   public static final String THROTTLED = "follower.replication.throttled.replicas";
   public static final String RATE = "follower.replication.throttled.rate";
 
   static BrokersState read(KafkaWire wire, KafkaMember via, KafkaClusterSpec spec) {
+    // First: a broker that is fenced meanwhile must not seem gone with its partitions well.
+    PartitionState.awaitMetadata(wire);
+    NodeAnswer cluster = NodeAnswer.read(wire, true);
     List<PartitionState> partitions = PartitionState.read(wire, _ -> true);
     List<String> topics =
         Stream.concat(
@@ -48,7 +54,23 @@ public record BrokersState(
             .filter(id -> id == spec.id(via) || isRegistered(wire, spec.id(via), id))
             .collect(Collectors.toSet());
     return new BrokersState(
-        via.name(), NodeAnswer.read(wire, true).live(), registered, partitions, settings);
+        via.name(),
+        cluster.live(),
+        registered,
+        partitions,
+        settings,
+        upgradeRefusal(wire, cluster));
+  }
+
+  private static Optional<String> upgradeRefusal(KafkaWire wire, NodeAnswer cluster) {
+    try {
+      if (cluster.supported() > cluster.finalized()) {
+        wire.ask(KafkaSteps.upgrade(cluster.supported()).setValidateOnly(true));
+      }
+      return Optional.empty();
+    } catch (PluginException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 
   /** 3.9 lists no broker that is away, but says whether a topic could be put on it. */

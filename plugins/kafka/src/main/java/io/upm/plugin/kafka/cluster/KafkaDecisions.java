@@ -42,8 +42,13 @@ record KafkaDecisions(KafkaScene scene) {
                       unseen().stream())
                   .flatMap(decisions -> decisions)
                   .toList();
-          return due.stream().min(Comparator.comparing(Decision.WaitFor.class::isInstance));
+          return due.stream().min(Comparator.comparing(KafkaDecisions::rank));
         });
+  }
+
+  /** What ends by itself must not hide what the user has to do. */
+  private static int rank(Decision decision) {
+    return decision instanceof Decision.WaitFor wait ? (wait.deadline().isEmpty() ? 1 : 2) : 0;
   }
 
   /** A unit that is back may get partitions again, so it has to be released anew. */
@@ -123,9 +128,7 @@ record KafkaDecisions(KafkaScene scene) {
   }
 
   private Optional<Decision> unseen() {
-    boolean seen =
-        scene.spec().hasBrokers() ? scene.brokers().isPresent() : scene.quorum().isPresent();
-    return seen
+    return scene.isSeen()
         ? Optional.empty()
         : Optional.of(
             Decision.WaitFor.forUser(
@@ -143,18 +146,28 @@ record KafkaDecisions(KafkaScene scene) {
     int level = answers.stream().mapToInt(NodeAnswer::supported).min().orElse(0);
     boolean due =
         scene.spec().hasBrokers()
+            && answers.size() == scene.spec().members().size()
             && answers.stream().allMatch(answer -> answer.finalized() < level);
     Optional<String> since = scene.memory().fact(UPGRADABLE);
-    if (!due || answers.size() < scene.spec().members().size()) {
-      return since.map(_ ->
-          new Decision.Remember(
-              scene.memory().without(UPGRADABLE), "no upgrade of the metadata is due"));
+    Optional<String> refusal = scene.brokers().flatMap(BrokersState::upgradeRefusal);
+    if (!due || refusal.isPresent()) {
+      return since
+          .<Decision>map(_ ->
+              new Decision.Remember(
+                  scene.memory().without(UPGRADABLE), "no upgrade of the metadata is due"))
+          .or(() ->
+              refusal
+                  .filter(_ -> due)
+                  .map(why ->
+                      Decision.WaitFor.forUser(
+                          "metadata.version can be raised. " + why,
+                          "upgrade the controllers, too. Kafka remembers the version of one that was scaled in: scale out to it once, and in again")));
     }
     if (since.isEmpty()) {
       return Optional.of(
           new Decision.Remember(
               scene.memory().with(UPGRADABLE, scene.look().now().toString()),
-              "all brokers understand a later metadata.version"));
+              "all nodes understand a later metadata.version"));
     }
     Instant until = Instant.parse(since.get()).plusSeconds(scene.spec().upgradeHoldSeconds());
     return Optional.of(

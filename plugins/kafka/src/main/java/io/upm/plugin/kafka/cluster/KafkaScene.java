@@ -10,6 +10,7 @@ import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -76,10 +77,26 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return quorum().flatMap(_ -> look.brokers());
   }
 
-  /** An even number outlives no more than one less would. */
+  /**
+   * An even number outlives no more than one less would. Those that leave count until their
+   * partitions have: that may never be.
+   */
   List<KafkaMember> voters() {
-    int most = Math.min(MOST_VOTERS, spec.members().size());
-    return spec.hasControllers() ? spec.members().subList(0, most - (most + 1) % 2) : List.of();
+    boolean drained =
+        !spec.hasBrokers()
+            || (brokers().isPresent()
+                && spec.leaving().stream().flatMap(this::partitions).findAny().isEmpty());
+    List<KafkaMember> all =
+        drained
+            ? spec.members()
+            : spec.all().stream().sorted(Comparator.comparing(spec::id)).toList();
+    int most = Math.min(MOST_VOTERS, all.size());
+    return spec.hasControllers() ? all.subList(0, most - (most + 1) % 2) : List.of();
+  }
+
+  /** Whether all is known that decisions about this set's nodes need. */
+  boolean isSeen() {
+    return spec.hasBrokers() ? brokers().isPresent() : quorum().isPresent();
   }
 
   boolean votes(KafkaMember member) {
@@ -96,8 +113,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
   }
 
   boolean holdsNothing(KafkaMember member) {
-    boolean known = spec.hasBrokers() ? brokers().isPresent() : quorum().isPresent();
-    return known && !votes(member) && partitions(member).findAny().isEmpty();
+    return isSeen() && !votes(member) && partitions(member).findAny().isEmpty();
   }
 
   /** As its note should have it; empty while that isn't known. */
@@ -129,20 +145,20 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     if (spec.all().size() == 1) {
       return "";
     }
-    if (spec.hasBrokers() ? brokers().isEmpty() : quorum().isEmpty()) {
+    if (!isSeen()) {
       return isReady(member) ? "it isn't known what the others have" : "";
     }
-    return serves(member) || !spec.hasBrokers()
-        ? neededByTopics(member).or(() -> neededByQuorum(member)).orElse("")
-        : "";
+    return neededByTopics(member).or(() -> neededByQuorum(member)).orElse("");
   }
 
   private Optional<String> neededByTopics(KafkaMember member) {
     int id = spec.id(member);
     List<String> tight =
         partitions(member)
-            .filter(
-                one -> one.inSync().contains(id) && !spec.unguardedTopics().contains(one.topic()))
+            .filter(one ->
+                one.leader() >= 0
+                    && one.inSync().contains(id)
+                    && !spec.unguardedTopics().contains(one.topic()))
             .filter(one ->
                 one.inSync().size()
                     <= Math.min(
@@ -152,8 +168,8 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return tight.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ("without it %s would have fewer copies in sync than min.insync.replicas. Wait for the other copies, give the topic more by"
-                    + " spec.rebalance.leastReplicas of the KafkaCluster, or list it in spec.unguardedTopics there")
+            ("without it %s would have fewer copies in sync than min.insync.replicas. Wait for the other copies, or lower that minimum;"
+                    + " or, in the KafkaCluster, give the topic more copies by spec.rebalance.leastReplicas or list it in spec.unguardedTopics")
                 .formatted(some(tight)));
   }
 
@@ -162,7 +178,10 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     List<QuorumState.LogReader> voters = quorum().orElseThrow().voters();
     long others =
         voters.stream().filter(voter -> voter.inStep() && voter.id() != spec.id(member)).count();
+    boolean counts =
+        voters.stream().anyMatch(voter -> voter.inStep() && voter.id() == spec.id(member));
     return Optional.of("without it the controllers would have no majority")
-        .filter(_ -> votes(member) && voters.size() > 1 && others <= voters.size() / 2);
+        .filter(_ ->
+            spec.hasControllers() && counts && voters.size() > 1 && others <= voters.size() / 2);
   }
 }

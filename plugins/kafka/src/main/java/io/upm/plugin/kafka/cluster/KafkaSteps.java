@@ -62,21 +62,23 @@ public final class KafkaSteps {
           wire.ask(
               new UnregisterBrokerRequestData().setBrokerId(id(step)),
               Errors.BROKER_ID_NOT_REGISTERED);
-      case UPGRADE -> {
-        var request = new UpdateFeaturesRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
-        request
-            .featureUpdates()
-            .add(
-                new UpdateFeaturesRequestData.FeatureUpdateKey()
-                    .setFeature(NodeAnswer.METADATA_VERSION)
-                    .setMaxVersionLevel(Short.parseShort(step.argument("level"))));
-        wire.ask(request);
-      }
+      case UPGRADE -> wire.ask(upgrade(Integer.parseInt(step.argument("level"))));
       case CONFIGURE ->
           byTopic(step).forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
       case REASSIGN -> reassign(step, wire);
       default -> throw new IllegalArgumentException("step " + step.kind());
     }
+  }
+
+  static UpdateFeaturesRequestData upgrade(int level) {
+    var request = new UpdateFeaturesRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+    request
+        .featureUpdates()
+        .add(
+            new UpdateFeaturesRequestData.FeatureUpdateKey()
+                .setFeature(NodeAnswer.METADATA_VERSION)
+                .setMaxVersionLevel((short) level));
+    return request;
   }
 
   private static void reassign(Step step, KafkaWire wire) {

@@ -43,7 +43,10 @@ record NodeAdmission(KafkaScene scene) {
         scene
             .memory()
             .with(KafkaScene.CLUSTER, id)
-            .with(PartitionMoves.BALANCED, PartitionMoves.brokers(scene.spec()));
+            .with(
+                PartitionMoves.BALANCED,
+                PartitionMoves.brokers(
+                    scene.spec(), member -> scene.note(member).filter(NodeNote::blank).isEmpty()));
     return Optional.of(
         new Decision.Remember(
             next,
@@ -83,22 +86,25 @@ record NodeAdmission(KafkaScene scene) {
       return Optional.of(place(member, "no other broker has a copy"));
     }
     // Kafka would make the last copy that was in sync the leader, though it is empty now.
+    int id = scene.spec().id(member);
     List<String> orphans =
         scene
             .partitions(member)
-            .filter(one -> one.leader() < 0 && one.replicas().size() > 1)
+            .filter(one ->
+                one.replicas().size() > 1
+                    && (one.inSync().isEmpty() || one.inSync().equals(List.of(id))))
             .map(PartitionState::name)
             .toList();
     if (!orphans.isEmpty()) {
       return awaits(
           "%s has a leader, before the empty %s starts: other copies would be cut to its length"
               .formatted(KafkaScene.some(orphans), member.name()),
-          "start the other brokers. If there is no leader then, elect one with kafka-leader-election.sh --election-type unclean; it may lack the latest records");
+          "start the other brokers. If there is no leader then, find the largest copy with kafka-log-dirs.sh, put its broker first with"
+              + " kafka-reassign-partitions.sh, and only then run kafka-leader-election.sh --election-type unclean");
     }
-    boolean seen =
-        scene.spec().hasBrokers() ? scene.brokers().isPresent() : scene.quorum().isPresent();
+
     return Optional.of(member)
-        .filter(_ -> seen && !scene.serves(member))
+        .filter(_ -> scene.isSeen() && !scene.serves(member))
         .map(_ -> place(member, "its volume is empty, and it joins"));
   }
 

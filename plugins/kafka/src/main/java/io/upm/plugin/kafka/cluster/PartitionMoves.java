@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,16 +25,17 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
   static final Duration SOON = Duration.ofSeconds(2);
 
   /**
-   * Begins the fact of a topic being moved, with the minimum that it had itself, if that is
-   * lowered.
+   * Begins the fact of a topic being moved: its lowered minimum, a comma, and the one that it had
+   * itself.
    */
   private static final String MOVING = "moving.";
 
   private static final String NOT_LOWERED = "-";
   private static final int AT_ONCE = 50;
 
-  static String brokers(KafkaClusterSpec spec) {
+  static String brokers(KafkaClusterSpec spec, Predicate<KafkaMember> which) {
     return spec.members().stream()
+        .filter(which)
         .map(member -> String.valueOf(spec.id(member)))
         .collect(Collectors.joining(","));
   }
@@ -42,7 +44,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
     KafkaClusterSpec spec = scene.spec();
     var racks = new TreeMap<Integer, String>();
     spec.members().forEach(member -> racks.put(spec.id(member), member.zone().orElse("")));
-    boolean balanced = scene.memory().fact(BALANCED).equals(Optional.of(brokers(spec)));
+    boolean balanced = scene.memory().fact(BALANCED).equals(Optional.of(brokers(spec, _ -> true)));
     List<MovePlan.Move> plan =
         new MovePlan(state.partitions(), racks).moves(spec.rebalance().leastReplicas(), !balanced);
     List<PartitionState> moving =
@@ -75,7 +77,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
                       MOVING::concat,
                       topic ->
                           fewestCopies(topic) < state.minInSync(topic)
-                              ? state.own(topic, BrokersState.MIN_ISR)
+                              ? fewestCopies(topic) + "," + state.own(topic, BrokersState.MIN_ISR)
                               : NOT_LOWERED));
       return Optional.of(
           new Decision.Remember(
@@ -87,7 +89,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
         .or(() ->
             Optional.<Decision>of(
                     new Decision.Remember(
-                        scene.memory().with(BALANCED, brokers(spec)),
+                        scene.memory().with(BALANCED, brokers(spec, _ -> true)),
                         "partitions are spread over all brokers"))
                 .filter(_ -> !balanced));
   }
@@ -122,7 +124,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
         Integer.toHexString(
             List.of(
                     scene.memory().fact(BALANCED).orElse(""),
-                    brokers(spec),
+                    brokers(spec, _ -> true),
                     spec.rebalance().leastReplicas())
                 .hashCode());
     if (plan.isEmpty()
@@ -188,10 +190,9 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
                   (one, other) -> one + "," + other));
       // A partition with fewer copies than the minimum needs all that it has, the one being filled
       // too.
-      if (!NOT_LOWERED.equals(remembered().get(topic))) {
-        wanted.put(
-            topic + " " + BrokersState.MIN_ISR,
-            String.valueOf(Math.min(fewestCopies(topic), state.minInSync(topic))));
+      String minimum = remembered().getOrDefault(topic, NOT_LOWERED);
+      if (!minimum.equals(NOT_LOWERED)) {
+        wanted.put(topic + " " + BrokersState.MIN_ISR, minimum.split(",", 2)[0]);
       }
     }
     return wanted;
@@ -208,8 +209,9 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
     remembered()
         .forEach((topic, minimum) -> {
           wanted.put(topic + " " + BrokersState.THROTTLED, "");
-          if (!minimum.equals(NOT_LOWERED) && state.settings().containsKey(topic)) {
-            wanted.put(topic + " " + BrokersState.MIN_ISR, minimum);
+          // One that somebody has set meanwhile stays.
+          if (minimum.startsWith(state.own(topic, BrokersState.MIN_ISR) + ",")) {
+            wanted.put(topic + " " + BrokersState.MIN_ISR, minimum.split(",", 2)[1]);
           }
         });
     String[] facts = remembered().keySet().stream().map(MOVING::concat).toArray(String[]::new);

@@ -3,7 +3,6 @@ package io.upm.plugin.kafka.engine;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.client.NodeAnswer;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
@@ -11,7 +10,6 @@ import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PemStore;
 import io.upm.spi.PluginException;
-import io.upm.spi.Problem;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -69,7 +67,9 @@ public final class KafkaLifecycle implements EngineLifecycle {
     var volumes = new NodeVolumes(instance);
     if (volumes.note().isEmpty()) {
       volumes.begin(
-          instance.mode().equals(KafkaEngine.BROKERS) ? clusterOfControllers(instance) : "");
+          instance.mode().equals(KafkaEngine.BROKERS)
+              ? new ControllersClaim(node(instance)).cluster()
+              : "");
     }
     NodeNote note = volumes.note().orElseThrow();
     if (isAlone(instance) && instance.identity().ordinal() == 0 && note.blank()) {
@@ -79,32 +79,6 @@ public final class KafkaLifecycle implements EngineLifecycle {
           NodePlace.NOWHERE.text(),
           starter(instance));
     }
-  }
-
-  private String clusterOfControllers(Instance instance) {
-    String set = instance.settings().getOrDefault(KafkaEngine.CONTROLLERS_SET, "").strip();
-    if (!set.matches("[a-z0-9][a-z0-9-]*")) {
-      throw PluginException.user(
-          new Problem(
-                  "spec.env." + KafkaEngine.CONTROLLERS_SET,
-                  set,
-                  "the name of a UnitSet in mode controller")
-              .sentence());
-    }
-    String why = "none leads";
-    for (String host : KafkaEngine.controllers(instance).reversed()) {
-      try (KafkaWire wire = node(instance).connect(host, KafkaEngine.CONTROLLER.number(), PROBE)) {
-        NodeAnswer answer = NodeAnswer.read(wire, false);
-        if (answer.live().stream().anyMatch(id -> id >= KafkaEngine.FIRST_CONTROLLER)) {
-          return answer.cluster();
-        }
-        why = "their mode isn't controller";
-      } catch (PluginException e) {
-        why = String.valueOf(e.getMessage());
-      }
-    }
-    throw PluginException.retryable(
-        "it waits for the controllers of UnitSet %s: %s".formatted(set, why), null);
   }
 
   @Override
@@ -153,12 +127,19 @@ public final class KafkaLifecycle implements EngineLifecycle {
     try {
       Map<String, String> beans =
           node(instance).beans(List.of(LocalNode.STATE, RAFT, LEADER, BEHIND, OFFLINE));
-      String why = whyNotReady(instance, beans);
+      // It checks them before its state says so; there is a figure only meanwhile.
+      boolean starts = beans.getOrDefault(LocalNode.STATE, "").matches("[12]");
+      String unchecked =
+          starts ? node(instance).beans(List.of(UNCHECKED)).getOrDefault(UNCHECKED, "") : "";
+      String why =
+          unchecked.isEmpty()
+              ? whyNotReady(instance, beans)
+              : "it checks its logs, of which %s are left".formatted(unchecked);
       var facts = new HashMap<String, String>();
       // A change of these has the topology look again who can be spared.
       facts.put("controller", beans.getOrDefault(LEADER, "").replace(".0", ""));
       facts.put("underReplicated", beans.getOrDefault(BEHIND, ""));
-      if (LocalNode.RECOVERING.equals(beans.get(LocalNode.STATE)) && why.contains("logs")) {
+      if (!unchecked.isEmpty()) {
         facts.put(RECOVERS, "true");
       }
       if (why.isEmpty() && KafkaEngine.isBroker(instance)) {
@@ -180,17 +161,9 @@ public final class KafkaLifecycle implements EngineLifecycle {
     if (beans.getOrDefault(OFFLINE, "").matches("[1-9]\\d*")) {
       return "Kafka has given up a volume: make it larger if it is full, then delete the Pod";
     }
-    return switch (beans.getOrDefault(LocalNode.STATE, "")) {
-      case LocalNode.RUNNING -> settle(instance);
-      case LocalNode.RECOVERING -> {
-        String left = node(instance).beans(List.of(UNCHECKED)).getOrDefault(UNCHECKED, "");
-        yield left.isEmpty()
-            ? "it waits for the controller to let it serve"
-            : "it checks its logs, of which %s are left".formatted(left);
-      }
-      case "6", "7" -> "it stops";
-      default -> "it starts, or looks for the controller";
-    };
+    return LocalNode.RUNNING.equals(beans.get(LocalNode.STATE))
+        ? settle(instance)
+        : "it starts, stops, or waits for the controller";
   }
 
   private String settle(Instance instance) {

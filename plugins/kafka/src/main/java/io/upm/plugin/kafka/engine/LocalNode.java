@@ -25,7 +25,7 @@ import java.util.Objects;
 /** The server beside the agent. */
 public record LocalNode(Instance instance, Accounts accounts) {
   static final String STATE = "kafka.server/KafkaServer/BrokerState/Value";
-  static final String RECOVERING = "2";
+
   static final String RUNNING = "3";
 
   private static final Duration USUAL = Duration.ofSeconds(20);

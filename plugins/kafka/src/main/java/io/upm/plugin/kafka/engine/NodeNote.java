@@ -6,7 +6,8 @@ package io.upm.plugin.kafka.engine;
  * @param token another one with each change: what was decided for one state is done in no other.
  *     That of a founder becomes the cluster's id
  * @param cluster id of the one that it belongs to, or that its controllers have; empty for none
- * @param roles mode that it was made for
+ * @param roles mode that it was made for; {@link #MISFIT} if it doesn't belong to this unit as it
+ *     is
  * @param place see {@link NodePlace}
  * @param directory id of its copy of the metadata; empty when it has none
  * @param blank whether a volume is empty that may have had data: its server isn't started then
@@ -15,6 +16,8 @@ public record NodeNote(
     String token, String cluster, String roles, String place, String directory, boolean blank) {
   /** Name of the fact in a {@link Health}. */
   public static final String FACT = "volume";
+
+  static final String MISFIT = "none";
 
   public static NodeNote parse(String text) {
     String[] words = text.split(" ", -1);

@@ -55,15 +55,18 @@ public record NodeVolumes(Instance instance) {
             new NodeNote(
                 token,
                 stored.getOrDefault("cluster", ""),
-                stored.getOrDefault("roles", ""),
+                misfit(stored).isPresent() ? NodeNote.MISFIT : stored.getOrDefault("roles", ""),
                 stored.getOrDefault("place", ""),
                 directory,
                 lost || directory.isEmpty() || used(stored).isEmpty()));
   }
 
   /** Why its server must not start with them, whatever the topology says. */
-  Optional<String> misfit() {
-    Map<String, String> stored = stored();
+  public Optional<String> misfit() {
+    return misfit(stored());
+  }
+
+  private Optional<String> misfit(Map<String, String> stored) {
     if (used(stored).isEmpty()) {
       return Optional.empty();
     }

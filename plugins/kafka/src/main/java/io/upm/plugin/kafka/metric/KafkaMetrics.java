@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.metric;
 
 import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -27,6 +28,11 @@ public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
   public List<MetricSample> collect(Instance instance, Duration limit) {
     var node = new LocalNode(instance, accounts);
     List<MetricSample> samples = TABLE.samples("beans", node.beans(TABLE.names("beans")));
+    PemStore.ends(instance)
+        .ifPresent(end ->
+            samples.add(
+                TABLE.sample(
+                    "kafka_certificate_expiry_timestamp_seconds", (double) end.getEpochSecond())));
     if (node.serves()) {
       new GroupLags(node, limit.dividedBy(3))
           .read().entrySet().stream()

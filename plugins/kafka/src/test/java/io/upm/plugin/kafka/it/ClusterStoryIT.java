@@ -2,6 +2,8 @@ package io.upm.plugin.kafka.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kafka.clients.KafkaClients;
+import io.upm.plugin.kafka.clients.RecordWriter;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
 import io.upm.spi.topology.Decision;
 import io.upm.testkit.engine.LocalImages;
@@ -170,6 +172,9 @@ class ClusterStoryIT {
     bench.until(
         _ -> bench.turn() instanceof Decision.WaitFor wait && wait.predicate().contains("orders"));
     assertThat(bench.spec().leaving()).hasSize(1);
+    assertThat(bench.report().nodes())
+        .as("all keep their votes")
+        .noneMatch(node -> node.role().equals("Broker"));
 
     bench.scale(3);
   }

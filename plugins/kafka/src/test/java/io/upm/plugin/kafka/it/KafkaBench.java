@@ -1,7 +1,5 @@
 package io.upm.plugin.kafka.it;
 
-import static org.awaitility.Awaitility.await;
-
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
@@ -32,6 +30,8 @@ import java.util.stream.Stream;
 
 /** A UnitSet of real servers, with the runtime's loop. A unit runs while the spec names it. */
 final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoCloseable {
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
+
   /** Units whose Pods are gone, and don't come back while they are in it. */
   final Set<String> away = new HashSet<>();
 
@@ -161,8 +161,8 @@ final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoClo
         nodes.add(new Node(at, true, Optional.empty()));
       }
     }
-    // The runtime looks when something has changed; here each look costs the servers logins.
-    await().pollDelay(Duration.ofMillis(300)).until(() -> true);
+    // The loop turns faster than the runtime's, and each look costs the servers logins.
+    java.util.concurrent.locks.LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     return new LiveNodes(
         nodes,
         Map.of(

@@ -179,12 +179,7 @@ final class KafkaUnit implements AutoCloseable {
         .atMost(Duration.ofMinutes(3))
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(200))
-        .failFast(() -> started && !box.isRunning() && fail())
         .untilAsserted(() -> assertThat(tend()).as(this::log).matches(Health::ready));
-  }
-
-  private boolean fail() {
-    throw new IllegalStateException(log());
   }
 
   Path configure(Path directory) {

@@ -17,6 +17,7 @@ import io.upm.plugin.kafka.action.DropTopic;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.NodeLogin;
+import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.engine.NodeNote;
 import io.upm.plugin.kafka.engine.NodePlace;

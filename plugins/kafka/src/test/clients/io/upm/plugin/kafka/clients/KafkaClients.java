@@ -1,4 +1,4 @@
-package io.upm.plugin.kafka.it;
+package io.upm.plugin.kafka.clients;
 
 import static org.awaitility.Awaitility.await;
 

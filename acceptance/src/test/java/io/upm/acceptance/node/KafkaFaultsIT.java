@@ -1,0 +1,60 @@
+package io.upm.acceptance.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** What a producer notices of faults and changes, with UPM's defaults: {@code bench/kafka/run}. */
+@EnabledIfSystemProperty(named = "upm.kafka.rounds", matches = "\\d+")
+class KafkaFaultsIT {
+  private final Map<String, List<Duration>> gaps = new LinkedHashMap<>();
+
+  @Test
+  void nothingIsLostAndNoWriteFails() throws IOException {
+    try (var set =
+        new KafkaSet(Cluster.inNamespace("acceptance-kafka-faults"), KafkaSet.example(""))) {
+      for (int round = 0; round < Integer.getInteger("upm.kafka.rounds"); round++) {
+        measure(set, "broker killed", () -> set.kill("Voter"));
+        measure(set, "active controller killed", () -> set.kill("ActiveController"));
+        measure(set, "rolling restart", set::restart);
+        measure(set, "scale out", () -> set.scale(4));
+        measure(set, "scale in", () -> set.scale(3));
+      }
+    }
+  }
+
+  private void measure(KafkaSet set, String what, Runnable fault) throws IOException {
+    set.writer.takeGaps();
+    fault.run();
+    gaps.computeIfAbsent(what, _ -> new ArrayList<>()).addAll(set.writer.takeGaps());
+    int records = set.writer.assertNothingLost();
+    var table =
+        new StringBuilder(
+            "| | rounds | median | p95 | longest |\n| --- | --- | --- | --- | --- |\n");
+    gaps.forEach((name, all) ->
+        table.append(
+            "| %s | %s | %s | %s | %s |\n"
+                .formatted(
+                    name,
+                    all.size() / KafkaSet.PARTITIONS,
+                    share(all, 0.5),
+                    share(all, 0.95),
+                    share(all, 1))));
+    Files.writeString(
+        Path.of(System.getProperty("upm.kafka.results")),
+        table + "\n%s records, none lost or twice; no write failed.\n".formatted(records));
+  }
+
+  private static String share(List<Duration> all, double share) {
+    Duration gap = all.stream().sorted().toList().get((int) Math.ceil(share * all.size()) - 1);
+    return String.format(Locale.ROOT, "%.1f s", gap.toMillis() / 1000.0);
+  }
+}

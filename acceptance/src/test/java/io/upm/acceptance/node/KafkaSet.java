@@ -1,0 +1,200 @@
+package io.upm.acceptance.node;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.upm.plugin.kafka.clients.KafkaClients;
+import io.upm.plugin.kafka.clients.RecordWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The example of Kafka with node ports, a declared topic and a declared user, who writes from
+ * outside.
+ */
+final class KafkaSet implements AutoCloseable {
+  static final String SET = "events";
+  static final String KIND = "KafkaCluster";
+  static final int PARTITIONS = 6;
+
+  /** For a machine that is busy with other tests; a start costs half with that flag. */
+  static final String PATIENT =
+      """
+        parameters: {broker_session_timeout_ms: 9000, controller_quorum_fetch_timeout_ms: 5000}
+        env: [{name: JDK_JAVA_OPTIONS, value: "-XX:TieredStopAtLevel=1"}]
+      """;
+
+  private static final String DECLARED =
+      """
+      apiVersion: upm.syntropycloud.io/v1alpha1
+      kind: Database
+      metadata: {name: orders}
+      spec:
+        unitSet: events
+        options: {partitions: "6", retention.ms: "86400000"}
+      ---
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: shop-users}
+      stringData: {shop: for-the-shop}
+      ---
+      apiVersion: upm.syntropycloud.io/v1alpha1
+      kind: DatabaseUser
+      metadata: {name: shop}
+      spec:
+        unitSet: events
+        secretRef: {name: shop-users, key: shop}
+        grants: [{database: "orders*", privileges: [read, write]}]
+        options: {producerByteRate: 10Mi}
+      """;
+
+  final Cluster cluster;
+  final RecordWriter writer;
+
+  /** Waits for the set, and closes the cluster if that fails. */
+  KafkaSet(Cluster cluster, String manifest) {
+    this.cluster = cluster;
+    try {
+      cluster.apply(manifest);
+      awaitWell(3);
+      cluster.apply(DECLARED);
+      cluster.await(
+          "topic and user",
+          () ->
+              cluster.is("Database", "orders", "Ready")
+                  && cluster.is("DatabaseUser", "shop", "Ready"));
+      writer =
+          new RecordWriter(
+              new KafkaClients(addresses(), "shop", "for-the-shop"), "orders", PARTITIONS);
+      writer.awaitWrites();
+    } catch (RuntimeException | AssertionError e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  /**
+   * @param more further fields of its spec
+   */
+  static String example(String more) throws IOException {
+    return Files.readString(Path.of("..", "examples", "kafka.yaml"))
+        + "  unitService: {type: NodePort}\n"
+        + more;
+  }
+
+  String addresses() {
+    return IntStream.range(0, 3)
+        .mapToObj(at -> SET + "-" + at)
+        .map(unit -> {
+          Service service = cluster.service(unit + "-svc");
+          int port =
+              service.getSpec().getPorts().stream()
+                  .filter(one -> one.getName().equals("outside"))
+                  .findFirst()
+                  .orElseThrow()
+                  .getNodePort();
+          return cluster.pod(unit).orElseThrow().getStatus().getHostIP() + ":" + port;
+        })
+        .collect(Collectors.joining(","));
+  }
+
+  void awaitWell(int units) {
+    cluster.await(
+        units + " brokers in sync",
+        () ->
+            cluster.isReady(SET, units)
+                && nodes().size() == units
+                && Boolean.TRUE.equals(status("ready")));
+  }
+
+  void scale(int units) {
+    cluster.edit("UnitSet", SET, spec -> spec.put("units", units));
+    awaitWell(units);
+    cluster.await("surplus Pods gone", () -> cluster.pod(SET + "-" + units).isEmpty());
+  }
+
+  /** Until each of the three units has another Pod. */
+  void roll(Runnable cause) {
+    Set<String> before = pods();
+    cause.run();
+    cluster.await("a new Pod", () -> !pods().containsAll(before));
+    cluster.await("new Pods", () -> Collections.disjoint(pods(), before));
+    cluster.await("three Pods", () -> pods().size() == 3);
+    awaitWell(3);
+  }
+
+  void restart() {
+    roll(() -> cluster.annotate("UnitSet", SET, "upm.io/restartedAt", Instant.now().toString()));
+  }
+
+  /** Kills the server of a unit with that role, and not its agent, and waits until it is back. */
+  void kill(String role) {
+    String unit =
+        nodes().entrySet().stream()
+            .filter(node -> node.getValue().get("role").equals(role))
+            .map(Map.Entry::getKey)
+            .findAny()
+            .orElseThrow();
+    Object starts = starts(unit);
+    cluster.exec(unit, "kafka", "/bin/sh", "-c", "kill -KILL " + server(unit));
+    cluster.await("another start of " + unit, () -> !starts.equals(starts(unit)));
+    cluster.await(unit + " ready", () -> cluster.is("Unit", unit, "Ready"));
+    awaitWell(3);
+  }
+
+  String server(String unit) {
+    return cluster
+        .exec(
+            unit,
+            "kafka",
+            "/bin/sh",
+            "-c",
+            "for p in $(pidof java); do if grep -q KafkaLauncher /proc/$p/cmdline; then echo $p; fi; done")
+        .strip();
+  }
+
+  private Object starts(String unit) {
+    return String.valueOf(
+        Cluster.at(cluster.find("Unit", unit).orElseThrow(), "status", "engineStarts"));
+  }
+
+  Set<String> pods() {
+    return IntStream.range(0, 3)
+        .mapToObj(at -> cluster.pod(SET + "-" + at))
+        .flatMap(Optional::stream)
+        .map(Pod::getMetadata)
+        .map(meta -> meta.getUid())
+        .collect(Collectors.toSet());
+  }
+
+  @SuppressWarnings("unchecked")
+  Map<String, Map<String, Object>> nodes() {
+    return status("topology") instanceof Map<?, ?> nodes
+        ? (Map<String, Map<String, Object>>) nodes
+        : Map.of();
+  }
+
+  Object status(String... path) {
+    return cluster
+        .find(KIND, SET)
+        .map(found ->
+            Cluster.at(
+                found, Stream.concat(Stream.of("status"), Stream.of(path)).toArray(String[]::new)))
+        .orElse("");
+  }
+
+  @Override
+  public void close() {
+    try (Cluster _ = cluster) {
+      writer.close();
+    }
+  }
+}

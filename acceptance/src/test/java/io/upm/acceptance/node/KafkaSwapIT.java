@@ -1,0 +1,52 @@
+package io.upm.acceptance.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka's plugin is exchanged while a client writes. */
+@Lengthy
+class KafkaSwapIT {
+  private static final String ENGINE = "kafka";
+  private static final String NEW = "0.2.0";
+
+  @Test
+  void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {
+    try (var set =
+        new KafkaSet(
+            Cluster.inNamespace("acceptance-kafka-swap"), KafkaSet.example(KafkaSet.PATIENT))) {
+      Cluster cluster = set.cluster;
+      PluginZip.built(ENGINE).version(NEW).write(zips.resolve(ENGINE + "-" + NEW + ".zip"));
+      RuntimePods.ofClusterUnderTest(cluster).put(zips);
+      List<String> processes = processes(set);
+      var plugin = new InstalledPlugin(cluster, ENGINE);
+      try {
+        plugin.want(NEW);
+        plugin.awaitServing(NEW);
+        cluster.await(
+            "all agents have it",
+            () ->
+                cluster.list("Unit").stream()
+                    .allMatch(unit -> NEW.equals(Cluster.at(unit, "status", "agent", "plugin"))));
+
+        set.awaitWell(3);
+        set.writer.assertNothingLost();
+        assertThat(processes(set)).isEqualTo(processes);
+      } finally {
+        plugin.remove();
+      }
+    }
+  }
+
+  /** Servers and agents. */
+  private static List<String> processes(KafkaSet set) {
+    return set.nodes().keySet().stream()
+        .sorted()
+        .map(pod -> set.cluster.pidOf(pod, ENGINE, "java"))
+        .toList();
+  }
+}

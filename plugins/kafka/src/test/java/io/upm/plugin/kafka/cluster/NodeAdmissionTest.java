@@ -1,0 +1,77 @@
+package io.upm.plugin.kafka.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.SetView;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class NodeAdmissionTest {
+  private static final NodeNote EMPTY = new NodeNote("fresh", "", "combined", "", "", true);
+  private static final Memory KNOWN = Memory.EMPTY.with("cluster", "ours");
+
+  @Test
+  void nothingIsFoundedWhileAUnitIsSilent() {
+    assertThat(awaited(Memory.EMPTY, EMPTY, EMPTY)).contains("word from kf-2");
+  }
+
+  @Test
+  void aClusterThatIsThereIsTakenOverThoughTheFirstVolumeIsEmpty() {
+    Memory next =
+        ((Decision.Remember) decide(Memory.EMPTY, EMPTY, of("ours", "combined"))).memory();
+
+    assertThat(next.facts()).containsEntry("cluster", "ours").containsEntry("balanced", "1,2");
+    assertThat(decide(next, EMPTY, of("ours", "combined"))).isInstanceOf(Decision.WaitFor.class);
+  }
+
+  @Test
+  void noSecondClusterIsFoundedOnEmptiedVolumes() {
+    assertThat(awaited(KNOWN, EMPTY, EMPTY, EMPTY)).contains("all volumes are empty");
+  }
+
+  @Test
+  void nothingIsDoneBesideAnotherClustersDataOrAnotherUnitsVolume() {
+    assertThat(awaited(Memory.EMPTY, of("ours", "combined"), of("theirs", "combined")))
+        .contains("one cluster");
+    assertThat(awaited(KNOWN, of("ours", "combined"), of("theirs", "combined")))
+        .startsWith("kf-1 has data of this");
+    assertThat(awaited(KNOWN, of("ours", "none"))).startsWith("kf-0 has data of this");
+  }
+
+  private static NodeNote of(String cluster, String roles) {
+    return new NodeNote("used", cluster, roles, ",,0,0", "directory", false);
+  }
+
+  private static String awaited(Memory memory, NodeNote... notes) {
+    return ((Decision.WaitFor) decide(memory, notes)).predicate();
+  }
+
+  /** Of three units; those without a note are silent. */
+  private static Decision decide(Memory memory, NodeNote... notes) {
+    List<Endpoint> units =
+        IntStream.range(0, 3).mapToObj(at -> new Endpoint("kf-" + at, "host" + at, 9092)).toList();
+    SetView set =
+        SetView.of("kf", "combined", units)
+            .build()
+            .withZones(Map.of("kf-0", "", "kf-1", "", "kf-2", ""));
+    var agents = new HashMap<String, Health>();
+    IntStream.range(0, notes.length)
+        .forEach(at ->
+            agents.put("kf-" + at, Health.down("").withFact(NodeNote.FACT, notes[at].text())));
+    var manager = new KafkaCluster();
+    return manager.decide(
+        manager.specFor(set, Optional.empty()).orElseThrow(),
+        new KafkaLook(agents, Map.of(), Optional.empty(), Optional.empty(), Instant.EPOCH),
+        memory);
+  }
+}

@@ -1,0 +1,99 @@
+package io.upm.plugin.kafka.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kafka.action.PlaceNode;
+import io.upm.plugin.kit.Directories;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.testkit.engine.BenchContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeVolumesTest {
+  private static final String CLUSTER = "c".repeat(22);
+
+  @TempDir Path root;
+
+  @Test
+  void aCopyOfAnotherUnitsVolumeIsNotPlaced() {
+    place(instance("original", "combined"));
+    Instance copy = instance("copy", "combined");
+    NodeNote before = note(copy);
+
+    place(copy);
+
+    assertThat(note(copy)).isEqualTo(before).extracting(NodeNote::roles).isEqualTo(NodeNote.MISFIT);
+    assertThat(new NodeVolumes(copy).misfit().orElseThrow()).contains("that of original");
+  }
+
+  @Test
+  void neitherItsModeNorAUsedVolumeCanBeTakenAway() {
+    place(instance("host", "combined", "disk2"));
+
+    assertThat(new NodeVolumes(instance("host", "broker", "disk2")).misfit().orElseThrow())
+        .contains("mode combined");
+    assertThat(new NodeVolumes(instance("host", "combined")).misfit().orElseThrow())
+        .contains("disk2");
+    assertThat(new NodeVolumes(instance("host", "combined", "disk2")).misfit()).isEmpty();
+  }
+
+  @Test
+  void anAddedVolumeIsTakenAtOnceAndAnEmptiedOneWaitsForTheTopology() throws IOException {
+    place(instance("host", "combined"));
+    Instance larger = instance("host", "combined", "disk2");
+    NodeNote before = note(larger);
+    assertThat(before.blank()).isFalse();
+    new NodeVolumes(larger).addVolumes(before);
+
+    Directories.deleteAll(root.resolve("disk2"), "");
+
+    assertThat(note(larger).blank()).isTrue();
+    place(larger);
+    assertThat(note(larger))
+        .matches(note -> !note.blank() && note.directory().equals(before.directory()));
+  }
+
+  private static NodeNote note(Instance instance) {
+    return new NodeVolumes(instance).note().orElseThrow();
+  }
+
+  private static void place(Instance instance) {
+    var volumes = new NodeVolumes(instance);
+    if (volumes.note().isEmpty()) {
+      volumes.begin("");
+    }
+    new PlaceNode()
+        .run(
+            new PlaceNode.Placing(note(instance).token(), CLUSTER, "zone,,0,0"),
+            new BenchContext(
+                instance,
+                Map.of(),
+                (_, _, _) -> {
+                  throw new AssertionError("only a founder runs a program");
+                }));
+  }
+
+  private Instance instance(String host, String mode, String... disks) {
+    Map<String, Path> volumes =
+        Stream.concat(Stream.of("data"), Stream.of(disks))
+            .collect(Collectors.toMap(name -> name, root::resolve));
+    return new Instance(
+        new Instance.Identity("shop", "kf", "kf-1", 1, host),
+        EngineVersion.parse("4.4.0"),
+        mode,
+        Limits.NONE,
+        new Layout(root.resolve("data"), root.resolve("conf"), root.resolve("run"), volumes),
+        Map.of(),
+        Map.of(),
+        List.of());
+  }
+}

@@ -1,0 +1,207 @@
+package io.upm.plugin.kafka.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.clients.KafkaClients;
+import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
+import io.upm.plugin.kafka.engine.KafkaLifecycle;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.NodeReport;
+import io.upm.testkit.engine.LocalImages;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a reading of Kafka's source has found, on real servers. Each case takes a minute. */
+@EnabledIfSystemProperty(named = "upm.long", matches = "true", disabledReason = "only with --long")
+class HardCasesIT {
+  private static final Rebalancing USUAL = new Rebalancing(false, Optional.empty(), 50, 1);
+  private static final TopicPartition ONE = new TopicPartition("orders", 0);
+
+  static List<String> images() {
+    return new LocalImages("kafka").all();
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void anEmptiedLastCopyWaitsAndTheAdviceLosesNothing(String image) throws Exception {
+    try (var quorum = new KafkaBench(image, "quorum", KafkaEngine.CONTROLLERS, _ -> {});
+        var brokers = new KafkaBench(image, "kf", KafkaEngine.BROKERS, _ -> {})) {
+      quorum.scale(1);
+      brokers.useControllers(quorum);
+      brokers.scale(3);
+      assertSecondSetWaits(image, quorum);
+      create(brokers, new NewTopic("orders", Map.of(0, List.of(0, 1, 2))));
+      stop(brokers, 0);
+      write(brokers, 3);
+      stop(brokers, 1);
+      brokers.unit(2).loseVolume();
+      brokers.away.clear();
+
+      brokers.until(
+          last -> brokers.lastReport().nodes().stream().filter(NodeReport::ready).count() == 2);
+      // From 4.1 on Kafka itself knows that the second copy has everything.
+      if (brokers.until(last -> last instanceof Decision.Nothing || awaits(last, "would be cut"))
+          instanceof Decision.WaitFor) {
+        assertThat(brokers.unit(2).box.isRunning()).isFalse();
+        try (Admin admin = clients(brokers).admin()) {
+          followAdvice(admin);
+        }
+      }
+      brokers.settle();
+
+      assertThat(clients(brokers).read("orders")).hasSize(3);
+    }
+  }
+
+  private static void assertSecondSetWaits(String image, KafkaBench quorum) {
+    try (var second = new KafkaBench(image, "other", KafkaEngine.BROKERS, _ -> {})) {
+      second.useControllers(quorum);
+      assertThat(second.unit(0).tend().reason()).contains("they serve UnitSet:kf");
+    }
+  }
+
+  private static void followAdvice(Admin admin) throws Exception {
+    int largest =
+        admin.describeLogDirs(List.of(0, 1)).allDescriptions().get().entrySet().stream()
+            .max(
+                Comparator.comparingLong(broker ->
+                    broker.getValue().values().stream()
+                        .mapToLong(dir -> dir.replicaInfos().get(ONE).size())
+                        .sum()))
+            .orElseThrow()
+            .getKey();
+    admin
+        .alterPartitionReassignments(
+            Map.of(
+                ONE, Optional.of(new NewPartitionReassignment(List.of(largest, 1 - largest, 2)))))
+        .all()
+        .get();
+    admin.electLeaders(ElectionType.UNCLEAN, Set.of(ONE)).all().get();
+  }
+
+  @Test
+  void anUpgradeCanBeTakenBackUntilTheMetadataAreRaisedAlsoAfterAScaleIn() throws Exception {
+    try (var bench = new KafkaBench(images().getFirst());
+        var older = new KafkaUnit(images().getFirst(), "x-0", "", List::of);
+        var newer = new KafkaUnit(images().getLast(), "x-0", "", List::of)) {
+      bench.scale(2);
+      bench.scale(1);
+      KafkaUnit first = bench.unit(0);
+      bench.units.forEach(unit -> unit.takeProgramOf(newer));
+      bench.restart(first, () -> {});
+      assertThat(bench.settleWaiting("Controller 1 only supports").unblock()).contains("scale out");
+      bench.restart(first, () -> first.takeProgramOf(older));
+      bench.restart(first, () -> first.takeProgramOf(newer));
+
+      for (int units : List.of(2, 1)) {
+        bench.follow(bench.set(units));
+        bench.until(last -> bench.spec().leaving().isEmpty() && awaits(last, "no way back"));
+      }
+      bench.edit(USUAL, List.of(), 0);
+      bench.settle();
+
+      assertThat(bench.journal()).endsWith("raise-metadata-version kf-0");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void theLastNodeStopsInOrderAndAllComeBackWithoutTheTopology(String image) throws Exception {
+    try (var bench = new KafkaBench(image)) {
+      bench.scale(3);
+      create(bench, new NewTopic("orders", 1, (short) 3));
+      write(bench, 3);
+      bench.units.forEach(unit -> unit.end("TERM"));
+      assertThat(
+              bench.unit(2).instance().layout().data().resolve("kafka/logs/.kafka_cleanshutdown"))
+          .exists();
+
+      bench.units.forEach(KafkaUnit::tend);
+      bench.units.forEach(KafkaUnit::awaitReady);
+
+      assertThat(clients(bench).read("orders")).hasSize(3);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void aBrokerThatChecksItsLogsSaysSoAndAFailedVolumeIsNamed(String image) throws Exception {
+    try (var bench =
+        new KafkaBench(
+            image,
+            "kf",
+            KafkaEngine.COMBINED,
+            unit -> unit.volumes.put("disk2", unit.box.root().resolve("LOG_MOUNT")))) {
+      bench.scale(1);
+      KafkaUnit unit = bench.unit(0);
+      create(bench, new NewTopic("orders", 400, (short) 1));
+      Path second = unit.volumes.get("disk2").resolve("kafka/logs");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () -> assertThat(second.toFile().list()).as(unit::log).hasSizeGreaterThan(190));
+
+      unit.end("KILL");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInSameThread()
+          .pollInterval(Duration.ofMillis(20))
+          .until(() -> unit.tend().facts().containsKey(KafkaLifecycle.RECOVERS));
+      unit.awaitReady();
+
+      Path away = Files.move(second, second.resolveSibling("away"));
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInSameThread()
+          .until(() -> unit.tend().reason().contains("given up a volume"));
+      unit.end("KILL");
+      Files.move(away, second);
+      bench.settle();
+    }
+  }
+
+  private static boolean awaits(Decision decision, String words) {
+    return decision instanceof Decision.WaitFor wait && wait.predicate().contains(words);
+  }
+
+  private static void create(KafkaBench bench, NewTopic topic) throws Exception {
+    try (Admin admin = clients(bench).admin()) {
+      admin.createTopics(List.of(topic)).all().get();
+    }
+  }
+
+  private static void stop(KafkaBench bench, int ordinal) {
+    bench.away.add(bench.unit(ordinal).name());
+    bench.unit(ordinal).end("TERM");
+  }
+
+  private static void write(KafkaBench bench, int records) throws Exception {
+    try (var producer = clients(bench).producer()) {
+      for (int record = 0; record < records; record++) {
+        producer.send(new ProducerRecord<>("orders", 0, null, "record " + record)).get();
+      }
+    }
+  }
+
+  private static KafkaClients clients(KafkaBench bench) {
+    return new KafkaClients(bench.addresses(), "admin", KafkaUnit.ADMIN_PASSWORD);
+  }
+}

@@ -1,0 +1,226 @@
+package io.upm.plugin.kafka.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.cluster.BrokersState;
+import io.upm.plugin.kafka.cluster.KafkaCluster;
+import io.upm.plugin.kafka.cluster.KafkaClusterSpec;
+import io.upm.plugin.kafka.cluster.KafkaLook;
+import io.upm.plugin.kafka.cluster.KafkaSteps;
+import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.simulation.SimulatedKafka.Log;
+import io.upm.plugin.kafka.simulation.SimulatedKafka.Server;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.SetView;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One seeded life of a set: users resize and restart it, servers die, volumes are lost. Then it has
+ * to come to rest.
+ */
+final class KafkaHistory {
+  /** A rule of the topology's that is left out, to show that the histories need it. */
+  enum Omission {
+    NONE,
+    WAIT_FOR_A_LEADER,
+    LOWER_THE_MINIMUM,
+    GUARD_RESTARTS,
+    DRAIN,
+    RESTORE_SETTINGS,
+    REMOVE_EMPTIED_VOTERS
+  }
+
+  private final KafkaCluster manager = new KafkaCluster();
+  private final SimulatedKafka kafka = new SimulatedKafka();
+  private final Set<Integer> away = new HashSet<>();
+  private final Random random;
+  private final Omission omission;
+  private Optional<KafkaClusterSpec> spec = Optional.empty();
+  private Memory memory = Memory.EMPTY;
+  private TopologyReport report = new TopologyReport(List.of(), false, "");
+  private int units = 3;
+
+  KafkaHistory(long seed, Omission omission) {
+    this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+    this.omission = omission;
+  }
+
+  void live() {
+    for (int turn = 0; turn < 250; turn++) {
+      turn();
+      if (random.nextInt(4) == 0) {
+        happen(kafka.servers.get(random.nextInt(units)));
+      }
+    }
+    away.clear();
+    Decision last = turn();
+    for (int left = 600;
+        left > 0
+            && !(last instanceof Decision.Nothing
+                && report.ready()
+                && spec.orElseThrow().leaving().isEmpty());
+        left--) {
+      last = turn();
+    }
+    assertThat(report.ready()).as("at rest: %s, %s", report.message(), last).isTrue();
+    assertThat(kafka.voters).hasSize(units < 5 ? 3 : 5);
+    assertThat(kafka.registered).hasSize(units);
+    assertThat(kafka.settings.keySet())
+        .as("what the moves have left")
+        .allMatch(key -> key.startsWith(" "));
+  }
+
+  private void happen(Server server) {
+    switch (random.nextInt(8)) {
+      case 0 -> units = 3 + random.nextInt(4);
+      case 1 -> createTopic();
+      case 2 -> server.runs = false;
+      case 3 -> away.add(server.id);
+      case 4, 5 -> away.clear();
+      case 6 -> loseVolume(server);
+      default -> restart(server);
+    }
+  }
+
+  private void createTopic() {
+    String name = "topic" + kafka.logs.size();
+    var brokers =
+        new ArrayList<>(kafka.live.stream().filter(id -> kafka.servers.get(id).runs).toList());
+    int copies = 1 + random.nextInt(3);
+    for (int index = 0; index < 2 && kafka.hasQuorum() && brokers.size() >= copies; index++) {
+      Collections.shuffle(brokers, random);
+      kafka.logs.add(new Log(name, index, List.copyOf(brokers.subList(0, copies))));
+    }
+  }
+
+  /** Only one that Kafka can outlive. */
+  private void loseVolume(Server server) {
+    boolean copied =
+        kafka.logs.stream()
+            .allMatch(log ->
+                log.complete.stream().anyMatch(id -> id != server.id && log.replicas.contains(id)));
+    if (copied
+        && kafka.servers.stream().filter(one -> one.id != server.id && one.votes()).count()
+            > kafka.voters.size() / 2) {
+      server.runs = false;
+      server.note = kafka.blank();
+      kafka.logs.forEach(log -> log.complete.remove(server.id));
+    }
+  }
+
+  /** As the runtime does it: when the report says that it can be spared. */
+  private void restart(Server server) {
+    KafkaClusterSpec present = spec.orElseThrow();
+    boolean spared =
+        manager.report(present, kafka.look(present), memory).nodes().stream()
+            .anyMatch(node ->
+                node.name().equals(server.name())
+                    && (omission == Omission.GUARD_RESTARTS
+                        || "".equals(node.details().get(NodeReport.NEEDED))));
+    if (spared && server.isReady() && kafka.voters.size() > 1 && kafka.hasQuorum()) {
+      server.runs = false;
+      assertThat(kafka.hasQuorum()).as("a quorum without %s", server.name()).isTrue();
+      assertThat(kafka.logs)
+          .filteredOn(log -> log.leader >= 0 && log.inSync.contains(server.id))
+          .allMatch(
+              log -> log.inSync.size() > Math.min(kafka.minimum(log), log.all().size()),
+              "takes writes without it");
+    }
+  }
+
+  private Decision turn() {
+    List<Endpoint> wanted =
+        kafka.servers.stream()
+            .limit(units)
+            .map(one -> new Endpoint(one.name(), one.name(), 9092))
+            .toList();
+    SetView set =
+        SetView.of("kf", KafkaEngine.COMBINED, wanted)
+            .build()
+            .withZones(wanted.stream().collect(Collectors.toMap(Endpoint::name, _ -> "")));
+    spec = manager.specFor(set, omission == Omission.DRAIN ? Optional.empty() : spec, memory);
+    KafkaClusterSpec present = spec.orElseThrow();
+    for (Server server : kafka.servers) {
+      boolean listed =
+          present.endpoints().stream().anyMatch(one -> one.name().equals(server.name()));
+      assertThat(listed || kafka.logs.stream().noneMatch(log -> log.all().contains(server.id)))
+          .as("%s goes without partitions", server.name())
+          .isTrue();
+      server.pod = listed && !away.contains(server.id);
+      server.runs &= server.pod;
+    }
+    kafka.tick(random);
+    KafkaLook look = kafka.look(present);
+    report = manager.report(present, look, memory);
+    Decision decision = manager.decide(present, look, memory);
+    switch (decision) {
+      case Decision.Remember remember -> memory = remember.memory();
+      case Decision.Call call -> kafka.place(call);
+      case Decision.Perform(Step step) -> perform(step);
+      case Decision.WaitFor wait when wait.predicate().contains("would be cut") -> followAdvice();
+      default -> {}
+    }
+    return decision;
+  }
+
+  private void perform(Step step) {
+    boolean restores = step.reason().contains("settings back");
+    if (omission == Omission.LOWER_THE_MINIMUM && step.kind().equals(KafkaSteps.REASSIGN)) {
+      kafka.settings.keySet().removeIf(key -> key.endsWith(BrokersState.MIN_ISR));
+    }
+    if (omission == Omission.RESTORE_SETTINGS && restores) {
+      memory =
+          memory.without(
+              memory.facts().keySet().stream()
+                  .filter(fact -> fact.startsWith("moving."))
+                  .toArray(String[]::new));
+    } else if (omission != Omission.REMOVE_EMPTIED_VOTERS || !step.reason().contains("has lost")) {
+      kafka.perform(step);
+    }
+  }
+
+  /** The user elects the largest copy, once that runs. */
+  private void followAdvice() {
+    for (Log log : kafka.logs) {
+      int last = log.inSync.iterator().next();
+      if (log.leader >= 0 || !kafka.servers.get(last).note.blank()) {
+        continue;
+      }
+      if (omission == Omission.WAIT_FOR_A_LEADER) {
+        kafka.place(
+            new Decision.Call(
+                "kf-" + last,
+                "place",
+                Map.of(
+                    "cluster",
+                    memory.fact("cluster").orElseThrow(),
+                    "place",
+                    NodePlace.NOWHERE.text()),
+                "any",
+                ""));
+      } else {
+        log.complete.stream()
+            .filter(kafka.live::contains)
+            .findFirst()
+            .ifPresent(largest -> {
+              log.inSync.clear();
+              log.inSync.add(largest);
+            });
+      }
+    }
+  }
+}
