@@ -11,6 +11,7 @@ import io.upm.runtime.kube.Owners;
 import io.upm.runtime.kube.PodMetadata;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
+import io.upm.spi.instance.Health;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A Pod is replaced when the hash of the template differs from the one that it carries, and
  *       for no other reason while it lives. Resources alone are changed while it runs, see {@link
  *       Resizing}.
+ *   <li>The exception is a volume that has become read-only, which only a new Pod mounts anew.
  *   <li>None is made before its volumes are there, unless they come with it: it could not be
  *       scheduled, and the scheduler waits longer each time that it tries.
  *   <li>A Pod that ended or was deleted is made again; one that is ending is waited for.
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class DecidePod {
   /** A Pod that ended at once isn't made again at once. */
   private static final Duration STEP = Duration.ofSeconds(10);
+
+  /** If the storage is still away, the next Pod finds the same. */
+  private static final Duration REMOUNT = Duration.ofMinutes(2);
 
   private final UnitView view;
   private final UnitSubject subject;
@@ -97,8 +102,28 @@ final class DecidePod {
               Optional.of(lost.awaited()),
               Optional.empty(),
               false);
-      case LostNode.Verdict.Fine fine -> living(live);
+      case LostNode.Verdict.Fine fine -> remount(live).orElseGet(() -> living(live));
     };
+  }
+
+  private Optional<Verdict> remount(Pod live) {
+    return view.agent()
+        .filter(_ -> AgentState.of(view) == AgentState.REPORTING && unit.getSpec().replacesPod())
+        .flatMap(AgentView::report)
+        .map(report -> report.health().facts().get(Health.READ_ONLY_VOLUME))
+        .map(volume -> remount(live, "volume %s is read-only".formatted(volume)));
+  }
+
+  private Verdict remount(Pod live, String why) {
+    Duration left =
+        Duration.between(
+            view.now(), Instant.parse(live.getMetadata().getCreationTimestamp()).plus(REMOUNT));
+    if (!left.isPositive()) {
+      return Verdict.of(PodStep.Delete.of(live, why));
+    }
+    var awaited =
+        new Awaited(why + "; the Pod is made anew shortly", "if it stays so, see to the storage");
+    return new Verdict(living(live).step(), Optional.of(awaited), Optional.of(left), false);
   }
 
   private Verdict absent() {

@@ -39,6 +39,12 @@ public record Health(
    */
   public static final String ADVICE = "advice.";
 
+  /**
+   * Fact with the name of a volume that has become read-only, as after its storage was away. The
+   * host makes the Pod anew, which has it mounted again.
+   */
+  public static final String READ_ONLY_VOLUME = "readOnlyVolume";
+
   public Health {
     Objects.requireNonNull(role, "role");
     Objects.requireNonNull(reason, "reason");

@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.action;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;

@@ -5,6 +5,7 @@ import io.upm.plugin.kafka.engine.NodeNote;
 import io.upm.plugin.kafka.engine.NodePlace;
 import io.upm.plugin.kafka.engine.NodeStart;
 import io.upm.plugin.kafka.engine.NodeVolumes;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -51,10 +52,15 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
   @Override
   public ActionResult run(Placing wanted, ActionContext context) {
     var volumes = new NodeVolumes(context.instance());
+    volumes
+        .misfit()
+        .ifPresent(why -> {
+          throw PluginException.user(why);
+        });
     Optional<NodeNote> note =
         volumes
             .note()
-            .filter(one -> one.token().equals(wanted.token()) && volumes.misfit().isEmpty())
+            .filter(one -> one.token().equals(wanted.token()))
             .filter(one -> one.cluster().isEmpty() || one.cluster().equals(wanted.cluster()));
     note.ifPresent(one ->
         volumes.place(

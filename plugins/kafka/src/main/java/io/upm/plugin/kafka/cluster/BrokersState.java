@@ -69,6 +69,9 @@ public record BrokersState(
       }
       return Optional.empty();
     } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER) {
+        throw e;
+      }
       return Optional.of(String.valueOf(e.getMessage()));
     }
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /** What users are told of a cluster, and the host of who can be spared. Pure. */
 record KafkaReport(KafkaScene scene) {
@@ -67,18 +68,6 @@ record KafkaReport(KafkaScene scene) {
             && scene.answer(member).isPresent()
             && !scene.isStranger(member)
             && !scene.spec().leaving().contains(member);
-    // This topology's own restart and one of the host's must not meet.
-    String needed =
-        scene.spec().members().stream()
-            .filter(other ->
-                !other.equals(member)
-                    && scene.isMisplaced(other)
-                    && scene.serves(member)
-                    && scene.needed(other).isEmpty()
-                    && scene.isReady(member))
-            .findFirst()
-            .map(other -> other.name() + " is restarted first, for its address or zone")
-            .orElseGet(() -> scene.needed(member));
     Map<String, Object> details =
         Map.of(
             "id",
@@ -86,7 +75,7 @@ record KafkaReport(KafkaScene scene) {
             "partitions",
             scene.partitions(member).count(),
             NodeReport.NEEDED,
-            needed);
+            needed(member));
     return new NodeReport(
         member.name(),
         role(member),
@@ -96,6 +85,31 @@ record KafkaReport(KafkaScene scene) {
         "",
         Optional.of(NodeReport.Route.READWRITE).filter(_ -> routed),
         details);
+  }
+
+  /**
+   * Of two that can each be spared, one goes first: the host restarts all at once that aren't
+   * ready, and doesn't know of this topology's own restarts.
+   */
+  private String needed(KafkaMember member) {
+    List<KafkaMember> members = scene.spec().members();
+    Predicate<KafkaMember> first =
+        scene.isReady(member)
+            ? other -> !other.equals(member) && scene.isMisplaced(other)
+            : other ->
+                members.indexOf(other) < members.indexOf(member)
+                    && !scene.isReady(other)
+                    && scene.counts(other);
+    String own = scene.needed(member);
+    return members.stream()
+        .filter(other ->
+            own.isEmpty()
+                && first.test(other)
+                && scene.counts(member)
+                && scene.needed(other).isEmpty())
+        .findFirst()
+        .map(other -> "it can't be away together with " + other.name())
+        .orElse(own);
   }
 
   private String role(KafkaMember member) {

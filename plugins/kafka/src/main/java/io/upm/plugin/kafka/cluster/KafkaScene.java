@@ -89,7 +89,10 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     List<KafkaMember> all =
         drained
             ? spec.members()
-            : spec.all().stream().sorted(Comparator.comparing(spec::id)).toList();
+            : spec.all().stream()
+                .filter(one -> spec.members().contains(one) || votes(one))
+                .sorted(Comparator.comparing(spec::id))
+                .toList();
     int most = Math.min(MOST_VOTERS, all.size());
     return spec.hasControllers() ? all.subList(0, most - (most + 1) % 2) : List.of();
   }
@@ -102,6 +105,21 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
   boolean votes(KafkaMember member) {
     return spec.hasControllers()
         && quorum().flatMap(quorum -> quorum.voter(spec.id(member))).isPresent();
+  }
+
+  private boolean votesInStep(KafkaMember member) {
+    return spec.hasControllers()
+        && quorum()
+            .flatMap(quorum -> quorum.voter(spec.id(member)))
+            .filter(QuorumState.LogReader::inStep)
+            .isPresent();
+  }
+
+  /** Whether others count on it, though it may not be ready. */
+  boolean counts(KafkaMember member) {
+    return votesInStep(member)
+        || partitions(member)
+            .anyMatch(one -> one.leader() >= 0 && one.inSync().contains(spec.id(member)));
   }
 
   boolean serves(KafkaMember member) {
@@ -178,10 +196,8 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     List<QuorumState.LogReader> voters = quorum().orElseThrow().voters();
     long others =
         voters.stream().filter(voter -> voter.inStep() && voter.id() != spec.id(member)).count();
-    boolean counts =
-        voters.stream().anyMatch(voter -> voter.inStep() && voter.id() == spec.id(member));
+
     return Optional.of("without it the controllers would have no majority")
-        .filter(_ ->
-            spec.hasControllers() && counts && voters.size() > 1 && others <= voters.size() / 2);
+        .filter(_ -> votesInStep(member) && voters.size() > 1 && others <= voters.size() / 2);
   }
 }

@@ -100,7 +100,7 @@ record NodeAdmission(KafkaScene scene) {
           "%s has a leader, before the empty %s starts: other copies would be cut to its length"
               .formatted(KafkaScene.some(orphans), member.name()),
           "start the other brokers. If there is no leader then, find the largest copy with kafka-log-dirs.sh, put its broker first with"
-              + " kafka-reassign-partitions.sh, and only then run kafka-leader-election.sh --election-type unclean");
+              + " kafka-reassign-partitions.sh, and only then run kafka-leader-election.sh --election-type unclean. If no broker has a copy, delete the topic");
     }
 
     return Optional.of(member)

@@ -191,7 +191,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
       // A partition with fewer copies than the minimum needs all that it has, the one being filled
       // too.
       String minimum = remembered().getOrDefault(topic, NOT_LOWERED);
-      if (!minimum.equals(NOT_LOWERED)) {
+      if (minimum.endsWith("," + state.own(topic, BrokersState.MIN_ISR))) {
         wanted.put(topic + " " + BrokersState.MIN_ISR, minimum.split(",", 2)[0]);
       }
     }

@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.engine;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.PropertiesFile;

@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.engine;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
@@ -94,7 +95,9 @@ public final class KafkaLifecycle implements EngineLifecycle {
     var volumes = new NodeVolumes(instance);
     Optional<NodeNote> note = volumes.note();
     return volumes
-        .misfit()
+        .readOnly()
+        .map("volume %s is read-only"::formatted)
+        .or(volumes::misfit)
         .or(() ->
             note.filter(one -> one.blank() && !isAlone(instance))
                 .map(_ -> "it waits to found the cluster, or to join it"))
@@ -213,10 +216,13 @@ public final class KafkaLifecycle implements EngineLifecycle {
   }
 
   private static Health withNote(Health health, Instance instance) {
-    return new NodeVolumes(instance)
-        .note()
-        .map(note -> health.withFact(NodeNote.FACT, note.text()))
-        .orElse(health);
+    var volumes = new NodeVolumes(instance);
+    Health noted =
+        volumes.note().map(note -> health.withFact(NodeNote.FACT, note.text())).orElse(health);
+    return volumes
+        .readOnly()
+        .map(name -> noted.withFact(Health.READ_ONLY_VOLUME, name))
+        .orElse(noted);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;

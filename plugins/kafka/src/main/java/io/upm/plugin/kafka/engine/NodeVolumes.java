@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.config.PropertiesFile;
+import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
@@ -84,6 +85,17 @@ public record NodeVolumes(Instance instance) {
         .filter(name -> !logs().containsKey(name))
         .findFirst()
         .map("it may have partitions on volume %s: put that back into spec.storages"::formatted);
+  }
+
+  /** Name of one that Linux has made read-only. Kafka notices that only when it writes. */
+  Optional<String> readOnly() {
+    return logs().entrySet().stream()
+        .filter(log -> Files.exists(log.getValue()) && !Files.isWritable(log.getValue()))
+        .filter(log ->
+            FileWork.get(
+                "a volume can't be read", () -> Files.getFileStore(log.getValue()).isReadOnly()))
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   /** Of a volume that waits for the topology; brokers know by then whose they are. */

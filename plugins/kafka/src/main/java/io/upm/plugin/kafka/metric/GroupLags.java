@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.metric;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.HashMap;

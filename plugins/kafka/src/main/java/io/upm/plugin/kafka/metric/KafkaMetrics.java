@@ -1,6 +1,6 @@
 package io.upm.plugin.kafka.metric;
 
-import io.upm.plugin.kafka.engine.LocalNode;
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.spi.instance.Accounts;

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kit.Directories;
@@ -29,10 +30,9 @@ class NodeVolumesTest {
     Instance copy = instance("copy", "combined");
     NodeNote before = note(copy);
 
-    place(copy);
+    assertThatThrownBy(() -> place(copy)).hasMessageContaining("that of original");
 
     assertThat(note(copy)).isEqualTo(before).extracting(NodeNote::roles).isEqualTo(NodeNote.MISFIT);
-    assertThat(new NodeVolumes(copy).misfit().orElseThrow()).contains("that of original");
   }
 
   @Test

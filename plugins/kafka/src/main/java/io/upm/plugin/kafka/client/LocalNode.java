@@ -1,10 +1,8 @@
-package io.upm.plugin.kafka.engine;
+package io.upm.plugin.kafka.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.client.ScramUsers;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -24,9 +22,9 @@ import java.util.Objects;
 
 /** The server beside the agent. */
 public record LocalNode(Instance instance, Accounts accounts) {
-  static final String STATE = "kafka.server/KafkaServer/BrokerState/Value";
+  public static final String STATE = "kafka.server/KafkaServer/BrokerState/Value";
 
-  static final String RUNNING = "3";
+  public static final String RUNNING = "3";
 
   private static final Duration USUAL = Duration.ofSeconds(20);
 
@@ -72,7 +70,8 @@ public record LocalNode(Instance instance, Accounts accounts) {
     return KafkaWire.open(host, port, password(KafkaEngine.NODE), limit);
   }
 
-  Password password(Account account) {
+  /** Fails when the Secret has none. */
+  public Password password(Account account) {
     String user = instance.user(account);
     return accounts
         .password(user)
@@ -82,7 +81,8 @@ public record LocalNode(Instance instance, Accounts accounts) {
                 "the Secret has no password under the key \"%s\"".formatted(user)));
   }
 
-  void setAdmin(KafkaWire wire) {
+  /** Gives the administrator its password at the ports for clients. */
+  public void setAdmin(KafkaWire wire) {
     ScramUsers.set(wire, instance.user(KafkaEngine.ADMIN), password(KafkaEngine.ADMIN));
   }
 }

@@ -1,0 +1,100 @@
+package io.upm.plugin.kafka.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kafka.client.QuorumState;
+import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.SetView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Who can be spared, and who keeps a vote, in looks that real servers show only for moments. */
+class KafkaGuardTest {
+  private static final Memory KNOWN =
+      new Memory(
+          0, Optional.of("kf-0"), Optional.empty(), Map.of("cluster", "ours", "balanced", "0,1,2"));
+
+  private final KafkaCluster manager = new KafkaCluster();
+  private final KafkaClusterSpec three = manager.specFor(set(3), Optional.empty()).orElseThrow();
+
+  @Test
+  void ofTwoThatRunAndAreNotReadyOnlyOneCanBeSpared() {
+    KafkaLook look = look(Set.of(1, 2), Set.of(0, 1, 2), true);
+
+    assertThat(manager.report(three, look, KNOWN).nodes())
+        .extracting(node -> node.details().get(NodeReport.NEEDED))
+        .containsExactly("", "", "it can't be away together with kf-1");
+  }
+
+  @Test
+  void oneThatLeavesGetsNoVoteBackWhenThePartitionsAreUnknown() {
+    KafkaClusterSpec one = manager.specFor(set(1), Optional.of(three)).orElseThrow();
+
+    assertThat(manager.decide(one, look(Set.of(), Set.of(0), false), KNOWN))
+        .isInstanceOf(Decision.WaitFor.class);
+  }
+
+  private static KafkaLook look(Set<Integer> unready, Set<Integer> voters, boolean seen) {
+    List<Integer> all = List.of(0, 1, 2);
+    var quorum =
+        new QuorumState(
+            0,
+            1,
+            all.stream()
+                .map(id ->
+                    new QuorumState.LogReader(id, "directory" + id, voters.contains(id), true))
+                .toList());
+    Map<String, Health> agents =
+        all.stream()
+            .collect(
+                Collectors.toMap(
+                    id -> "kf-" + id,
+                    id ->
+                        new Health(
+                            true,
+                            !unready.contains(id),
+                            "",
+                            "",
+                            Map.of(
+                                NodeNote.FACT,
+                                new NodeNote(
+                                        "token",
+                                        "ours",
+                                        "combined",
+                                        ",,0,0",
+                                        "directory" + id,
+                                        false)
+                                    .text()),
+                            Map.of())));
+    var brokers =
+        new BrokersState("kf-0", Set.copyOf(all), Set.of(), List.of(), Map.of(), Optional.empty());
+    return new KafkaLook(
+        agents,
+        Map.of(),
+        Optional.of(quorum),
+        Optional.of(brokers).filter(_ -> seen),
+        Instant.EPOCH);
+  }
+
+  private static SetView set(int units) {
+    return SetView.of(
+            "kf",
+            "combined",
+            IntStream.range(0, units)
+                .mapToObj(at -> new Endpoint("kf-" + at, "host" + at, 9092))
+                .toList())
+        .build()
+        .withZones(Map.of("kf-0", "", "kf-1", "", "kf-2", ""));
+  }
+}
