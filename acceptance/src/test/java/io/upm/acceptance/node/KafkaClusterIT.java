@@ -40,6 +40,9 @@ class KafkaClusterIT {
               List.of(new NewTopic("single", Map.of(0, List.of(0), 1, List.of(1), 2, List.of(2)))))
           .all()
           .get();
+      cluster.await(
+          "all needed",
+          () -> set.nodes().values().stream().noneMatch(node -> "".equals(node.get("needed"))));
       Set<String> pods = set.pods();
 
       cluster.annotate("UnitSet", SET, "upm.io/restartedAt", "now");

@@ -43,6 +43,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
   private static final String BEHIND =
       "kafka.server/ReplicaManager/UnderReplicatedPartitions/Value";
+  private static final String TIGHT = "kafka.server/ReplicaManager/AtMinIsrPartitionCount/Value";
   private static final String OFFLINE = "kafka.log/LogManager/OfflineLogDirectoryCount/Value";
   private static final String UNCHECKED = "kafka.log/LogManager/remainingLogsToRecover/Value";
   private static final Duration PROBE = Duration.ofMillis(2500);
@@ -129,7 +130,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     try {
       Map<String, String> beans =
-          node(instance).beans(List.of(LocalNode.STATE, RAFT, LEADER, BEHIND, OFFLINE));
+          node(instance).beans(List.of(LocalNode.STATE, RAFT, LEADER, BEHIND, TIGHT, OFFLINE));
       // It checks them before its state says so; there is a figure only meanwhile.
       boolean starts = beans.getOrDefault(LocalNode.STATE, "").matches("[12]");
       String unchecked =
@@ -142,6 +143,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
       // A change of these has the topology look again who can be spared.
       facts.put("controller", beans.getOrDefault(LEADER, "").replace(".0", ""));
       facts.put("underReplicated", beans.getOrDefault(BEHIND, ""));
+      facts.put("atMinIsr", beans.getOrDefault(TIGHT, ""));
       if (!unchecked.isEmpty()) {
         facts.put(RECOVERS, "true");
       }
