@@ -4,6 +4,7 @@ import static java.util.function.Predicate.not;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.api.Names;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.api.UnitStatus;
