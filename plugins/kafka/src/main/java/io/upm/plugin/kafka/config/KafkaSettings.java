@@ -10,7 +10,9 @@ import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.config.ParameterType;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Path;
@@ -87,7 +89,8 @@ public final class KafkaSettings implements ConfigRenderer {
   public List<ConfigFile> render(ConfigInput input) {
     Instance instance = input.instance();
     Map<String, String> parameters = defaults();
-    parameters.putAll(NormalValues.normalize(PARAMETERS, input.parameters()));
+    NormalValues.normalize(PARAMETERS, input.parameters())
+        .forEach((name, value) -> parameters.put(name, plain(name, value)));
     int brokers =
         KafkaEngine.isBroker(instance) ? Math.max(1, instance.peers().size()) : Short.MAX_VALUE;
     parameters.replaceAll((name, value) ->
@@ -104,6 +107,16 @@ public final class KafkaSettings implements ConfigRenderer {
     return Stream.of(MAIN, JVM, "logging.properties")
         .map(name -> new ConfigFile(name, templates.render(name + ".peb", values), false))
         .toList();
+  }
+
+  /** Kafka knows no units. */
+  private static String plain(String name, String value) {
+    return PARAMETERS
+        .find(name)
+        .filter(parameter -> parameter.type() == ParameterType.SIZE)
+        .flatMap(_ -> Parameter.bytes(value))
+        .map(bytes -> bytes.toBigInteger().toString())
+        .orElse(value);
   }
 
   private static Map<String, String> defaults() {

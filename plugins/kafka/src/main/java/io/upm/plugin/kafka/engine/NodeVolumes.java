@@ -2,11 +2,13 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.config.PropertiesFile;
-import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,12 +92,18 @@ public record NodeVolumes(Instance instance) {
   /** Name of one that Linux has made read-only. Kafka notices that only when it writes. */
   Optional<String> readOnly() {
     return logs().entrySet().stream()
-        .filter(log -> Files.exists(log.getValue()) && !Files.isWritable(log.getValue()))
-        .filter(log ->
-            FileWork.get(
-                "a volume can't be read", () -> Files.getFileStore(log.getValue()).isReadOnly()))
+        .filter(log -> isReadOnly(log.getValue().resolve(META)))
         .map(Map.Entry::getKey)
         .findFirst();
+  }
+
+  /** It is tried, as the table of mounts may still say otherwise after an error. */
+  private static boolean isReadOnly(Path file) {
+    try (FileChannel _ = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      return false;
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage()).contains("Read-only file system");
+    }
   }
 
   /** Of a volume that waits for the topology; brokers know by then whose they are. */

@@ -1,0 +1,31 @@
+package io.upm.acceptance.node;
+
+import java.io.IOException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Kafka ends when its volume is full, and has to come back by itself when there is room. */
+@Lengthy
+class KafkaFullVolumeIT {
+  @Test
+  void brokersThatAreAllDownStartAgainWithEverything() throws IOException {
+    Cluster cluster = Cluster.inNamespace("acceptance-kafka-full");
+    String manifest =
+        KafkaSet.example(KafkaSet.PATIENT)
+            .replace(
+                "size: 10Gi}", "size: 2Gi, storageClassName: " + SmallVolumes.STORAGE_CLASS + "}");
+    try (var volumes = new SmallVolumes(cluster, NodeFaults.ofClusterUnderTest(), 3);
+        var set = new KafkaSet(cluster, manifest)) {
+      Set<String> units = set.nodes().keySet();
+      units.forEach(volumes::fill);
+      cluster.await(
+          "most brokers down",
+          () -> units.stream().filter(unit -> !cluster.is("Unit", unit, "Ready")).count() > 1);
+
+      volumes.free();
+
+      set.awaitWell(3);
+      set.writer.assertNothingLost();
+    }
+  }
+}
