@@ -19,8 +19,8 @@ class KafkaClusterIT {
 
   @Test
   void theExampleServesDeclaredUsersByNodePortsAndOutlivesItsActiveController() throws IOException {
-    try (var set =
-        new KafkaSet(Cluster.inNamespace("acceptance-kafka"), KafkaSet.example(KafkaSet.PATIENT))) {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka");
+        var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT))) {
       set.kill("ActiveController");
 
       set.writer.assertNothingLost();
@@ -30,11 +30,10 @@ class KafkaClusterIT {
   @Test
   @Lengthy
   void aRestartWaitsForATopicWithOneCopyAndABadSpecIsReverted() throws Exception {
-    try (var set =
-            new KafkaSet(
-                Cluster.inNamespace("acceptance-kafka-roll"), KafkaSet.example(KafkaSet.PATIENT));
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-roll");
+        var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT));
         Admin admin = new KafkaClients(set.addresses(), "admin", "change-me-1").admin()) {
-      Cluster cluster = set.cluster;
+
       admin
           .createTopics(
               List.of(new NewTopic("single", Map.of(0, List.of(0), 1, List.of(1), 2, List.of(2)))))
@@ -90,10 +89,10 @@ class KafkaClusterIT {
         example
             .replace("combined", "broker")
             .replace("env: [", "env: [{name: KAFKA_CONTROLLERS, value: quorum}, ");
-    try (var set =
-            new KafkaSet(Cluster.inNamespace("acceptance-kafka-apart"), brokers + controllers);
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-apart");
+        var set = new KafkaSet(cluster, brokers + controllers);
         Admin admin = new KafkaClients(set.addresses(), "admin", "change-me-1").admin()) {
-      Cluster cluster = set.cluster;
+
       short before = metadataVersion(admin);
 
       cluster.edit("UnitSet", "quorum", spec -> spec.put("version", "4.4.0"));

@@ -19,8 +19,8 @@ class KafkaFaultsIT {
 
   @Test
   void nothingIsLostAndNoWriteFails() throws IOException {
-    try (var set =
-        new KafkaSet(Cluster.inNamespace("acceptance-kafka-faults"), KafkaSet.example(""))) {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults");
+        var set = new KafkaSet(cluster, KafkaSet.example(""))) {
       for (int round = 0; round < Integer.getInteger("upm.kafka.rounds"); round++) {
         measure(set, "broker killed", () -> set.kill("Voter"));
         measure(set, "active controller killed", () -> set.kill("ActiveController"));

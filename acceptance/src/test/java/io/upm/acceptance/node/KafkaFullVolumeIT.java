@@ -9,12 +9,13 @@ import org.junit.jupiter.api.Test;
 class KafkaFullVolumeIT {
   @Test
   void brokersThatAreAllDownStartAgainWithEverything() throws IOException {
-    Cluster cluster = Cluster.inNamespace("acceptance-kafka-full");
+
     String manifest =
         KafkaSet.example(KafkaSet.PATIENT)
             .replace(
                 "size: 10Gi}", "size: 2Gi, storageClassName: " + SmallVolumes.STORAGE_CLASS + "}");
-    try (var volumes = new SmallVolumes(cluster, NodeFaults.ofClusterUnderTest(), 3);
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-full");
+        var volumes = new SmallVolumes(cluster, NodeFaults.ofClusterUnderTest(), 3);
         var set = new KafkaSet(cluster, manifest)) {
       Set<String> units = set.nodes().keySet();
       units.forEach(volumes::fill);

@@ -56,29 +56,24 @@ final class KafkaSet implements AutoCloseable {
         options: {producerByteRate: 10Mi}
       """;
 
-  final Cluster cluster;
+  private final Cluster cluster;
   final RecordWriter writer;
 
-  /** Waits for the set, and closes the cluster if that fails. */
+  /** Waits for the set. */
   KafkaSet(Cluster cluster, String manifest) {
     this.cluster = cluster;
-    try {
-      cluster.apply(manifest);
-      awaitWell(3);
-      cluster.apply(DECLARED);
-      cluster.await(
-          "topic and user",
-          () ->
-              cluster.is("Database", "orders", "Ready")
-                  && cluster.is("DatabaseUser", "shop", "Ready"));
-      writer =
-          new RecordWriter(
-              new KafkaClients(addresses(), "shop", "for-the-shop"), "orders", PARTITIONS);
-      writer.awaitWrites();
-    } catch (RuntimeException | AssertionError e) {
-      cluster.close();
-      throw e;
-    }
+    cluster.apply(manifest);
+    awaitWell(3);
+    cluster.apply(DECLARED);
+    cluster.await(
+        "topic and user",
+        () ->
+            cluster.is("Database", "orders", "Ready")
+                && cluster.is("DatabaseUser", "shop", "Ready"));
+    writer =
+        new RecordWriter(
+            new KafkaClients(addresses(), "shop", "for-the-shop"), "orders", PARTITIONS);
+    writer.awaitWrites();
   }
 
   /**
@@ -193,8 +188,6 @@ final class KafkaSet implements AutoCloseable {
 
   @Override
   public void close() {
-    try (Cluster _ = cluster) {
-      writer.close();
-    }
+    writer.close();
   }
 }

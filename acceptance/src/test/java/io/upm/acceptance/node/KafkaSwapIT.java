@@ -16,13 +16,12 @@ class KafkaSwapIT {
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {
-    try (var set =
-        new KafkaSet(
-            Cluster.inNamespace("acceptance-kafka-swap"), KafkaSet.example(KafkaSet.PATIENT))) {
-      Cluster cluster = set.cluster;
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-swap");
+        var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT))) {
+
       PluginZip.built(ENGINE).version(NEW).write(zips.resolve(ENGINE + "-" + NEW + ".zip"));
       RuntimePods.ofClusterUnderTest(cluster).put(zips);
-      List<String> processes = processes(set);
+      List<String> processes = processes(cluster, set);
       var plugin = new InstalledPlugin(cluster, ENGINE);
       try {
         plugin.want(NEW);
@@ -35,7 +34,7 @@ class KafkaSwapIT {
 
         set.awaitWell(3);
         set.writer.assertNothingLost();
-        assertThat(processes(set)).isEqualTo(processes);
+        assertThat(processes(cluster, set)).isEqualTo(processes);
       } finally {
         plugin.remove();
       }
@@ -43,10 +42,10 @@ class KafkaSwapIT {
   }
 
   /** Servers and agents. */
-  private static List<String> processes(KafkaSet set) {
+  private static List<String> processes(Cluster cluster, KafkaSet set) {
     return set.nodes().keySet().stream()
         .sorted()
-        .map(pod -> set.cluster.pidOf(pod, ENGINE, "java"))
+        .map(pod -> cluster.pidOf(pod, ENGINE, "java"))
         .toList();
   }
 }

@@ -272,7 +272,7 @@ class SingleNodeIT {
             "log_retention_hours",
             "-1",
             "message_max_bytes",
-            "2Mi",
+            "2 MiB",
             "min_insync_replicas",
             "1",
             "max_connections",
