@@ -24,3 +24,23 @@ quantiles() {
 machine() {
   echo "$(nproc) CPUs, $(awk '/MemTotal/ { printf "%.0f GiB", $2 / 1048576 }' /proc/meminfo), Linux $(uname -r | cut -d. -f1,2)"
 }
+
+# acceptance_test CLASS RESULTS OPTION…: builds and runs one of acceptance's tests on nodes, and prints what it has written to RESULTS,
+# also when it fails.
+acceptance_test() {
+  local class=$1
+  RESULTS=$2
+  shift 2
+  # shellcheck source=/dev/null
+  . "$REPO/hack/upm/tools.sh"
+  find_tools
+  cd "$REPO" || exit
+  mkdir -p target
+  rm -f "$RESULTS"
+  # Maven would fail for what an earlier run of other tests has left there.
+  find . -path '*/target/failsafe-reports/failsafe-summary*.xml' -delete
+  trap 'machine; cat "$RESULTS" 2>/dev/null || echo "no round was done"' EXIT
+  UPM_KUBECONFIG=$KUBECONFIG mvn --batch-mode --no-transfer-progress --projects acceptance --also-make verify \
+    -Dupm.acceptance=true "-Dit.test=**/acceptance/node/$class" "$@" \
+    -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false >&2
+}

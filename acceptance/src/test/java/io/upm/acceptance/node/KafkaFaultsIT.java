@@ -15,6 +15,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** What a producer notices of faults and changes, with UPM's defaults: {@code bench/kafka/run}. */
 @EnabledIfSystemProperty(named = "upm.kafka.rounds", matches = "\\d+")
 class KafkaFaultsIT {
+  /** Of each kind in a round: their times vary most. */
+  private static final int KILLS = 4;
+
   private final Map<String, List<Duration>> gaps = new LinkedHashMap<>();
 
   @Test
@@ -22,8 +25,10 @@ class KafkaFaultsIT {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults");
         var set = new KafkaSet(cluster, KafkaSet.example(""))) {
       for (int round = 0; round < Integer.getInteger("upm.kafka.rounds"); round++) {
-        measure(set, "broker killed", () -> set.kill("Voter"));
-        measure(set, "active controller killed", () -> set.kill("ActiveController"));
+        for (int kill = 0; kill < KILLS; kill++) {
+          measure(set, "broker killed", () -> set.kill("Voter"));
+          measure(set, "active controller killed", () -> set.kill("ActiveController"));
+        }
         measure(set, "rolling restart", set::restart);
         measure(set, "scale out", () -> set.scale(4));
         measure(set, "scale in", () -> set.scale(3));
@@ -38,7 +43,7 @@ class KafkaFaultsIT {
     int records = set.writer.assertNothingLost();
     var table =
         new StringBuilder(
-            "| | rounds | median | p95 | longest |\n| --- | --- | --- | --- | --- |\n");
+            "| | times | median | p95 | longest |\n| --- | --- | --- | --- | --- |\n");
     gaps.forEach((name, all) ->
         table.append(
             "| %s | %s | %s | %s | %s |\n"

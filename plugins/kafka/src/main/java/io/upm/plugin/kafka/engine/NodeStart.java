@@ -34,6 +34,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   private static final String EMBEDDED = "io/upm/plugin/kafka/embedded/";
   private static final List<String> CLASSES =
       List.of("KafkaLauncher", "KafkaLauncher$Work", "NodeLoginHandler", "NodePrincipals");
+  private static final long STAGGER_MS = 150;
   private static final String UNWRITABLE = "the run directory can't be written to";
 
   ProcessSpec server(NodePlace place) {
@@ -85,6 +86,12 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     NodeLogins.write(instance, List.of(accounts));
     Map<String, String> parameters = KafkaSettings.read(instance.layout().config());
     var values = new HashMap<String, Object>();
+    // Voters that miss their leader at the same moment split the vote.
+    parameters.computeIfPresent(
+        "controller_quorum_fetch_timeout_ms",
+        (_, millis) ->
+            String.valueOf(
+                Long.parseLong(millis) + STAGGER_MS * (instance.identity().ordinal() % 5)));
     values.put("settings", KafkaSettings.forServer(parameters));
     values.put("id", String.valueOf(KafkaEngine.id(instance)));
     values.put("roles", KafkaEngine.roles(instance));
