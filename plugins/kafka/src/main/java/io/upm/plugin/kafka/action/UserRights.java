@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.action;
 
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.spi.config.Parameter;
 import java.util.List;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -83,9 +84,7 @@ record UserRights(KafkaWire wire, String user) {
     return value == null
         ? change
         : change.setValue(
-            io.upm.spi.config.Parameter.bytes(value.replaceAll("[ iB]", ""))
-                .orElseThrow()
-                .doubleValue());
+            Parameter.bytes(value.replaceAll("[ iB]", "")).orElseThrow().doubleValue());
   }
 
   private void revoke(List<AclBindingFilter> filters) {

@@ -7,12 +7,14 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -37,8 +39,7 @@ public final class KafkaWire implements AutoCloseable {
   public static final int TIMEOUT_MS = 10_000;
 
   private static final int LARGEST_ANSWER = 16 << 20;
-  private static final java.util.regex.Pattern WORDS =
-      java.util.regex.Pattern.compile("errorMessage='(.+?)'[,)]");
+  private static final Pattern WORDS = Pattern.compile("errorMessage='(.+?)'[,)]");
 
   private final Socket socket = new Socket();
   private final String host;
@@ -143,7 +144,7 @@ public final class KafkaWire implements AutoCloseable {
   private int left() throws IOException {
     long millis = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
     if (millis <= 0) {
-      throw new java.net.SocketTimeoutException("no answer in time");
+      throw new SocketTimeoutException("no answer in time");
     }
     return Math.toIntExact(millis);
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
@@ -71,7 +72,7 @@ public record PartitionState(
   public static void awaitMetadata(KafkaWire wire) {
     long committed = QuorumState.read(wire).committed();
     while (NodeAnswer.versions(wire).finalizedFeaturesEpoch() < committed - 1) {
-      java.util.concurrent.locks.LockSupport.parkNanos(PAUSE.toNanos());
+      LockSupport.parkNanos(PAUSE.toNanos());
     }
   }
 

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** Makes units the nodes of one cluster, and changes it while it serves. Kafka elects by itself. */
 public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, KafkaLook> {
@@ -58,7 +59,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
   public List<Problem> validate(KafkaClusterSpec spec) {
     var problems = new SpecProblems();
     int members = spec.members().size();
-    java.util.function.IntFunction<String> path =
+    IntFunction<String> path =
         at ->
             at < members
                 ? "spec.members[%s]".formatted(at)

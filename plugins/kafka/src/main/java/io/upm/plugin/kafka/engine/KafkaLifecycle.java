@@ -4,11 +4,9 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.LocalNode;
-import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
-import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PemStore;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -20,8 +18,6 @@ import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,9 +32,6 @@ public final class KafkaLifecycle implements EngineLifecycle {
   /** Fact of a broker that checks its logs. */
   public static final String RECOVERS = "recovers";
 
-  /** File of a broker that has had all its partitions since it started; it stays ready then. */
-  static final String SETTLED = "settled";
-
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
   private static final String BEHIND =
@@ -48,6 +41,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private static final String UNCHECKED = "kafka.log/LogManager/remainingLogsToRecover/Value";
   private static final Duration PROBE = Duration.ofMillis(2500);
 
+  private final CatchingUp catchingUp = new CatchingUp();
   private final AgentContext context;
   private final CertificateRenewal renewal;
 
@@ -167,28 +161,8 @@ public final class KafkaLifecycle implements EngineLifecycle {
       return "Kafka has given up a volume: make it larger if it is full, then delete the Pod";
     }
     return LocalNode.RUNNING.equals(beans.get(LocalNode.STATE))
-        ? settle(instance)
+        ? catchingUp.obstacle(node(instance))
         : "it starts, stops, or waits for the controller";
-  }
-
-  private String settle(Instance instance) {
-    Path settled = instance.layout().run().resolve(SETTLED);
-    if (Files.exists(settled)) {
-      return "";
-    }
-    int id = KafkaEngine.id(instance);
-    try (KafkaWire wire = connect(instance)) {
-      List<PartitionState> behind = PartitionState.read(wire, one -> one.isBehindOn(id));
-      if (behind.stream().anyMatch(one -> one.isBehindOn(id))) {
-        return "it copies what it lacks of its partitions";
-      }
-      BrokerDefaults.catchUp(instance, wire);
-      node(instance).setAdmin(wire);
-      FileWork.run("the run directory can't be written to", () -> Files.writeString(settled, ""));
-      return "";
-    } catch (PluginException e) {
-      return String.valueOf(e.getMessage());
-    }
   }
 
   /** Told of the same file once more, a listener reads it again. */
@@ -240,6 +214,11 @@ public final class KafkaLifecycle implements EngineLifecycle {
   @Override
   public Optional<EngineMetrics> metrics() {
     return Optional.of(new KafkaMetrics(context.accounts()));
+  }
+
+  @Override
+  public void close() {
+    catchingUp.close();
   }
 
   private LocalNode node(Instance instance) {

@@ -113,7 +113,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     return FileWork.get(
         UNWRITABLE,
         () -> {
-          Files.deleteIfExists(run.resolve(KafkaLifecycle.SETTLED));
+          Files.deleteIfExists(run.resolve(CatchingUp.DONE));
           copyClasses(Files.createDirectories(run.resolve("classes").resolve(EMBEDDED)));
           return Files.writeString(run.resolve("server.properties"), text);
         });

@@ -108,7 +108,11 @@ public record NodeVolumes(Instance instance) {
 
   /** Of a volume that waits for the topology; brokers know by then whose they are. */
   void begin(String cluster) {
-    store(
+    store(identity(cluster));
+  }
+
+  private Map<String, String> identity(String cluster) {
+    return new TreeMap<>(
         Map.of(
             "token",
             Uuid.randomUuid().toString(),
@@ -127,20 +131,10 @@ public record NodeVolumes(Instance instance) {
     logs().values().forEach(log -> format(log, cluster));
     var disks = new TreeSet<>(used(stored()));
     disks.addAll(logs().keySet());
-    store(
-        Map.of(
-            "token",
-            Uuid.randomUuid().toString(),
-            "cluster",
-            cluster,
-            "roles",
-            KafkaEngine.roles(instance),
-            "place",
-            place,
-            "host",
-            instance.identity().host(),
-            DISKS,
-            String.join(",", disks)));
+    Map<String, String> placed = identity(cluster);
+    placed.putAll(
+        Map.of("place", place, "host", instance.identity().host(), DISKS, String.join(",", disks)));
+    store(placed);
   }
 
   /** Volumes that were added since it was placed never had partitions. */

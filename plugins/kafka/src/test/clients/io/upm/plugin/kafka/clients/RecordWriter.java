@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -26,8 +28,7 @@ public final class RecordWriter implements AutoCloseable {
   private final Map<Integer, Long> lastNanos = new ConcurrentHashMap<>();
   private final Map<Integer, Long> longestNanos = new ConcurrentHashMap<>();
   private final AtomicLong next = new AtomicLong();
-  private final java.util.concurrent.ScheduledExecutorService timer =
-      java.util.concurrent.Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final KafkaClients clients;
   private final KafkaProducer<String, String> producer;
   private final String topic;

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -162,7 +163,7 @@ final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoClo
       }
     }
     // The loop turns faster than the runtime's, and each look costs the servers logins.
-    java.util.concurrent.locks.LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+    LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     return new LiveNodes(
         nodes,
         Map.of(

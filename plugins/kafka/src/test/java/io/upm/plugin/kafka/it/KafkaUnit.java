@@ -31,6 +31,7 @@ import io.upm.testkit.engine.EngineBox;
 import io.upm.testkit.engine.LocalImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,7 +163,7 @@ final class KafkaUnit implements AutoCloseable {
             Files.writeString(
                 Path.of(spec.command().getLast()),
                 "\nmax.request.partition.size.limit=4\n",
-                java.nio.file.StandardOpenOption.APPEND));
+                StandardOpenOption.APPEND));
     var command = new ArrayList<>(spec.command());
     command.addAll(1, CHEAP);
     command.addAll(

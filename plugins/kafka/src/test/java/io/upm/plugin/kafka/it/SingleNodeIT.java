@@ -62,6 +62,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -397,7 +398,7 @@ class SingleNodeIT {
         .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
   }
 
-  private static void eventually(org.awaitility.core.ThrowingRunnable holds) {
+  private static void eventually(ThrowingRunnable holds) {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInSameThread()
