@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,13 +51,13 @@ class PostgresBackupIT {
       """
       apiVersion: upm.syntropycloud.io/v1alpha1
       kind: Backup
-      metadata: {name: nightly}
+      metadata: {name: %s}
       spec:
-        unitSet: ledger
+        unit: ledger-0
         type: postgresql
         action: physical-backup
         secretRef: {name: store}
-        parameters: {destination: "s3://backups/pg/", endpoint: "%s", encryption: AES256}
+        parameters: {destination: "s3://backups/pg/", endpoint: "%s", encryption: AES256, backupType: %s}
         verify: {}
       """;
 
@@ -64,30 +66,19 @@ class PostgresBackupIT {
   void backupIsTriedAndNewSetsBeginBeforeAndAfterASwitchover(@TempDir Path directory)
       throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-backup");
-        var store =
-            HostStore.start(
-                URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost(),
-                directory)) {
-      cluster.apply(store.secret("store", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="));
+        var store = store(cluster, directory)) {
       cluster.apply(SET.formatted("ledger", ARCHIVING.formatted(store.endpoint())));
       cluster.awaitReady("ledger", 2);
-      cluster.await(
-          "the primary takes writes",
-          () -> sql(cluster, "ledger-0", "CREATE TABLE t (n int)").isEmpty());
+      write(cluster, "ledger-0", "CREATE TABLE t (n int)");
       cluster.await(
           "the replica has the table",
           () -> sql(cluster, "ledger-1", "SELECT count(*) FROM t").equals("0"));
-      cluster.apply(BACKUP.formatted(store.endpoint()));
-      cluster.await(
-          "its trial ends",
-          () -> !Cluster.condition(backup(cluster), "Verified", "status").isEmpty());
-      assertThat(Cluster.condition(backup(cluster), "Verified", "status"))
-          .as("%s", Cluster.at(backup(cluster), "status"))
-          .isEqualTo("True");
+      backUpAndTry(cluster, store, "nightly", "full");
 
       sql(cluster, "ledger-0", "INSERT INTO t VALUES (1)");
       sql(cluster, "ledger-0", "SELECT pg_create_restore_point('wanted')");
       sql(cluster, "ledger-0", "INSERT INTO t VALUES (2)");
+      backUpAndTry(cluster, store, "hourly", "incremental");
       switchOverAndArchive(cluster);
 
       restore(cluster, "then", "name:wanted", 1);
@@ -95,11 +86,64 @@ class PostgresBackupIT {
     }
   }
 
+  /** As the manual says. The standby's volume stays meanwhile, with what is to be undone. */
+  @Test
+  @Lengthy
+  void synchronousSetIsRestoredInPlace(@TempDir Path directory) throws IOException {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-in-place");
+        var store = store(cluster, directory)) {
+      cluster.apply(SET.formatted("ledger", "").replace("rpl_async", "rpl_sync"));
+      cluster.awaitReady("ledger", 2);
+      write(cluster, "ledger-0", "CREATE TABLE t AS SELECT 1 AS n");
+      backUpAndTry(cluster, store, "nightly", "full");
+      for (String unit : List.of("ledger-1", "ledger-0")) {
+        new ReplicatedSet(cluster, "ledger", Replicated.POSTGRESQL).prefer(unit);
+        write(cluster, unit, "INSERT INTO t VALUES (2)");
+      }
+
+      resize(cluster, "rpl_async", 1);
+      cluster.edit("Unit", "ledger-0", spec -> spec.put("startup", false));
+      String parameters =
+          "source: '%s', endpoint: '%s', overwrite: 'true'"
+              .formatted(Cluster.at(backup(cluster, "nightly"), "status", "location"), store.endpoint());
+      var call = new Calls(cluster, "postgresql").run("back", "ledger-0", "restore", "store", parameters);
+      assertThat(Cluster.at(call, "status", "phase")).as("%s", Cluster.at(call, "status")).isEqualTo("Succeeded");
+      cluster.edit("Unit", "ledger-0", spec -> spec.put("startup", true));
+      write(cluster, "ledger-0", "INSERT INTO t VALUES (10)");
+      resize(cluster, "rpl_sync", 2);
+
+      write(cluster, "ledger-0", "INSERT INTO t VALUES (100)");
+      cluster.await("its replica follows", () -> sql(cluster, "ledger-1", "SELECT sum(n) FROM t").equals("111"));
+    }
+  }
+
+  private static void resize(Cluster cluster, String mode, int units) {
+    cluster.edit("UnitSet", "ledger", spec -> spec.putAll(Map.of("topology", Map.of("mode", mode), "units", units)));
+    cluster.awaitReady("ledger", units);
+    cluster.await("no other unit is left", () -> cluster.list("Unit").size() == units);
+  }
+
+  private static HostStore store(Cluster cluster, Path directory) throws IOException {
+    var store = HostStore.start(URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost(), directory);
+    cluster.apply(store.secret("store", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="));
+    return store;
+  }
+
+  private static void backUpAndTry(Cluster cluster, HostStore store, String name, String type) {
+    cluster.apply(BACKUP.formatted(name, store.endpoint(), type));
+    cluster.await("its trial ends", () -> !Cluster.condition(backup(cluster, name), "Verified", "status").isEmpty());
+    GenericKubernetesResource backup = backup(cluster, name);
+    assertThat(Cluster.condition(backup, "Verified", "status")).as("%s", Cluster.at(backup, "status")).isEqualTo("True");
+    assertThat(Cluster.at(backup, "status", "values", "backupType")).isEqualTo(type);
+  }
+
+  private static void write(Cluster cluster, String unit, String statement) {
+    cluster.await(unit + " takes writes", () -> sql(cluster, unit, statement).isEmpty());
+  }
+
   private static void switchOverAndArchive(Cluster cluster) {
     new ReplicatedSet(cluster, "ledger", Replicated.POSTGRESQL).prefer("ledger-1");
-    cluster.await(
-        "the other unit takes writes",
-        () -> sql(cluster, "ledger-1", "INSERT INTO t VALUES (4)").isEmpty());
+    write(cluster, "ledger-1", "INSERT INTO t VALUES (4)");
     String file = sql(cluster, "ledger-1", "SELECT pg_walfile_name(pg_switch_wal() - 1)");
     String done =
         "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name = '%s.done'".formatted(file);
@@ -111,15 +155,14 @@ class PostgresBackupIT {
     String from = "  restoreFrom: {backup: nightly, parameters: {until: '%s'}}".formatted(until);
     cluster.apply(SET.formatted(set, from));
     cluster.awaitReady(set, 2);
-    cluster.await(
-        "it takes writes", () -> sql(cluster, set + "-0", "INSERT INTO t VALUES (10)").isEmpty());
+    write(cluster, set + "-0", "INSERT INTO t VALUES (10)");
     cluster.await(
         "its replica follows",
         () -> sql(cluster, set + "-1", "SELECT sum(n) FROM t").equals(String.valueOf(sum + 10)));
   }
 
-  private static GenericKubernetesResource backup(Cluster cluster) {
-    return cluster.find("Backup", "nightly").orElseThrow();
+  private static GenericKubernetesResource backup(Cluster cluster, String name) {
+    return cluster.find("Backup", name).orElseThrow();
   }
 
   /** What psql prints, or its complaint. */

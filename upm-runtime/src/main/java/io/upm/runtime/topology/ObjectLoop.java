@@ -139,9 +139,7 @@ final class ObjectLoop implements AutoCloseable {
     try {
       while (!closed) {
         Duration pause = turn();
-        if (pause.compareTo(Pace.BRISK) > 0) {
-          observer.rest();
-        }
+        observer.pause(pause);
         if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           wake.drainPermits();
         }
@@ -242,7 +240,9 @@ final class ObjectLoop implements AutoCloseable {
       case Decision.Remember remember -> remember(turn, finding, unpublished, remember);
       case Decision.WaitFor awaited -> {
         write(turn, Looks.observed(turn, finding, unpublished, Optional.empty()), List.of());
-        yield turn.memory().intent().isPresent() ? underWay() : rest(finding, awaited.deadline());
+        yield turn.memory().intent().isPresent()
+            ? underWay(awaited.deadline())
+            : rest(finding, awaited.deadline());
       }
       case Decision.Nothing _, Decision.Call _ -> {
         write(turn, Looks.observed(turn, finding, unpublished, Optional.empty()), List.of());
@@ -302,12 +302,14 @@ final class ObjectLoop implements AutoCloseable {
 
   private Duration rest(Finding finding, Optional<Instant> until) {
     trouble = null;
-    return finding.nodes().hasEnding() ? underWay() : pace.afterLook(finding.calm(), until, now());
+    return finding.nodes().hasEnding()
+        ? underWay(until)
+        : pace.afterLook(finding.calm(), until, now());
   }
 
-  private Duration underWay() {
+  private Duration underWay(Optional<Instant> until) {
     trouble = null;
-    return pace.afterLookUnderWay();
+    return pace.afterLookUnderWay(until, now());
   }
 
   private Duration pause(TopologyTrouble trouble) {
@@ -339,7 +341,7 @@ final class ObjectLoop implements AutoCloseable {
                 Routes.of(
                     finding.report(),
                     finding.unread(),
-                    turn.memory().source(),
+                    Routes.writer(turn.memory(), turn.object().paused().isPresent()),
                     isUnderWay(turn, finding)),
                 finding.serviceType(),
                 siblings.names(object.namespace()),

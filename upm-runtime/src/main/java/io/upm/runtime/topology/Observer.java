@@ -41,6 +41,7 @@ final class Observer {
   private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
   private SessionShelf sessions = new SessionShelf();
   private @Nullable LoadedPlugin sessionsOf;
+  private boolean hurried;
 
   /**
    * @param reports what the topologies of these names reported last
@@ -88,6 +89,14 @@ final class Observer {
     return new Finding(spec, nodes, report, decision, serviceType);
   }
 
+  /** Says how long it is until the next look at most. */
+  void pause(Duration pause) {
+    hurried = pause.isZero();
+    if (pause.compareTo(Pace.BRISK) > 0) {
+      rest();
+    }
+  }
+
   /** Ends the sessions that were kept for the next look. */
   void rest() {
     sessions.close();
@@ -97,7 +106,7 @@ final class Observer {
 
   private Object observe(ManagedTopology topology, Record spec, ReachedNodes nodes)
       throws InterruptedException {
-    nodes.withSilent(silence.recent());
+    nodes.withSilent(silence.recent(), hurried);
     return ask(topology, "observe", OBSERVING, () -> topology.observe(spec, nodes));
   }
 

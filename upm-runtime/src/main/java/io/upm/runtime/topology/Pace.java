@@ -21,6 +21,7 @@ final class Pace {
   /** One in which something is under way that may keep clients waiting. */
   static final Duration BRISK = Duration.ofMillis(250);
 
+  private static final Duration BREATH = Duration.ofMillis(20);
   private static final Duration SHORTEST = Duration.ofMillis(100);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
@@ -51,12 +52,16 @@ final class Pace {
   }
 
   /** After a look that found an intent under way, and nothing to do for it yet. */
-  Duration afterLookUnderWay() {
+  Duration afterLookUnderWay(Optional<Instant> deadline, Instant now) {
     last = null;
     repeats = 0;
     burst = 0;
     failures = 0;
-    return BRISK;
+    return deadline
+        .filter(now::isBefore)
+        .map(until -> shorter(Duration.between(now, until), BRISK))
+        .map(left -> left.compareTo(BREATH) < 0 ? BREATH : left)
+        .orElse(BRISK);
   }
 
   /** After a step that was done: at once, if it is not the one that was done just before. */

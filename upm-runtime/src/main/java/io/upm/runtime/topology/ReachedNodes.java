@@ -50,6 +50,7 @@ final class ReachedNodes implements Nodes {
   private final InstantSource clock;
   private final SeenEngines engines;
   private Set<String> silent = Set.of();
+  private boolean hurried;
   private Optional<SessionShelf> shelf = Optional.empty();
   private Map<String, Reading<FollowedTopology>> reports = Map.of();
   private volatile Set<String> unread = Set.of();
@@ -78,8 +79,12 @@ final class ReachedNodes implements Nodes {
    * Nodes that did not answer at the last look get a moment more than the others take, and not the
    * whole limit: clients may be waiting for what comes of these looks. Those without a Pod get
    * less.
+   *
+   * @param hurried whether this look follows a step at once, so that they were given up a moment
+   *     ago; they get less then, too
    */
-  ReachedNodes withSilent(Set<String> names) {
+  ReachedNodes withSilent(Set<String> names, boolean hurried) {
+    this.hurried = hurried;
     silent = Stream.concat(names.stream(), withdrawn().stream()).collect(Collectors.toSet());
     return this;
   }
@@ -123,6 +128,7 @@ final class ReachedNodes implements Nodes {
    */
   ReachedNodes acting(Runnable mayAct) {
     silent = silent.stream().filter(unread::contains).collect(Collectors.toSet());
+    hurried = false;
     gate = mayAct;
     return this;
   }
@@ -171,7 +177,7 @@ final class ReachedNodes implements Nodes {
     var readings = new LinkedHashMap<String, Reading<T>>();
     var unknown = new TreeSet<String>();
     var outcomes = new HashMap<String, Outcome<T>>();
-    Duration moment = withdrawn().containsAll(silent) ? GLANCE : MOMENT;
+    Duration moment = hurried || withdrawn().containsAll(silent) ? GLANCE : MOMENT;
     for (boolean last : List.of(false, true)) {
       long until = last ? Math.min(deadline, System.nanoTime() + moment.toNanos()) : deadline;
       attempts.forEach((name, attempt) -> {

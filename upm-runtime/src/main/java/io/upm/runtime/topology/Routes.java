@@ -1,5 +1,7 @@
 package io.upm.runtime.topology;
 
+import io.upm.spi.topology.Intent;
+import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
@@ -30,7 +32,7 @@ record Routes(
   }
 
   /**
-   * @param source the one that is remembered as taking writes
+   * @param source the one that is remembered as taking writes, or named as its successor
    * @param underWay whether something is being done about it. One that answers and takes no writes
    *     is led to only as long as that is so: it may be a server without its data
    */
@@ -46,6 +48,15 @@ record Routes(
             .filter(name -> !observed.containsValue(Route.READWRITE))
             .filter(name -> underWay || unread.contains(name));
     return new Routes(observed, unread, unread.size() >= report.nodes().size(), next);
+  }
+
+  /** The successor that an intent names, unless it is held up; else the remembered source. */
+  static Optional<String> writer(Memory memory, boolean paused) {
+    return memory
+        .intent()
+        .filter(_ -> !paused)
+        .map(intent -> intent.notes().get(Intent.SUCCESSOR))
+        .or(memory::source);
   }
 
   /** Whether any node is seen to take writes. */

@@ -68,7 +68,8 @@ final class NamedBackup {
       return never("did not succeed: " + status.message());
     }
     String base = status.values().get(BackupDescriptor.BASE);
-    if (base != null) {
+    // What a plugin can try, its restore puts together by itself.
+    if (base != null && !engine.checks().containsKey(spec.action())) {
       return never(
           "can't be restored by itself, as it goes on from that at %s: name that one"
               .formatted(base));

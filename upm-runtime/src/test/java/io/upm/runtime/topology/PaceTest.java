@@ -37,7 +37,11 @@ final class PaceTest {
 
   @Test
   void isBriskWhileSomethingIsUnderWay() {
-    assertThat(pace.afterLookUnderWay()).isEqualTo(Duration.ofMillis(250));
+    assertThat(pace.afterLookUnderWay(Optional.empty(), NOW)).hasMillis(250);
+    assertThat(pace.afterLookUnderWay(Optional.of(NOW.plusSeconds(9)), NOW)).hasMillis(250);
+    assertThat(pace.afterLookUnderWay(Optional.of(NOW.plusMillis(80)), NOW)).hasMillis(80);
+    assertThat(pace.afterLookUnderWay(Optional.of(NOW.plusNanos(1)), NOW)).hasMillis(20);
+    assertThat(pace.afterLookUnderWay(Optional.of(NOW), NOW)).hasMillis(250);
     assertThat(look(true, Optional.empty())).isEqualTo(Duration.ofSeconds(30));
   }
 

@@ -82,7 +82,7 @@ final class ReachedNodesTest {
 
   @Test
   void nodeThatWasSilentDoesNotKeepTheOthersWaiting() {
-    nodes.withSilent(Set.of("b"));
+    nodes.withSilent(Set.of("b"), false);
     NodeCall<String> call =
         node -> {
           if (node.name().equals("b")) {
@@ -99,6 +99,20 @@ final class ReachedNodesTest {
   }
 
   @Test
+  void silentNodeIsHardlyWaitedForBetweenTwoStepsButIsWithinOne() {
+    NodeCall<Boolean> call =
+        node -> !node.name().equals("b") || new CountDownLatch(1).await(1, TimeUnit.HOURS);
+    nodes.withSilent(Set.of("b"), true);
+
+    var look = plugin.call("observe", any -> nodes.readAll(Duration.ofMinutes(1), call));
+    nodes.acting(() -> {});
+    var step = plugin.call("act", any -> nodes.readAll(Duration.ofMinutes(1), call));
+
+    assertThat(Objects.requireNonNull(look.get("b")).why()).isEqualTo("no answer within 20 ms");
+    assertThat(Objects.requireNonNull(step.get("b")).why()).isEqualTo("no answer within 100 ms");
+  }
+
+  @Test
   void nodeWithoutAPodIsHardlyWaitedFor() {
     var reached =
         new ReachedNodes(
@@ -107,7 +121,7 @@ final class ReachedNodesTest {
                 plugin,
                 InstantSource.fixed(NOW),
                 nodes.engines())
-            .withSilent(Set.of());
+            .withSilent(Set.of(), false);
     NodeCall<Boolean> call =
         node -> !node.withdrawn() || new CountDownLatch(1).await(1, TimeUnit.HOURS);
 

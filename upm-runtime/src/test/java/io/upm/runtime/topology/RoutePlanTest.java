@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.runtime.topology.RoutePlan.Effect;
 import io.upm.runtime.topology.RoutePlan.LabelledPod;
 import io.upm.runtime.topology.RoutePlan.Labels;
+import io.upm.spi.topology.Intent;
+import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -140,6 +143,21 @@ final class RoutePlanTest {
     var report = new TopologyReport(nodes, false, "");
     assertThat(Routes.of(report, unread, Optional.of("gone"), underWay).next()).isEmpty();
     return Routes.of(report, unread, Optional.of("demo-0"), underWay).next();
+  }
+
+  @Test
+  void writesLeadToTheSuccessorThatAnIntentNamesUnlessItIsPaused() {
+    Memory led = Memory.EMPTY.withSource("a");
+    Memory unnamed = led.withIntent(failover(Map.of()));
+    Memory named = led.withIntent(failover(Map.of(Intent.SUCCESSOR, "c")));
+
+    assertThat(Routes.writer(unnamed, false)).contains("a");
+    assertThat(Routes.writer(named, false)).contains("c");
+    assertThat(Routes.writer(named, true)).contains("a");
+  }
+
+  private static Intent failover(Map<String, String> notes) {
+    return new Intent("failover", "b", 1, Instant.EPOCH, Instant.EPOCH, notes);
   }
 
   @Test

@@ -92,10 +92,27 @@ class NamedBackupTest {
           {} | the end of Backup nightly
           {phase: Failed, message: no room} | data: Backup nightly did not succeed: no room
           {phase: Discarding, location: x} | data: Backup nightly is being removed
-          {phase: Succeeded, location: x, values: {base: 's3://x/0/'}} | data: Backup nightly can't be restored by itself, as it goes on from that at s3://x/0/: name that one
           """)
   void whatItIsWaitedForIsSaid(String status, String awaited) {
     assertLacks(backup("status: " + status), awaited);
+  }
+
+  @Test
+  void oneThatGoesOnFromAnotherIsRestoredOnlyIfItsPluginCanTryIt() {
+    String status =
+        "status: {phase: Succeeded, location: 's3://x/1/', values: {base: 's3://x/0/'}}";
+    Backup log = backup(status);
+    log.setSpec(
+        TestManifests.SERIALIZATION.convertValue(
+            TestManifests.tree("{type: acme, action: log, unit: x}"),
+            io.upm.runtime.api.BackupSpec.class));
+    assertLacks(
+        log,
+        "data: Backup nightly can't be restored by itself, as it goes on from that at s3://x/0/: name that one");
+
+    views.backup = Optional.of(backup(status));
+
+    assertThat(views.decide().restore().orElseThrow()).isInstanceOf(RestoreStep.Make.class);
   }
 
   @Test

@@ -9,7 +9,8 @@ import java.util.Set;
  * name that the backup's action told; it needs none.
  *
  * @param backups names of the plugin's actions whose backups it proves: each can be restored by
- *     itself into a set of its own
+ *     itself into a set of its own. Where one goes on from a {@linkplain BackupDescriptor#BASE
+ *     base}, the restore finds that
  */
 public record CheckDescriptor(Set<String> backups) {
   public CheckDescriptor {

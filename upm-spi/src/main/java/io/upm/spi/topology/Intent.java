@@ -26,6 +26,12 @@ public record Intent(
   /** Note in one sentence what may be lost; told where users look for what happened. */
   public static final String LOSS = "loss";
 
+  /**
+   * Note the node that is expected to take writes next, if it has to wait for that and refuses them
+   * meanwhile. While no node is seen to take writes, clients are led to it.
+   */
+  public static final String SUCCESSOR = "successor";
+
   public Intent {
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(target, "target");

@@ -24,13 +24,11 @@ import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 
 /** Makes units the nodes of one cluster, and changes it while it serves. Kafka elects by itself. */
 public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, KafkaLook> {
@@ -58,24 +56,13 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
   @Override
   public List<Problem> validate(KafkaClusterSpec spec) {
     var problems = new SpecProblems();
-    int members = spec.members().size();
-    IntFunction<String> path =
-        at ->
-            at < members
-                ? "spec.members[%s]".formatted(at)
-                : "spec.leaving[%s]".formatted(at - members);
-    problems.servers(spec.all(), path);
-    var ids = new HashSet<Integer>();
-    for (int at = 0; at < spec.all().size(); at++) {
-      KafkaMember member = spec.all().get(at);
-      String field = path.apply(at);
-      problems.require(
-          member.name().matches("[^,]+-[0-9]{1,3}") && ids.add(spec.id(member)),
-          field + ".name",
-          member.name(),
-          "a Unit's name, with a number at its end that no other has");
-      member.outside().ifPresent(outside -> problems.host(field + ".outside.host", outside.host()));
-    }
+    problems.numbered(
+        spec.members(),
+        spec.leaving(),
+        (path, member) ->
+            member
+                .outside()
+                .ifPresent(outside -> problems.host(path + ".outside.host", outside.host())));
     problems.serviceType(spec.service().type());
     return problems.list();
   }

@@ -6,8 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Collects what a schema can't say about a spec, in the order in which it is asked. One is made for
@@ -18,6 +21,7 @@ public final class SpecProblems {
   private static final Set<String> SERVICE_TYPES = Set.of("ClusterIP", "NodePort", "LoadBalancer");
   private static final Pattern HOST =
       Pattern.compile("[A-Za-z0-9:]([A-Za-z0-9._:-]*[A-Za-z0-9])?\\.?");
+  private static final Pattern NUMBERED = Pattern.compile("[^,]+-([0-9]{1,3})");
   private static final int LONGEST_HOST = 255;
 
   private final List<Problem> problems = new ArrayList<>();
@@ -51,6 +55,33 @@ public final class SpecProblems {
       server(path.apply(place), server);
       address(
           path.apply(place), server, server.host().toLowerCase(Locale.ROOT) + " " + server.port());
+    }
+  }
+
+  /**
+   * The same for {@code spec.members} and {@code spec.leaving} of an engine that knows each server
+   * by the number at the end of its name.
+   *
+   * @param more rules of the engine for one server, with its path
+   */
+  public <S extends Participant> void numbered(
+      List<S> members, List<S> leaving, BiConsumer<String, S> more) {
+    List<S> all = Stream.concat(members.stream(), leaving.stream()).toList();
+    IntFunction<String> path =
+        at ->
+            at < members.size()
+                ? "spec.members[%s]".formatted(at)
+                : "spec.leaving[%s]".formatted(at - members.size());
+    servers(all, path);
+    var numbers = new HashSet<Integer>();
+    for (int at = 0; at < all.size(); at++) {
+      Matcher name = NUMBERED.matcher(all.get(at).name());
+      require(
+          name.matches() && numbers.add(Integer.valueOf(name.group(1))),
+          path.apply(at) + ".name",
+          all.get(at).name(),
+          "a Unit's name, with a number at its end that no other has");
+      more.accept(path.apply(at), all.get(at));
     }
   }
 

@@ -8,6 +8,18 @@ import org.junit.jupiter.api.Test;
 
 class SpecProblemsTest {
   @Test
+  void eachMemberAndEachThatLeavesHasANumberOfItsOwn() {
+    var problems = new SpecProblems();
+    problems.numbered(
+        List.of(new ListedServer("a-1", "a", 1), new ListedServer("b", "b", 1)),
+        List.of(new ListedServer("c-01", "c", 1), new ListedServer("d-2", "d", 2)),
+        (path, server) -> problems.require(server.port() == 1, path + ".port", "2", "1"));
+    assertThat(problems.list())
+        .extracting(Problem::field)
+        .containsExactly("spec.members[1].name", "spec.leaving[0].name", "spec.leaving[1].port");
+  }
+
+  @Test
   void eachMistakeIsToldWithItsField() {
     var problems = new SpecProblems();
     problems.servers(

@@ -170,8 +170,11 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
         && PostgresEngine.replicates(instance.mode())
         && instance.peers().size() > 1) {
       throw PluginException.user(
-          "UnitSet %s has %d units that replicate: scale it to 1, or restore into another set"
-              .formatted(instance.identity().set(), instance.peers().size()));
+          "UnitSet %s has %d units that replicate: scale it to 1%s, or restore into another set"
+              .formatted(
+                  instance.identity().set(),
+                  instance.peers().size(),
+                  instance.mode().equals(PostgresEngine.SYNC) ? " in the mode rpl_async" : ""));
     }
     BaseFiles files =
         BaseFiles.find(

@@ -37,6 +37,11 @@ public final class RedisKeptSession extends KeptConnection<RedisSession, RedisFa
     return use(instance, limit.dividedBy(3), limit.dividedBy(3), RedisSession::info);
   }
 
+  /** The same of one section. */
+  public Info info(Instance instance, Duration limit, String section) throws RedisFailure {
+    return use(instance, limit.dividedBy(3), limit.dividedBy(3), one -> one.info(section));
+  }
+
   @Override
   protected RedisSession open(Instance instance, String user, Password password, Duration limit)
       throws RedisFailure {

@@ -160,6 +160,11 @@ public final class RedisSession implements AutoCloseable {
     return Info.parse(call("INFO"));
   }
 
+  /** One section of that. */
+  Info info(String section) throws RedisFailure {
+    return Info.parse(call("INFO", section));
+  }
+
   /** One with words that need not be text. */
   public String call(List<byte[]> words) throws RedisFailure {
     return String.valueOf(text(exchange(words)));

@@ -150,7 +150,9 @@ public final class RedisLifecycle implements EngineLifecycle {
 
   @Override
   public boolean awaitNews(Instance instance, Duration limit) {
-    return RedisEngine.hasSentinels(instance.mode()) && news.await(instance, limit);
+    return RedisEngine.hasSentinels(instance.mode())
+        ? news.await(instance, limit)
+        : probe.awaitSilence(instance, limit);
   }
 
   @Override

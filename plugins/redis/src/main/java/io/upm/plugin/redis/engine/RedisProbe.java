@@ -20,10 +20,13 @@ import java.util.Map;
 final class RedisProbe implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
+  private static final Duration GLANCE = Duration.ofMillis(200);
+
   private static final String PING = "repl-ping-replica-period";
 
   private final RedisKeptSession session;
   private final Persistence persistence;
+  private final SourceSilence silence = new SourceSilence(System::nanoTime);
 
   RedisProbe(Accounts accounts, Persistence persistence) {
     this.session = new RedisKeptSession(accounts);
@@ -64,14 +67,34 @@ final class RedisProbe implements AutoCloseable {
     return Files.exists(layout.outdated()) ? RedisHealthFacts.OLD : RedisHealthFacts.USED;
   }
 
-  /** Told at once, as its source may be lost: clients wait until that is noticed. */
-  private static boolean misses(Instance instance, Info info) {
-    long silence = info.number("master_last_io_seconds_ago");
-    // It counts by whole seconds.
-    return info.is("master_link_status", "up")
-        && silence > 1
-        && silence
-            > Long.parseLong(ConfFile.in(instance.layout().config()).find(PING).orElse("10"));
+  /**
+   * Watches a replica for that long, or until it misses its source or hears it again: clients wait
+   * until a lost source is noticed.
+   */
+  boolean awaitSilence(Instance instance, Duration limit) {
+    boolean before = silence.isMissed();
+    try {
+      for (long left = limit.dividedBy(GLANCE); left > 0 && silence.isLinked(); left--) {
+        Thread.sleep(GLANCE);
+        if (left > 1 && misses(instance, session.info(instance, LIMIT, "replication")) != before) {
+          return true;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RedisFailure e) {
+      // The next probe finds what is wrong.
+      return true;
+    }
+    return false;
+  }
+
+  private boolean misses(Instance instance, Info info) {
+    return silence.note(
+        info,
+        () ->
+            Duration.ofSeconds(
+                Long.parseLong(ConfFile.in(instance.layout().config()).find(PING).orElse("10"))));
   }
 
   private Health keep(Instance instance, Info info, Health health) {

@@ -30,7 +30,9 @@ final class RedisFailover {
 
   /**
    * Pings that a replica has missed when it doesn't hear its source any more. One may be late where
-   * only UPM is cut off; where the source's agent gets no answer either, it isn't that.
+   * only UPM is cut off, or the source is slow. It is neither where the source's agent gets no
+   * answer, or where a replica's agent has measured the silence and the source's host is silent
+   * too.
    */
   private static final int MISSED = 2;
 
@@ -166,7 +168,7 @@ final class RedisFailover {
   private Decision begin() {
     var notes = new HashMap<>(Map.of(FROM, source));
     if (attached().isEmpty()) {
-      notes.put(CUT, situation.at().toString());
+      notes.putAll(cutNotes());
     }
     return new Decision.Remember(
         situation.memory().withIntent(situation.intent(KIND, best().name(), LIMIT, notes)),
@@ -190,13 +192,13 @@ final class RedisFailover {
     List<Known> attached = attached();
     if (!attached.isEmpty()) {
       // What a former runtime had begun may have led one back to it.
-      return cut.isEmpty() ? leave(attached) : noteCut(intent, "");
+      return cut.isEmpty() ? leave(attached) : noteCut(intent, Map.of());
     }
     if (!isSure()) {
       return new Decision.WaitFor(missing(), intent.deadline(), "bring them back");
     }
     if (cut.isEmpty()) {
-      return noteCut(intent, situation.at().toString());
+      return noteCut(intent, cutNotes());
     }
     Instant shutOut = Instant.parse(cut).plus(ShutOut.after(situation.facts().lag()));
     return situation.at().isBefore(shutOut)
@@ -207,16 +209,18 @@ final class RedisFailover {
         : promote("is lost, and refuses writes by now");
   }
 
+  /** Clients are led to the successor while it waits, and so are there when it is opened. */
+  private Map<String, String> cutNotes() {
+    return Map.of(CUT, situation.at().toString(), Intent.SUCCESSOR, best().name());
+  }
+
   /**
-   * @param at empty while one of them is still there
+   * @param cut empty while one of them is still there
    */
-  private Decision noteCut(Intent intent, String at) {
+  private Decision noteCut(Intent intent, Map<String, String> cut) {
     var notes = new HashMap<>(intent.notes());
-    if (at.isEmpty()) {
-      notes.remove(CUT);
-    } else {
-      notes.put(CUT, at);
-    }
+    notes.keySet().removeAll(List.of(CUT, Intent.SUCCESSOR));
+    notes.putAll(cut);
     return new Decision.Remember(
         situation
             .memory()
@@ -228,7 +232,7 @@ final class RedisFailover {
                     intent.began(),
                     intent.deadline(),
                     notes)),
-        at.isEmpty()
+        cut.isEmpty()
             ? "%s has a replica again, which is taken from it".formatted(source)
             : "%s has too few replicas to take writes".formatted(source));
   }

@@ -12,7 +12,8 @@ import java.util.Set;
  * @param at when
  * @param servers by name; each is known, or unknown for a reason
  * @param ended names of servers whose process isn't there, as their agent says
- * @param hung names of servers whose process is there and answers nobody, its agent neither
+ * @param hung names of servers whose process is there and answers nobody, its agent neither; and of
+ *     a source that a replica misses, whose host takes no connection
  * @param sentinels what each Sentinel says, by the name of its unit or of the server beside it;
  *     none where UPM sets none up
  * @param dismissed what Sentinels say that were set up, and that the spec no longer names

@@ -13,6 +13,10 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,7 +42,10 @@ final class RedisObserve {
   /** For one that its own agent, or a replica, doesn't hear either. */
   private static final Duration DOUBTFUL = Duration.ofMillis(500);
 
-  /** The same where a Sentinel is asked, too; they don't wait for whoever looks. */
+  /** For the host of a source that a replica misses. A server that is only slow needs no more. */
+  private static final Duration HANDSHAKE = Duration.ofMillis(250);
+
+  /** For an answer where a Sentinel is asked, too; they don't wait for whoever looks. */
   private static final Duration SHORT_ANSWER = Duration.ofMillis(900);
 
   /** Settings: where a replica tells its source that it is. */
@@ -55,6 +62,9 @@ final class RedisObserve {
 
   /** Servers whose host answered that nobody listens at their port. */
   private final Set<String> absent = ConcurrentHashMap.newKeySet();
+
+  /** Sources that a replica misses, and whose host has not answered at all. */
+  private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
   /** What a node said as a server and as a Sentinel, or why it didn't; empty for what it isn't. */
   private record Answer(
@@ -98,7 +108,7 @@ final class RedisObserve {
         nodes.now(),
         complete(servers),
         silent(servers, this::isGone),
-        silent(servers, RedisObserve::isHung),
+        silent(servers, node -> isHung(node) || cutOff.contains(node.name())),
         sentinels,
         dismissed,
         announced);
@@ -174,7 +184,7 @@ final class RedisObserve {
             name,
             withBusy(
                 name,
-                withVolume(
+                withAgent(
                     name,
                     reading
                         .value()
@@ -198,11 +208,14 @@ final class RedisObserve {
             .orElse(reading);
   }
 
-  private Reading<RedisServerState> withVolume(String name, Reading<RedisServerState> reading) {
+  private Reading<RedisServerState> withAgent(String name, Reading<RedisServerState> reading) {
     return reading
         .value()
         .flatMap(state ->
-            nodes.find(name).map(node -> state.on(volume(node, state), until(node, state))))
+            nodes
+                .find(name)
+                .map(
+                    node -> state.on(volume(node, state), until(node, state), isDeaf(node, state))))
         .map(state -> Reading.of(state, reading.at()))
         .orElse(reading);
   }
@@ -223,6 +236,10 @@ final class RedisObserve {
               default -> Volume.NEW;
             })
         .orElse(Volume.UNTOLD);
+  }
+
+  private static boolean isDeaf(Node node, RedisServerState state) {
+    return facts(node, state).isPresent() && says(node, RedisHealthFacts.SOURCE_HEARD, "no");
   }
 
   private static Instant until(Node node, RedisServerState state) {
@@ -261,8 +278,30 @@ final class RedisObserve {
   }
 
   private RedisSession session(Node node) throws RedisFailure {
-    Duration patience = isHung(node) || missed && leads(node) ? DOUBTFUL : ANSWER;
-    return RedisLogins.session(node.endpoint(), credential, patience);
+    boolean doubtful = missed && leads(node);
+    if (doubtful) {
+      knock(node);
+    }
+    return RedisLogins.session(
+        node.endpoint(), credential, doubtful || isHung(node) ? DOUBTFUL : ANSWER);
+  }
+
+  /** Tells a host that is cut off from a server that is slow: the kernel takes its connections. */
+  private void knock(Node node) throws RedisFailure {
+    cutOff.add(node.name());
+    try (var socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(node.endpoint().host(), node.endpoint().port()),
+          Math.toIntExact(HANDSHAKE.toMillis()));
+      cutOff.remove(node.name());
+    } catch (SocketTimeoutException e) {
+      throw new RedisFailure(RedisFailure.Kind.SILENT, RedisFailure.LATE);
+    } catch (IOException e) {
+      // A look that doesn't wait any longer interrupts. The session tells of any other failure.
+      if (!Thread.currentThread().isInterrupted()) {
+        cutOff.remove(node.name());
+      }
+    }
   }
 
   static RedisServerState state(RedisSession session) throws RedisFailure {

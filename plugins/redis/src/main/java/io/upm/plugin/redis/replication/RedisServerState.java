@@ -213,13 +213,17 @@ record RedisServerState(
     return files.loading();
   }
 
-  /** The same with what its agent says of its volume. */
-  RedisServerState on(Volume volume, Instant until) {
+  /**
+   * The same with what its agent says.
+   *
+   * @param deaf whether it has missed a ping, which its agent knows sooner than it does
+   */
+  RedisServerState on(Volume volume, Instant until, boolean deaf) {
     return new RedisServerState(
         runId,
         version,
         upstream,
-        missed,
+        Math.max(missed, deaf ? 1 : 0),
         syncing,
         history,
         keys,

@@ -2,9 +2,11 @@ package io.upm.plugin.redis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.spi.topology.Intent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +63,29 @@ class LostSourceTest {
   @Test
   void refusesWritesBeforeAnotherServerTakesThem() {
     assertThat(rivalries(Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void clientsAreLedToTheReplicaWithMostWhileItWaitsAndBackIfTheSourceReturns() {
+    var model = new RedisModel("a", "b", "c");
+    model.settle();
+    model.write(model.server("a"), List.of(model.server("c")));
+    model.server("a").cut = true;
+
+    model.turn();
+    assertThat(successor(model)).as("replicas may still get more").isEmpty();
+    model.turn();
+    model.turn();
+    assertThat(successor(model)).contains("c");
+    assertThat(model.writable()).containsExactly("a");
+
+    model.server("a").cut = false;
+    model.turn();
+    assertThat(successor(model)).isEmpty();
+  }
+
+  private static Optional<String> successor(RedisModel model) {
+    return model.memory.intent().map(intent -> intent.notes().get(Intent.SUCCESSOR));
   }
 
   /** What passes has earned that. */

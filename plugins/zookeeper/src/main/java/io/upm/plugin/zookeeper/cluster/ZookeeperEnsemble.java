@@ -1,7 +1,5 @@
 package io.upm.plugin.zookeeper.cluster;
 
-import static io.upm.plugin.zookeeper.cluster.EnsembleSpec.idOf;
-
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ClientServices;
 import io.upm.plugin.kit.topology.ListedServer;
@@ -27,10 +25,8 @@ import io.upm.spi.topology.TopologyReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /** Makes units one ensemble, and changes its members one at a time. ZooKeeper elects by itself. */
 public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, EnsembleLook> {
@@ -55,28 +51,15 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
   @Override
   public List<Problem> validate(EnsembleSpec spec) {
     var problems = new SpecProblems();
-    var ids = new HashSet<Integer>();
-    int members = spec.members().size();
-    IntFunction<String> path =
-        at ->
-            at < members
-                ? "spec.members[%s]".formatted(at)
-                : "spec.leaving[%s]".formatted(at - members);
-    problems.servers(spec.all(), path);
-    for (int at = 0; at < spec.all().size(); at++) {
-      ListedServer server = spec.all().get(at);
-      boolean numbered = server.name().matches("[^,]+-[0-9]{1,3}") && ids.add(idOf(server));
-      problems.require(
-          numbered,
-          path.apply(at) + ".name",
-          server.name(),
-          "a Unit's name, with a number at its end that no other has");
-      problems.require(
-          !server.host().contains(":"),
-          path.apply(at) + ".host",
-          server.host(),
-          "a DNS name or an IPv4 address");
-    }
+    problems.numbered(
+        spec.members(),
+        spec.leaving(),
+        (path, server) ->
+            problems.require(
+                !server.host().contains(":"),
+                path + ".host",
+                server.host(),
+                "a DNS name or an IPv4 address"));
     problems.serviceType(spec.service().type());
     return problems.list();
   }
