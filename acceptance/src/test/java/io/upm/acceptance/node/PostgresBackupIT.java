@@ -105,35 +105,55 @@ class PostgresBackupIT {
       cluster.edit("Unit", "ledger-0", spec -> spec.put("startup", false));
       String parameters =
           "source: '%s', endpoint: '%s', overwrite: 'true'"
-              .formatted(Cluster.at(backup(cluster, "nightly"), "status", "location"), store.endpoint());
-      var call = new Calls(cluster, "postgresql").run("back", "ledger-0", "restore", "store", parameters);
-      assertThat(Cluster.at(call, "status", "phase")).as("%s", Cluster.at(call, "status")).isEqualTo("Succeeded");
+              .formatted(
+                  Cluster.at(backup(cluster, "nightly"), "status", "location"), store.endpoint());
+      var call =
+          new Calls(cluster, "postgresql").run("back", "ledger-0", "restore", "store", parameters);
+      assertThat(Cluster.at(call, "status", "phase"))
+          .as("%s", Cluster.at(call, "status"))
+          .isEqualTo("Succeeded");
       cluster.edit("Unit", "ledger-0", spec -> spec.put("startup", true));
+      cluster.await(
+          "it has started", () -> sql(cluster, "ledger-0", "SELECT sum(n) FROM t").equals("1"));
+      new Tool(cluster.namespace)
+          .run("promote", "ledger", "--to", "ledger-0", "--accept-data-loss")
+          .expect(0);
       write(cluster, "ledger-0", "INSERT INTO t VALUES (10)");
       resize(cluster, "rpl_sync", 2);
 
       write(cluster, "ledger-0", "INSERT INTO t VALUES (100)");
-      cluster.await("its replica follows", () -> sql(cluster, "ledger-1", "SELECT sum(n) FROM t").equals("111"));
+      cluster.await(
+          "its replica follows",
+          () -> sql(cluster, "ledger-1", "SELECT sum(n) FROM t").equals("111"));
     }
   }
 
   private static void resize(Cluster cluster, String mode, int units) {
-    cluster.edit("UnitSet", "ledger", spec -> spec.putAll(Map.of("topology", Map.of("mode", mode), "units", units)));
+    cluster.edit(
+        "UnitSet",
+        "ledger",
+        spec -> spec.putAll(Map.of("topology", Map.of("mode", mode), "units", units)));
     cluster.awaitReady("ledger", units);
     cluster.await("no other unit is left", () -> cluster.list("Unit").size() == units);
   }
 
   private static HostStore store(Cluster cluster, Path directory) throws IOException {
-    var store = HostStore.start(URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost(), directory);
+    var store =
+        HostStore.start(
+            URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost(), directory);
     cluster.apply(store.secret("store", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="));
     return store;
   }
 
   private static void backUpAndTry(Cluster cluster, HostStore store, String name, String type) {
     cluster.apply(BACKUP.formatted(name, store.endpoint(), type));
-    cluster.await("its trial ends", () -> !Cluster.condition(backup(cluster, name), "Verified", "status").isEmpty());
+    cluster.await(
+        "its trial ends",
+        () -> !Cluster.condition(backup(cluster, name), "Verified", "status").isEmpty());
     GenericKubernetesResource backup = backup(cluster, name);
-    assertThat(Cluster.condition(backup, "Verified", "status")).as("%s", Cluster.at(backup, "status")).isEqualTo("True");
+    assertThat(Cluster.condition(backup, "Verified", "status"))
+        .as("%s", Cluster.at(backup, "status"))
+        .isEqualTo("True");
     assertThat(Cluster.at(backup, "status", "values", "backupType")).isEqualTo(type);
   }
 

@@ -41,6 +41,7 @@ final class Observer {
   private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
   private SessionShelf sessions = new SessionShelf();
   private @Nullable LoadedPlugin sessionsOf;
+  private long looked = System.nanoTime();
   private boolean hurried;
 
   /**
@@ -81,6 +82,7 @@ final class Observer {
     ReachedNodes nodes = first.overtaken() ? nodes(topology, object.key(), spec, memory) : first;
     Object observed = first.overtaken() ? observe(topology, spec, nodes) : hasty;
     silence.note(nodes.unread());
+    looked = System.nanoTime();
     Decision decision =
         ask(topology, "decide", THINKING, () -> topology.decide(spec, observed, memory));
     TopologyReport report =
@@ -91,7 +93,7 @@ final class Observer {
 
   /** Says how long it is until the next look at most. */
   void pause(Duration pause) {
-    hurried = pause.isZero();
+    hurried = pause.isZero() && System.nanoTime() - looked < Pace.BRISK.toNanos();
     if (pause.compareTo(Pace.BRISK) > 0) {
       rest();
     }

@@ -42,6 +42,10 @@ public final class KafkaWire implements AutoCloseable {
   private static final Pattern WORDS = Pattern.compile("errorMessage='(.+?)'[,)]");
 
   private final Socket socket = new Socket();
+
+  /** A name may still lead to the former address of a Pod. */
+  private static final int CONNECT_MS = 2500;
+
   private final String host;
   private final long deadline;
   private int asked;
@@ -56,7 +60,7 @@ public final class KafkaWire implements AutoCloseable {
     var wire = new KafkaWire(host, limit);
     try {
       wire.socket.setTcpNoDelay(true);
-      wire.socket.connect(new InetSocketAddress(host, port), wire.left());
+      wire.socket.connect(new InetSocketAddress(host, port), Math.min(wire.left(), CONNECT_MS));
       wire.logIn(NodeLogin.of(password));
       return wire;
     } catch (IOException | GeneralSecurityException | PluginException e) {

@@ -108,7 +108,10 @@ record KafkaReport(KafkaScene scene) {
                 && scene.counts(member)
                 && scene.needed(other).isEmpty())
         .findFirst()
-        .map(other -> "it can't be away together with " + other.name())
+        .map(other ->
+            "it can't be away together with "
+                + other.name()
+                + (scene.isReady(other) ? "" : "; see to that one if it doesn't become ready"))
         .orElse(own);
   }
 

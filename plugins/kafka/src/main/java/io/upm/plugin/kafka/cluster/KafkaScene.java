@@ -90,7 +90,10 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
         drained
             ? spec.members()
             : spec.all().stream()
-                .filter(one -> spec.members().contains(one) || votes(one))
+                .filter(one ->
+                    spec.members().contains(one)
+                        || votes(one)
+                        || partitions(one).findAny().isPresent())
                 .sorted(Comparator.comparing(spec::id))
                 .toList();
     int most = Math.min(MOST_VOTERS, all.size());
@@ -164,9 +167,20 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
       return "";
     }
     if (!isSeen()) {
-      return isReady(member) ? "it isn't known what the others have" : "";
+      return isReady(member) || mayCount(member) ? "it isn't known what the others have" : "";
     }
     return neededByTopics(member).or(() -> neededByQuorum(member)).orElse("");
+  }
+
+  /**
+   * One look may fail. It isn't held in a cluster that is down, which a restart may have to mend.
+   */
+  private boolean mayCount(KafkaMember member) {
+    return agent(member)
+            .map(health -> health.facts().getOrDefault(KafkaLifecycle.CONTROLLER, ""))
+            .filter(leader -> leader.matches("\\d+"))
+            .isPresent()
+        && spec.members().stream().anyMatch(this::isReady);
   }
 
   private Optional<String> neededByTopics(KafkaMember member) {

@@ -32,6 +32,9 @@ public final class KafkaLifecycle implements EngineLifecycle {
   /** Fact of a broker that checks its logs. */
   public static final String RECOVERS = "recovers";
 
+  /** Fact: the id of the active controller, as the node knows it; -1 for none. */
+  public static final String CONTROLLER = "controller";
+
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
   private static final String BEHIND =
@@ -135,7 +138,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
               : "it checks its logs, of which %s are left".formatted(unchecked);
       var facts = new HashMap<String, String>();
       // A change of these has the topology look again who can be spared.
-      facts.put("controller", beans.getOrDefault(LEADER, "").replace(".0", ""));
+      facts.put(CONTROLLER, beans.getOrDefault(LEADER, "").replace(".0", ""));
       facts.put("underReplicated", beans.getOrDefault(BEHIND, ""));
       facts.put("atMinIsr", beans.getOrDefault(TIGHT, ""));
       if (!unchecked.isEmpty()) {

@@ -89,12 +89,12 @@ public record NodeVolumes(Instance instance) {
         .map("it may have partitions on volume %s: put that back into spec.storages"::formatted);
   }
 
-  /** Name of one that Linux has made read-only. Kafka notices that only when it writes. */
+  /**
+   * Name of the volume with the metadata, if Linux has made it read-only; Kafka notices that only
+   * when it writes. Without any other it goes on voting and serving.
+   */
   Optional<String> readOnly() {
-    return logs().entrySet().stream()
-        .filter(log -> isReadOnly(log.getValue().resolve(META)))
-        .map(Map.Entry::getKey)
-        .findFirst();
+    return Optional.of("data").filter(_ -> isReadOnly(metadata().resolve(META)));
   }
 
   /** It is tried, as the table of mounts may still say otherwise after an error. */

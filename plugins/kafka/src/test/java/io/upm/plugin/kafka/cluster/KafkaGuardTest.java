@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kafka.client.QuorumState;
+import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.engine.NodeNote;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
@@ -34,7 +35,20 @@ class KafkaGuardTest {
 
     assertThat(manager.report(three, look, KNOWN).nodes())
         .extracting(node -> node.details().get(NodeReport.NEEDED))
-        .containsExactly("", "", "it can't be away together with kf-1");
+        .containsExactly(
+            "",
+            "",
+            "it can't be away together with kf-1; see to that one if it doesn't become ready");
+  }
+
+  @Test
+  void neitherCanAfterALookThatFailedUnlessNoNodeIsReady() {
+    assertThat(manager.report(three, look(Set.of(1, 2), Set.of(0, 1, 2), false), KNOWN).nodes())
+        .extracting(node -> node.details().get(NodeReport.NEEDED))
+        .doesNotContain("");
+    assertThat(manager.report(three, look(Set.of(0, 1, 2), Set.of(), false), KNOWN).nodes())
+        .extracting(node -> node.details().get(NodeReport.NEEDED))
+        .containsOnly("");
   }
 
   @Test
@@ -67,6 +81,8 @@ class KafkaGuardTest {
                             "",
                             "",
                             Map.of(
+                                KafkaLifecycle.CONTROLLER,
+                                "0",
                                 NodeNote.FACT,
                                 new NodeNote(
                                         "token",

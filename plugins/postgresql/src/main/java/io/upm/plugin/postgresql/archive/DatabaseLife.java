@@ -16,7 +16,7 @@ import java.util.UUID;
  * restore keeps that, so it leaves a note, which replicas get with their copy.
  */
 public final class DatabaseLife {
-  static final String NOTE = "upm.life";
+  public static final String NOTE = "upm.life";
   static final String CONTROL = "global/pg_control";
 
   private DatabaseLife() {}

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.archive.DatabaseLife;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -54,12 +55,13 @@ final class PostgresReader {
         (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint AS life,
         (pg_control_system()).system_identifier, (pg_control_init()).bytes_per_wal_segment,
         current_setting('%s', true) AS epoch, current_setting('%s', true) AS standing,
-        current_setting('primary_conninfo') AS upstream,
+        current_setting('primary_conninfo') AS upstream, pg_read_file('%s', 0, 99, true) AS restore,
         current_setting('recovery_min_apply_delay') AS delay,
         current_setting('synchronous_standby_names') AS awaited,
         current_setting('synchronous_commit') IN ('on', 'remote_apply') AS durable
       """
-          .formatted(StandbyStart.HEARS, StandbyStart.EPOCH, StandbyStart.STANDING);
+          .formatted(
+              StandbyStart.HEARS, StandbyStart.EPOCH, StandbyStart.STANDING, DatabaseLife.NOTE);
 
   private static final String OF_PRIMARY =
       "SELECT pg_current_wal_flush_lsn() AS replayed, NULL AS received, 'f' AS paused";
@@ -198,6 +200,7 @@ final class PostgresReader {
     return new PostgresState(
         text(row, "life"),
         text(row, "system_identifier"),
+        text(row, "restore"),
         Long.parseLong("0" + text(row, "epoch")),
         text(row, "standing"),
         wal,

@@ -9,6 +9,8 @@ import java.util.Set;
  *
  * @param life tells its process from any other
  * @param system identifier of its data, which copies share
+ * @param restore tells the restore that its data come from, which keeps that identifier; empty for
+ *     none
  * @param epoch of the last step that it took; it refuses those of earlier ones
  * @param standing what is known of its data: see {@link StandbyStart#STANDING}
  * @param slots UPM's replication slots, by name
@@ -16,6 +18,7 @@ import java.util.Set;
 record PostgresState(
     String life,
     String system,
+    String restore,
     long epoch,
     String standing,
     WalTrail wal,

@@ -62,6 +62,10 @@ record Rewind(ActionContext context, PostgresLogin primary, InstantSource clock)
               WalTrail.forks(Files.exists(history) ? Files.readString(history) : "");
           long parting =
               new WalTrail(timeline, forks, Long.MAX_VALUE, 0, 0, timeline).parting(theirs);
+          if (parting < theirs.oldest()) {
+            throw PluginException.user(
+                "the primary has no WAL from " + WalTrail.lsn(parting) + " any more");
+          }
           String kept = keep(segments, parting, layout.data());
           Directories.write(StandbyStart.torn(layout), kept + "\n");
           rewind(layout);

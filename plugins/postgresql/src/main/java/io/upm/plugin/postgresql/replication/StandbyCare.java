@@ -24,6 +24,8 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     BLANK("it has no data yet", CloneStandby.Former.DELETE),
     FOREIGN("it has the data of another database", CloneStandby.Former.KEEP),
     DIVERGED("it has WAL that the primary has not", CloneStandby.Former.REWIND),
+    /** It could follow, but would archive its WAL with that of the life before the restore. */
+    OUTLIVED("the primary was restored since", CloneStandby.Former.DELETE),
     LEFT_BEHIND("the WAL that it needs is gone", CloneStandby.Former.DELETE);
 
     final String words;
@@ -42,6 +44,9 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     }
     if (server.isPrimary() || !wal.leadsTo(primary.wal(), wal.replayed())) {
       return Optional.of(Flaw.DIVERGED);
+    }
+    if (!server.state().restore().equals(primary.state().restore())) {
+      return Optional.of(Flaw.OUTLIVED);
     }
     boolean gone =
         server.state().is(Flow.DRAINED)
@@ -70,14 +75,16 @@ record StandbyCare(PostgresSight sight, Seen primary) {
       return Optional.empty();
     }
     // One that has diverged would tell the primary a position of its own timeline as received.
-    if (!server.belongs() || flaw(server).equals(Optional.of(Flaw.DIVERGED))) {
+    Optional<Flaw> apart = flaw(server).filter(flaw -> flaw != Flaw.LEFT_BEHIND);
+    if (!server.belongs() || apart.isPresent()) {
       return server.state().intake().upstream().isEmpty()
           ? Optional.empty()
           : Optional.of(
               sight
                   .steps()
                   .fence(
-                      List.of(server), server.belongs() ? Flaw.DIVERGED.words : "it is isolated"));
+                      List.of(server),
+                      server.belongs() ? apart.orElseThrow().words : "it is isolated"));
     }
     if (!sight.follows(server)) {
       return redirect(server);

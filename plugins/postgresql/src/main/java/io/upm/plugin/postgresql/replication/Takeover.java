@@ -318,6 +318,7 @@ record Takeover(PostgresSight sight) {
     return !one.equals(chosen)
         && one.belongs()
         && one.state().system().equals(chosen.state().system())
+        && one.state().restore().equals(chosen.state().restore())
         && !one.isStranger()
         && one.state().rests()
         && isStopped(one, sight.memory().epoch() - 1)

@@ -24,6 +24,7 @@ final class ModelPostgres {
   Map<Integer, Long> forks = Map.of();
   final Set<String> slots = new TreeSet<>();
   String system = "";
+  String restore = "";
   String standing = "";
   String upstream = "";
   String awaited = "";
@@ -143,6 +144,7 @@ final class ModelPostgres {
     return new PostgresState(
         name + life,
         system,
+        restore,
         epoch,
         standing,
         wal,

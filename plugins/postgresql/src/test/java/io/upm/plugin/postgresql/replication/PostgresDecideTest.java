@@ -105,6 +105,18 @@ class PostgresDecideTest {
   }
 
   @Test
+  void copiesAPrimaryThatWasRestoredThoughTheStandbyCouldFollowIt() {
+    assertThat(decidedAtLast()).isInstanceOf(Decision.Perform.class);
+
+    primary.restore = "5e1f0a77";
+
+    assertThat(decidedAtLast())
+        .isInstanceOfSatisfying(
+            Call.class,
+            call -> assertThat(call.reason()).isEqualTo("the primary was restored since"));
+  }
+
+  @Test
   void keepsANewUnitThatWasPromotedByHand() {
     other.initialize();
     assertThat(decide())

@@ -110,6 +110,7 @@ enum PostgresMutant {
     return new PostgresState(
         state.life(),
         state.system(),
+        state.restore(),
         unfenced ? memory.epoch() : state.epoch(),
         copy || fresh ? StandbyStart.whole(name) : state.standing(),
         new WalTrail(

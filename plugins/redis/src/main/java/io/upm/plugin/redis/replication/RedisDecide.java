@@ -74,6 +74,7 @@ final class RedisDecide {
             () -> history(source),
             () -> isolation(source),
             () -> replicas(source),
+            new Misled(situation)::next,
             () -> promise(source),
             witnesses::admit,
             witnesses::dismiss,
@@ -181,6 +182,7 @@ final class RedisDecide {
       }
       boolean encrypts = situation.encrypts(server, source);
       if (server.belongs()
+          && !new Misled(situation).holds(server)
           && (!situation.follows(server, source.member()) || state.tls().used() != encrypts)) {
         return Optional.of(
             new Perform(

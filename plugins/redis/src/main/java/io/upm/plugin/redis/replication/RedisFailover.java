@@ -239,13 +239,16 @@ final class RedisFailover {
 
   private Decision abandon(String why) {
     return new Decision.Remember(
-        situation.memory().withoutIntent(), "the failover from %s ends: %s".formatted(source, why));
+        new Misled(situation).after(source).withoutIntent(),
+        "the failover from %s ends: %s".formatted(source, why));
   }
 
   private Decision promote(String why) {
     Known successor = best();
     return situation.adopt(
-        successor, "%s takes over: %s %s".formatted(successor.name(), source, why));
+        successor,
+        new Facts(new Misled(situation).after(successor.name())),
+        "%s takes over: %s %s".formatted(successor.name(), source, why));
   }
 
   /**

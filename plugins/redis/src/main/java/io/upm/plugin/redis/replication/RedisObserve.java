@@ -288,11 +288,11 @@ final class RedisObserve {
 
   /** Tells a host that is cut off from a server that is slow: the kernel takes its connections. */
   private void knock(Node node) throws RedisFailure {
+    // A name server that is slow says nothing of the host.
+    var address = new InetSocketAddress(node.endpoint().host(), node.endpoint().port());
     cutOff.add(node.name());
     try (var socket = new Socket()) {
-      socket.connect(
-          new InetSocketAddress(node.endpoint().host(), node.endpoint().port()),
-          Math.toIntExact(HANDSHAKE.toMillis()));
+      socket.connect(address, Math.toIntExact(HANDSHAKE.toMillis()));
       cutOff.remove(node.name());
     } catch (SocketTimeoutException e) {
       throw new RedisFailure(RedisFailure.Kind.SILENT, RedisFailure.LATE);

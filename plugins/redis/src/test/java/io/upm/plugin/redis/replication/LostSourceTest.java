@@ -2,6 +2,7 @@ package io.upm.plugin.redis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Intent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +83,14 @@ class LostSourceTest {
     model.server("a").cut = false;
     model.turn();
     assertThat(successor(model)).isEmpty();
+    model.turn();
+    assertThat(model.turn()).isInstanceOf(Decision.WaitFor.class);
+    assertThat(model.server("b").state().isClosed()).isFalse();
+    assertThat(model.server("c").state().isClosed()).as("its clients would come back").isTrue();
+
+    model.pass(Duration.ofSeconds(2));
+    assertThat(model.settle()).isInstanceOf(Decision.Nothing.class);
+    assertThat(model.server("c").state().linked()).isTrue();
   }
 
   private static Optional<String> successor(RedisModel model) {
