@@ -51,8 +51,8 @@ class PostgresStandbysIT {
                             "spec",
                             "primary",
                             "name")));
-        set.prefer(first);
-        cluster.await("the first primary again", () -> set.source().equals(first));
+        new Tool(cluster.namespace).run("switchover", set.name(), "--to", first).expect(0);
+        assertThat(set.source()).isEqualTo(first);
         awaitRows(cluster, writer);
 
         apply(set, 4);
@@ -63,6 +63,9 @@ class PostgresStandbysIT {
       assertThat(cluster.list("FailoverRecord"))
           .map(record -> Cluster.at(record, "spec", "intent"))
           .contains("failover", "switchover");
+      assertThat(cluster.list("FailoverRecord"))
+          .map(record -> String.valueOf(Cluster.at(record, "spec", "message")))
+          .noneMatch(message -> message.startsWith("went over into switchover"));
     }
   }
 

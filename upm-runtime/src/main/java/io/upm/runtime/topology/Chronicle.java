@@ -60,11 +60,22 @@ final class Chronicle {
     this.message = beginning.reason();
   }
 
-  /** Whether what is remembered next begins to change who takes writes: at an epoch of its own. */
+  /**
+   * Whether what is remembered next begins to change who takes writes: at an epoch of its own. An
+   * intent may raise the epoch again on its way.
+   */
   static boolean begins(Memory before, Memory next) {
     return before.source().isPresent()
-        && next.intent().isPresent()
-        && next.epoch() > before.epoch();
+        && next.epoch() > before.epoch()
+        && next.intent().filter(intent -> !goesOn(before, intent)).isPresent();
+  }
+
+  private static boolean goesOn(Memory before, Intent next) {
+    return before
+        .intent()
+        .filter(intent -> intent.kind().equals(next.kind()))
+        .filter(intent -> intent.began().equals(next.began()))
+        .isPresent();
   }
 
   /**
@@ -162,7 +173,8 @@ final class Chronicle {
   /** A node was seen to take writes, and nothing is under way any more. */
   void over(String writer, Instant now) {
     ended = now;
-    boolean same = writer.equals(beginning.from());
+    // An intent may have been for the writes to stay where they were, as that of a restart.
+    boolean same = writer.equals(beginning.from()) && !writer.equals(notes.get(Intent.SUCCESSOR));
     result = same ? Result.ABANDONED : Result.DONE;
     to = same ? to : writer;
     message =

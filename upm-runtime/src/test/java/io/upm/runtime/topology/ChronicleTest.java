@@ -65,6 +65,16 @@ final class ChronicleTest {
   }
 
   @Test
+  void formerNodeThatWasToTakeWritesAgainMeansThatItIsDone() {
+    var notes = Map.of(Intent.SUCCESSOR, "db-0");
+    chronicle.remembered(remembered("db-0", notes), "db-0 is to be the primary", after(10));
+    chronicle.over("db-0", after(20));
+
+    assertThat(chronicle.spec().result()).isEqualTo(Result.DONE);
+    assertThat(chronicle.spec().message()).isEqualTo("db-0 takes writes");
+  }
+
+  @Test
   void formerNodeThatTakesWritesAgainMeansThatItWasAbandoned() {
     chronicle.remembered(Memory.EMPTY.withSource("db-0"), "db-1 can't be reached", after(10));
     chronicle.over("db-0", after(20));
@@ -84,6 +94,16 @@ final class ChronicleTest {
     assertThat(Chronicle.begins(known, next)).isTrue();
     assertThat(Chronicle.begins(next, next)).isFalse();
     assertThat(Chronicle.begins(Memory.EMPTY, next)).as("nobody took writes before").isFalse();
+  }
+
+  @Test
+  void anIntentThatRaisesTheEpochAgainIsStillTheSame() {
+    Memory begun = remembered("db-1", Map.of()).withSource("db-0");
+    var chosen = new Intent("failover", "db-2", 5, BEGAN, after(12_000), Map.of());
+    var another = new Intent("failover", "db-2", 5, after(3000), after(12_000), Map.of());
+
+    assertThat(Chronicle.begins(begun, begun.withIntent(chosen))).isFalse();
+    assertThat(Chronicle.begins(begun, begun.withIntent(another))).isTrue();
   }
 
   private static Memory remembered(String target, Map<String, String> notes) {

@@ -28,7 +28,8 @@ public record Intent(
 
   /**
    * Note the node that is expected to take writes next, if it has to wait for that and refuses them
-   * meanwhile. While no node is seen to take writes, clients are led to it.
+   * meanwhile. While no node is seen to take writes, clients are led to it. It may be the source:
+   * then the intent counts as done, not as abandoned, when that takes writes again.
    */
   public static final String SUCCESSOR = "successor";
 

@@ -258,6 +258,9 @@ record Takeover(PostgresSight sight) {
     }
     var notes = new HashMap<>(intent.notes());
     notes.put(CHOSEN, server.state().life());
+    if (intent.target().equals(server.name())) {
+      notes.put(Intent.SUCCESSOR, server.name());
+    }
     sight.known().forEach(one -> notes.put("position." + one.name(), one.wal().toString()));
     Memory next = memory;
     if (intent.kind().equals(SWITCHOVER) && !intent.target().equals(server.name())) {
