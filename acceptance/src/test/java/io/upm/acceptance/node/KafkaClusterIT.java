@@ -79,24 +79,14 @@ class KafkaClusterIT {
   @Lengthy
   void brokersWithControllersOfTheirOwnAreUpgradedAndTheMetadataLast() throws Exception {
     String example = KafkaSet.example(KafkaSet.PATIENT).replace("4.4.0", "3.9.2");
-    String controllers =
-        example
-            .substring(example.indexOf("\n---"))
-            .replace("name: events\n", "name: quorum\n")
-            .replace("combined", "controller")
-            .replace("  unitService: {type: NodePort}\n", "");
-    String brokers =
-        example
-            .replace("combined", "broker")
-            .replace("env: [", "env: [{name: KAFKA_CONTROLLERS, value: quorum}, ");
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-apart");
-        var set = new KafkaSet(cluster, brokers + controllers);
+        var set = new KafkaSet(cluster, KafkaSet.apart(example));
         Admin admin = new KafkaClients(set.addresses(), "admin", "change-me-1").admin()) {
 
       short before = metadataVersion(admin);
 
-      cluster.edit("UnitSet", "quorum", spec -> spec.put("version", "4.4.0"));
-      cluster.awaitReady("quorum", 3);
+      cluster.edit("UnitSet", KafkaSet.QUORUM, spec -> spec.put("version", "4.4.0"));
+      cluster.awaitReady(KafkaSet.QUORUM, 3);
       set.roll(() -> cluster.edit("UnitSet", SET, spec -> spec.put("version", "4.4.0")));
       cluster.await(
           "the hold",

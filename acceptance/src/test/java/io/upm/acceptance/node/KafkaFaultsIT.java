@@ -19,9 +19,33 @@ class KafkaFaultsIT {
   private static final int KILLS = 4;
 
   private final Map<String, List<Duration>> gaps = new LinkedHashMap<>();
+  private final Map<KafkaSet, Integer> records = new LinkedHashMap<>();
 
   @Test
   void nothingIsLostAndNoWriteFails() throws IOException {
+    combined();
+    apart();
+  }
+
+  private void apart() throws IOException {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults-apart");
+        var set = new KafkaSet(cluster, KafkaSet.apart(KafkaSet.example("")))) {
+      cluster.await(
+          "three voters", () -> cluster.is(KafkaSet.KIND, KafkaSet.QUORUM, "TopologyReady"));
+      for (int round = 0; round < 2 * Integer.getInteger("upm.kafka.rounds"); round++) {
+        measure(
+            set,
+            "controller of its own killed",
+            () -> set.kill(KafkaSet.QUORUM, "ActiveController"));
+        measure(
+            set,
+            "controller of its own frozen",
+            () -> set.freeze(KafkaSet.QUORUM, "ActiveController"));
+      }
+    }
+  }
+
+  private void combined() throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults");
         var set = new KafkaSet(cluster, KafkaSet.example(""))) {
       for (int round = 0; round < Integer.getInteger("upm.kafka.rounds"); round++) {
@@ -40,7 +64,7 @@ class KafkaFaultsIT {
     set.writer.takeGaps();
     fault.run();
     gaps.computeIfAbsent(what, _ -> new ArrayList<>()).addAll(set.writer.takeGaps());
-    int records = set.writer.assertNothingLost();
+    records.put(set, set.writer.assertNothingLost());
     var table =
         new StringBuilder(
             "| | times | median | p95 | longest |\n| --- | --- | --- | --- | --- |\n");
@@ -55,7 +79,9 @@ class KafkaFaultsIT {
                     share(all, 1))));
     Files.writeString(
         Path.of(System.getProperty("upm.kafka.results")),
-        table + "\n%s records, none lost or twice; no write failed.\n".formatted(records));
+        table
+            + "\n%s records, none lost or twice; no write failed.\n"
+                .formatted(records.values().stream().mapToInt(Integer::intValue).sum()));
   }
 
   private static String share(List<Duration> all, double share) {

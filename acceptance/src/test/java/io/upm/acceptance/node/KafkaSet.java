@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 final class KafkaSet implements AutoCloseable {
   static final String SET = "events";
+  static final String QUORUM = "quorum";
   static final String KIND = "KafkaCluster";
   static final int PARTITIONS = 6;
 
@@ -85,6 +86,20 @@ final class KafkaSet implements AutoCloseable {
         + more;
   }
 
+  /** The same as brokers, with the set {@link #QUORUM} as their controllers. */
+  static String apart(String example) {
+    String controllers =
+        example
+            .substring(example.indexOf("\n---"))
+            .replace("name: events\n", "name: " + QUORUM + "\n")
+            .replace("combined", "controller")
+            .replace("  unitService: {type: NodePort}\n", "");
+    return (example.contains("env: [") ? example : example + "  env: []\n")
+            .replace("combined", "broker")
+            .replace("env: [", "env: [{name: KAFKA_CONTROLLERS, value: " + QUORUM + "}, ")
+        + controllers;
+  }
+
   String addresses() {
     return IntStream.range(0, 3)
         .mapToObj(at -> SET + "-" + at)
@@ -132,17 +147,46 @@ final class KafkaSet implements AutoCloseable {
 
   /** Kills the server of a unit with that role, and not its agent, and waits until it is back. */
   void kill(String role) {
-    String unit =
-        nodes().entrySet().stream()
-            .filter(node -> node.getValue().get("role").equals(role))
-            .map(Map.Entry::getKey)
-            .findAny()
-            .orElseThrow();
+    kill(SET, role);
+  }
+
+  void kill(String set, String role) {
+    String unit = unit(set, role);
     Object starts = starts(unit);
-    cluster.exec(unit, "kafka", "/bin/sh", "-c", "kill -KILL " + server(unit));
+    signal("KILL", unit);
     cluster.await("another start of " + unit, () -> !starts.equals(starts(unit)));
+    awaitBack(set, unit);
+  }
+
+  /** Its server takes connections and answers nothing, until another one has its role. */
+  void freeze(String set, String role) {
+    String unit = unit(set, role);
+    signal("STOP", unit);
+    cluster.await(unit + " not ready", () -> !cluster.is("Unit", unit, "Ready"));
+    cluster.await("another " + role, () -> units(set, role).anyMatch(other -> !other.equals(unit)));
+    writer.awaitWrites();
+    signal("CONT", unit);
+    awaitBack(set, unit);
+  }
+
+  private void signal(String signal, String unit) {
+    cluster.exec(unit, "kafka", "/bin/sh", "-c", "kill -%s %s".formatted(signal, server(unit)));
+  }
+
+  private void awaitBack(String set, String unit) {
     cluster.await(unit + " ready", () -> cluster.is("Unit", unit, "Ready"));
+    cluster.await(set + " well", () -> cluster.is(KIND, set, "TopologyReady"));
     awaitWell(3);
+  }
+
+  private String unit(String set, String role) {
+    return units(set, role).findAny().orElseThrow();
+  }
+
+  private Stream<String> units(String set, String role) {
+    return nodes(set).entrySet().stream()
+        .filter(node -> role.equals(node.getValue().get("role")))
+        .map(Map.Entry::getKey);
   }
 
   String server(String unit) {
@@ -170,9 +214,14 @@ final class KafkaSet implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  @SuppressWarnings("unchecked")
   Map<String, Map<String, Object>> nodes() {
-    return status("topology") instanceof Map<?, ?> nodes
+    return nodes(SET);
+  }
+
+  @SuppressWarnings("unchecked")
+  private Map<String, Map<String, Object>> nodes(String set) {
+    return cluster.find(KIND, set).map(found -> Cluster.at(found, "status", "topology")).orElse("")
+            instanceof Map<?, ?> nodes
         ? (Map<String, Map<String, Object>>) nodes
         : Map.of();
   }
