@@ -68,6 +68,8 @@
     <argLine>${soft.references}</argLine>
     <!-- For tests that are over before the better compiler's code would pay for what it costs on two cores. -->
     <short.lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived>
+    <!-- "./upm test" gives each suite a folder of its own, as several suites of one module can run at the same time. -->
+    <upm.reports>${project.build.directory}</upm.reports>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -196,9 +198,16 @@
         <plugin><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
-        <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version></plugin>
+        <plugin>
+          <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+          <configuration><reportsDirectory>${upm.reports}/surefire-reports</reportsDirectory></configuration>
+        </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+          <configuration>
+            <reportsDirectory>${upm.reports}/failsafe-reports</reportsDirectory>
+            <summaryFile>${upm.reports}/failsafe-reports/failsafe-summary.xml</summaryFile>
+          </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
         <plugin>
@@ -213,36 +222,7 @@
         <configuration>
           <parameters>true</parameters>
           <fork>false</fork>
-          <!-- Off is what takes long and has nothing to find: checks of libraries that aren't used here, and of comments that name parameters. -->
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TruthIncompatibleType:OFF -Xep:FutureTransformAsync:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:ParameterName:OFF</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <id>enforce</id>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
-                <dependencyConvergence/>
-                <requireUpperBoundDeps/>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -269,18 +249,64 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>${spotless.version}</version>
-        <configuration>
-          <java>
-            <googleJavaFormat/>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions><execution><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Active unless -Dupm.lint=false is given, as "./upm up" does. -->
+      <id>lint</id>
+      <activation><property><name>upm.lint</name><value>!false</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- The checks that are off are slow and find nothing here: they are about libraries that UPM doesn't use, and about comments that name parameters. -->
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TruthIncompatibleType:OFF -Xep:FutureTransformAsync:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:ParameterName:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>enforce</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                    <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                    <dependencyConvergence/>
+                    <requireUpperBoundDeps/>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>${spotless.version}</version>
+            <configuration>
+              <java>
+                <googleJavaFormat/>
+                <removeUnusedImports/>
+              </java>
+            </configuration>
+            <executions><execution><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
