@@ -113,6 +113,11 @@ func TestEngineHasItsOwnSessionAndNoPipeOfTheAgent(t *testing.T) {
 	l := launch(t, `"`+program+`" detach --record "$UPM_RUN_DIR/engine" -- sleep 1000 2>&1 | cat; sleep 1000`)
 	l.eventually("engine runs", func() bool { return l.file("engine") != "" })
 	engine := strconv.Itoa(l.recorded("engine"))
+	// The record is written before the launcher's process becomes the engine, and the engine opens its libraries when it starts.
+	l.eventually("engine sleeps", func() bool {
+		stat, _ := os.ReadFile("/proc/" + engine + "/stat")
+		return strings.Contains(string(stat), "(sleep) S ")
+	})
 	fields, err := statFields(engine)
 	if err != nil {
 		t.Fatal(err)
