@@ -29,6 +29,9 @@ type server struct {
 
 func startServer(t *testing.T) *server {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("only with --all, as it starts an S3 server")
+	}
 	program := os.Getenv("UPM_S3_SERVER")
 	if program == "" {
 		t.Skip("UPM_S3_SERVER names no S3 server (hack/cluster/cluster build s3)")

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** The controllers of both kinds against a real API server; nodes and agents are pretended. */
 @Tag("side-by-side")
+@Tag("quick")
 class ControllersIT {
   private static final String INSTANCE = "app.kubernetes.io/instance";
 

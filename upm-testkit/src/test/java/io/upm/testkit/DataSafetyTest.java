@@ -25,23 +25,21 @@ class DataSafetyTest {
 
   @Test
   void reportsAFailedAssertionAsADataSafetyError() {
-    assertThatThrownBy(
-            () ->
-                DataSafety.verify(
-                    "one server is writable", () -> assertThat(List.of("a", "b")).hasSize(1)))
+    assertThatThrownBy(() ->
+            DataSafety.verify(
+                "one server is writable", () -> assertThat(List.of("a", "b")).hasSize(1)))
         .isInstanceOf(DataSafetyError.class)
         .hasMessageStartingWith("Expected that one server is writable:");
   }
 
   @Test
   void reportsATimeoutAsADataSafetyError() {
-    assertThatThrownBy(
-            () ->
-                DataSafety.verify(
-                    "the rows arrive",
-                    () -> {
-                      throw new TimeoutException("30 s have passed");
-                    }))
+    assertThatThrownBy(() ->
+            DataSafety.verify(
+                "the rows arrive",
+                () -> {
+                  throw new TimeoutException("30 s have passed");
+                }))
         .isInstanceOf(DataSafetyError.class)
         .hasCauseInstanceOf(TimeoutException.class);
   }

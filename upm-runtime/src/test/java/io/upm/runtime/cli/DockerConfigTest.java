@@ -27,7 +27,10 @@ final class DockerConfigTest {
   }
 
   @Test
-  @DisabledIfEnvironmentVariable(named = "DOCKER_CONFIG", matches = ".+")
+  @DisabledIfEnvironmentVariable(
+      named = "DOCKER_CONFIG",
+      matches = ".+",
+      disabledReason = "DOCKER_CONFIG overrides the default location")
   void isWhereDockerLoginLeavesItOrNothing() throws IOException {
     String before = System.getProperty("user.home");
     System.setProperty("user.home", directory.toString());

@@ -17,17 +17,20 @@ import io.upm.runtime.api.Names;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.kube.Owners;
 import io.upm.spi.instance.Health;
+import io.upm.testkit.DataSafety;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The topology loops with a toy plugin, toy databases and a real API server. */
 @Timeout(180)
+@Tag("quick")
 final class TopologyLoopsIT extends TopologyScene {
   @Test
   void setsUpReplicationAndLeadsClientsToIt() {
@@ -183,7 +186,9 @@ final class TopologyLoopsIT extends TopologyScene {
 
     await()
         .untilAsserted(() -> assertThat(api.podLabels("demo-1")).containsEntry(READONLY, "false"));
-    assertThat(api.podLabels("demo-0").get(READONLY)).isNotEqualTo("false");
+    DataSafety.verify(
+        "only one Pod is labelled as writable",
+        () -> assertThat(api.podLabels("demo-0").get(READONLY)).isNotEqualTo("false"));
     await().untilAsserted(() -> assertThat(status("demo").path("ready").asBoolean()).isFalse());
     assertThat(toys.changes).isEmpty();
     assertThat(conditionMessage("demo", "Paused")).contains("next would be: demo-1");
@@ -191,7 +196,8 @@ final class TopologyLoopsIT extends TopologyScene {
     annotate("demo", "compose-operator/skip-reconcile", "false");
     awaitReady("demo");
     assertThat(toys.writable("demo-0")).isTrue();
-    assertThat(toys.writable("demo-1")).isFalse();
+    DataSafety.verify(
+        "only the source is writable", () -> assertThat(toys.writable("demo-1")).isFalse());
     assertThat(api.podLabels("demo-0")).containsEntry(READONLY, "false");
   }
 

@@ -14,6 +14,7 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.NodeReport.Route;
+import io.upm.testkit.DataSafety;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,9 +112,12 @@ final class TopologyRoutesIT extends TopologyScene {
       awaitReady("demo");
       await().untilAsserted(() -> assertThat(seen).contains(writesTo("demo-1")));
     }
-    assertThat(seen.stream().distinct())
-        .as("no change but from one to the other")
-        .containsExactly(writesTo("demo-0"), writesTo("demo-1"));
+    DataSafety.verify(
+        "the read-write Service selects one Pod at a time",
+        () ->
+            assertThat(seen.stream().distinct())
+                .as("no change but from one to the other")
+                .containsExactly(writesTo("demo-0"), writesTo("demo-1")));
   }
 
   @Test
@@ -223,7 +227,9 @@ final class TopologyRoutesIT extends TopologyScene {
     toys.up("demo-1");
     await()
         .untilAsserted(() -> assertThat(api.podLabels("demo-1")).containsEntry(READONLY, "false"));
-    assertThat(api.podLabels("demo-0")).doesNotContainKey(READONLY);
+    DataSafety.verify(
+        "only one Pod is labelled as writable",
+        () -> assertThat(api.podLabels("demo-0")).doesNotContainKey(READONLY));
   }
 
   @Test

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -18,6 +17,8 @@ import java.util.stream.Stream;
  * instead of 2.9. It is made once for all processes that run tests.
  */
 final class AgentCache {
+  private static final int LOG_LINES = 20;
+
   private final Path directory;
 
   AgentCache(Path directory) {
@@ -25,12 +26,13 @@ final class AgentCache {
   }
 
   /**
-   * The cache for a command; empty when none can be made, as the agent does without.
+   * Returns the cache for a command, and creates it with a training run if it is missing.
    *
    * @param java the program, and its flags
    * @param classPath jars, with colons between
+   * @throws IllegalStateException if the training run fails
    */
-  Optional<Path> of(List<String> java, String classPath) {
+  Path of(List<String> java, String classPath) {
     try (var channel =
             FileChannel.open(
                 directory.resolve("agent.lock"),
@@ -42,7 +44,7 @@ final class AgentCache {
         dropFormer();
         train(java, classPath, cache);
       }
-      return Optional.of(cache).filter(Files::exists);
+      return cache;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -83,9 +85,18 @@ final class AgentCache {
             .redirectOutput(log.toFile())
             .start()
             .waitFor();
-    if (code != 0) {
-      System.err.println("the agents of tests start without an AOT cache, see " + log);
+    if (code != 0 || !Files.exists(cache)) {
       Files.deleteIfExists(cache);
+      throw new IllegalStateException(
+          "The agent's training run created no AOT cache (exit code %d). %s ends with:%n%s"
+              .formatted(code, log, lastLines(log)));
     }
+  }
+
+  private static String lastLines(Path log) throws IOException {
+    // Files.readAllLines would throw on output that is not valid UTF-8.
+    byte[] output = Files.readAllBytes(log);
+    List<String> lines = new String(output, StandardCharsets.UTF_8).lines().toList();
+    return String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
   }
 }

@@ -40,8 +40,7 @@ public final class AgentPrograms {
                 .toList();
         return Stream.of(
                 java.stream(),
-                new AgentCache(TARGET)
-                    .of(java, classPath).map(file -> "-XX:AOTCache=" + file).stream(),
+                Stream.of("-XX:AOTCache=" + new AgentCache(TARGET).of(java, classPath)),
                 Stream.of("-cp", classPath, AGENT_MAIN))
             .flatMap(part -> part)
             .toList();

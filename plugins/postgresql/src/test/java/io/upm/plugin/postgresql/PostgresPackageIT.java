@@ -3,8 +3,10 @@ package io.upm.plugin.postgresql;
 import io.upm.spi.EnginePlugin;
 import io.upm.testkit.PackageContract;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** That part of the contract which takes the plugin's zip. */
+@Tag("quick")
 class PostgresPackageIT implements PackageContract {
   @Override
   public EnginePlugin plugin() {

@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.clients;
 
 import static org.awaitility.Awaitility.await;
 
+import io.upm.testkit.DataSafety;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,15 +51,20 @@ public record KafkaClients(
       consumer.seekToBeginning(partitions);
       Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
       var values = new ArrayList<String>();
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .pollInSameThread()
-          .pollInterval(Duration.ofMillis(1))
-          .until(() -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-            return ends.entrySet().stream()
-                .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
-          });
+      DataSafety.verify(
+          "every committed record of topic %s can be read".formatted(topic),
+          () ->
+              await()
+                  .atMost(Duration.ofMinutes(2))
+                  .pollInSameThread()
+                  .pollInterval(Duration.ofMillis(1))
+                  .until(() -> {
+                    consumer
+                        .poll(Duration.ofMillis(100))
+                        .forEach(record -> values.add(record.value()));
+                    return ends.entrySet().stream()
+                        .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
+                  }));
       return values;
     }
   }

@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.testkit.DataSafety;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -94,11 +95,10 @@ public final class RecordWriter implements AutoCloseable {
   /** Writes go on, none has failed, and all that were acknowledged are there once. */
   public int assertNothingLost() {
     awaitWrites();
-    var missing = new HashSet<>(acknowledged);
+    var expected = new HashSet<>(acknowledged);
     List<String> read = clients.read(topic);
     var distinct = new HashSet<>(read);
-    missing.removeAll(distinct);
-    assertThat(missing).as("acknowledged and lost").isEmpty();
+    DataSafety.assertNoWriteLost("Topic " + topic, expected, distinct);
     assertThat(read.size())
         .as("records, with those that are there twice")
         .isEqualTo(distinct.size());

@@ -6,6 +6,7 @@ import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.clients.RecordWriter;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
 import io.upm.spi.topology.Decision;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +120,9 @@ class ClusterStoryIT {
     var topic = new ConfigResource(ConfigResource.Type.TOPIC, "single");
     assertThat(admin.describeConfigs(List.of(topic)).all().get().get(topic).entries())
         .noneMatch(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
-    assertThat(clients.read("single")).hasSize(41);
+    DataSafety.verify(
+        "the topic has every acknowledged record",
+        () -> assertThat(clients.read("single")).hasSize(41));
     admin.deleteTopics(List.of("single")).all().get();
   }
 

@@ -9,6 +9,7 @@ import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.NodeReport;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,9 @@ class HardCasesIT {
       }
       brokers.settle();
 
-      assertThat(clients(brokers).read("orders")).hasSize(3);
+      DataSafety.verify(
+          "the topic has every acknowledged record",
+          () -> assertThat(clients(brokers).read("orders")).hasSize(3));
     }
   }
 
@@ -137,7 +140,9 @@ class HardCasesIT {
       bench.units.forEach(KafkaUnit::tend);
       bench.units.forEach(KafkaUnit::awaitReady);
 
-      assertThat(clients(bench).read("orders")).hasSize(3);
+      DataSafety.verify(
+          "the topic has every acknowledged record",
+          () -> assertThat(clients(bench).read("orders")).hasSize(3));
     }
   }
 

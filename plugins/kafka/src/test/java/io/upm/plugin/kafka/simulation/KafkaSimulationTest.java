@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kafka.simulation.KafkaHistory.Omission;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ class KafkaSimulationTest {
     assertThat(firstFailure(Omission.NONE, HISTORIES)).isEmpty();
   }
 
+  @Tag("mutants")
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void eachRuleIsNeeded(Omission omission) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.it.MysqlUnit;
+import io.upm.testkit.DataSafety;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
@@ -58,13 +59,16 @@ interface AboutReplicas extends Asked {
     replica.run("STOP REPLICA SQL_THREAD");
     server().run("CREATE TABLE assumed.received (n INT PRIMARY KEY)");
     String wanted = server().value("SELECT @@GLOBAL.gtid_executed");
-    await("it is received")
-        .until(
-            () ->
-                replica.value(
-                    "SELECT GTID_SUBSET('%s', CONCAT(@@GLOBAL.gtid_executed, ',', '%s'))"
-                        .formatted(wanted, received(replica))),
-            "1"::equals);
+    DataSafety.verify(
+        "the replica receives the committed transaction",
+        () ->
+            await("it is received")
+                .until(
+                    () ->
+                        replica.value(
+                            "SELECT GTID_SUBSET('%s', CONCAT(@@GLOBAL.gtid_executed, ',', '%s'))"
+                                .formatted(wanted, received(replica))),
+                    "1"::equals));
     replica.stop();
 
     var failures = new ArrayList<SQLException>();

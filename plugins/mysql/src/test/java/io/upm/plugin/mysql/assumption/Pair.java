@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.it.MysqlUnit;
 import io.upm.spi.topology.Endpoint;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.util.stream.Stream;
 
@@ -48,12 +49,16 @@ record Pair(MysqlUnit server, MysqlUnit replica) implements AutoCloseable {
   /** Until the replica has all that the server has. */
   void catchUp() {
     String all = server.value("SELECT @@GLOBAL.gtid_executed");
-    await("the replica has everything")
-        .until(
-            () ->
-                replica.value(
-                    "SELECT GTID_SUBSET('%s', @@GLOBAL.gtid_executed) AS all_there".formatted(all)),
-            "1"::equals);
+    DataSafety.verify(
+        "the replica has every committed transaction",
+        () ->
+            await("the replica has everything")
+                .until(
+                    () ->
+                        replica.value(
+                            "SELECT GTID_SUBSET('%s', @@GLOBAL.gtid_executed) AS all_there"
+                                .formatted(all)),
+                    "1"::equals));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,8 +113,12 @@ class CloneUnitIT {
             + " SOURCE_AUTO_POSITION = 1, SOURCE_SSL = 1");
     unit.run("START REPLICA");
     donor.run("INSERT INTO shop.t VALUES (2, 'later')");
-    await()
-        .untilAsserted(() -> assertThat(unit.value("SELECT COUNT(*) FROM shop.t")).isEqualTo("2"));
+    DataSafety.verify(
+        "the clone has every row of its donor",
+        () ->
+            await()
+                .untilAsserted(
+                    () -> assertThat(unit.value("SELECT COUNT(*) FROM shop.t")).isEqualTo("2")));
   }
 
   private static ActionResult clone(

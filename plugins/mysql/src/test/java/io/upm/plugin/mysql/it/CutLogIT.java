@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.engine.HeldStart;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -86,8 +87,15 @@ class CutLogIT {
       other.run("INSERT INTO shop.orders VALUES (2, 'later')");
       other.run("INSERT INTO shop.former VALUES (3)");
       other.run("CREATE TABLE shop.late (other INT PRIMARY KEY)");
-      await().until(() -> source.value(EXECUTED).equals(other.value(EXECUTED)));
-      assertThat(source.value(ROWS)).isEqualTo(rows + ",2later").isEqualTo(other.value(ROWS));
+      DataSafety.verify(
+          "both servers have the same transactions",
+          () -> await().until(() -> source.value(EXECUTED).equals(other.value(EXECUTED))));
+      DataSafety.verify(
+          "the old source has every acknowledged row",
+          () ->
+              assertThat(source.value(ROWS))
+                  .isEqualTo(rows + ",2later")
+                  .isEqualTo(other.value(ROWS)));
       assertThat(source.value("SELECT COUNT(*) FROM shop.large")).isEqualTo("5000");
 
       whatInnodbHadCommittedShows(other, source);
@@ -148,7 +156,9 @@ class CutLogIT {
 
   /** Each is in the log before the next begins: the last one keeps others from logging in. */
   private static void leaveWaiting(MysqlUnit source, MysqlUnit other, List<String> statements) {
-    await().until(() -> source.value(EXECUTED).equals(other.value(EXECUTED)));
+    DataSafety.verify(
+        "both servers have the same transactions",
+        () -> await().until(() -> source.value(EXECUTED).equals(other.value(EXECUTED))));
     GtidSet known = GtidSet.parse(other.value(EXECUTED));
     other.run("STOP REPLICA IO_THREAD");
     for (int count = 1; count <= statements.size(); count++) {

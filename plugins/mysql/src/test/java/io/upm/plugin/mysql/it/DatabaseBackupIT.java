@@ -9,6 +9,7 @@ import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
@@ -126,11 +127,14 @@ class DatabaseBackupIT {
   }
 
   private void isThere(String database) {
-    assertThat(
-            unit.value(
-                "SELECT COUNT(*) FROM %s.t WHERE what = '%s' AND b IN (0x00FF, 0x27)"
-                    .formatted(database, WHAT)))
-        .isEqualTo("2");
+    DataSafety.verify(
+        "the restored database has every row of the backup",
+        () ->
+            assertThat(
+                    unit.value(
+                        "SELECT COUNT(*) FROM %s.t WHERE what = '%s' AND b IN (0x00FF, 0x27)"
+                            .formatted(database, WHAT)))
+                .isEqualTo("2"));
     assertThat(unit.value("SELECT GROUP_CONCAT(n) FROM %s.large".formatted(database)))
         .isEqualTo("2");
     assertThat(unit.value("SELECT COUNT(*) FROM %s.history".formatted(database))).isEqualTo("2");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.instance.StopRequest.Signal;
+import io.upm.testkit.DataSafety;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,9 @@ final class FarewellIT {
 
       trio.a().stop();
       List<String> acknowledged = writer.acknowledged().stream().map(String::valueOf).toList();
-      await().untilAsserted(() -> assertThat(rows(trio.b())).containsAll(acknowledged));
+      DataSafety.verify(
+          "the replica has every acknowledged row",
+          () -> await().untilAsserted(() -> assertThat(rows(trio.b())).containsAll(acknowledged)));
     }
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -72,7 +73,9 @@ final class KeptDataIT {
 
     assertThat(loop.journal()).contains("adopt-flushes db-0");
     String executed = "SELECT @@global.gtid_executed";
-    await().until(() -> trio.b().value(executed).equals(trio.a().value(executed)));
+    DataSafety.verify(
+        "the replica has the same transactions as the source",
+        () -> await().until(() -> trio.b().value(executed).equals(trio.a().value(executed))));
   }
 
   /** What is prepared can be committed on a closed server, too, as 8.0.33 and 9.6.0 do. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.topology.Decision;
+import io.upm.testkit.DataSafety;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -44,24 +45,35 @@ final class MysqlFailoverIT {
     MysqlUnit next = unit(trio.loop().memory().source().orElseThrow());
     int before = acknowledged.size();
     trio.insert(next, 100_000);
-    assertThat(ids(next)).containsAll(acknowledged).contains(100_000);
+    DataSafety.assertNoWriteLost("The new source", acknowledged, ids(next));
+    DataSafety.assertNoWriteLost("The new source", List.of(100_000), ids(next));
 
     trio.a().box().signal("CONT");
     await().until(() -> trio.a().probe().alive());
     trio.loop().use(new MysqlAgents(trio.units()));
-    await().until(trio.loop()::turnOrRetry, Decision.Call.class::isInstance);
+    DataSafety.verify(
+        "the old source is fenced after it thaws",
+        () -> await().until(trio.loop()::turnOrRetry, Decision.Call.class::isInstance));
     writing = false;
     writer.join();
 
     // The one that was under way: a replica may have had it before the freeze, and so has the new
     // source.
-    assertThat(acknowledged)
-        .as("acknowledged by the former source")
-        .hasSizeBetween(before, before + 1);
+    DataSafety.verify(
+        "the old source acknowledges no writes after the failover",
+        () ->
+            assertThat(acknowledged)
+                .as("acknowledged by the former source")
+                .hasSizeBetween(before, before + 1));
     assertThat(trio.loop().journal()).contains("kill db-0", "cut-log db-0");
     trio.loop().settle();
-    assertThat(ids(next)).containsAll(acknowledged);
-    assertThat(ids(trio.a())).as("what it has without being filled anew").isEqualTo(ids(next));
+    DataSafety.assertNoWriteLost("The new source", acknowledged, ids(next));
+    DataSafety.verify(
+        "the old source has the same rows as the new source",
+        () ->
+            assertThat(ids(trio.a()))
+                .as("what it has without being filled anew")
+                .isEqualTo(ids(next)));
     aKilledSourceIsReplacedAtOnce(next);
   }
 
@@ -79,7 +91,9 @@ final class MysqlFailoverIT {
     trio.loop().settle();
 
     for (MysqlUnit unit : trio.units()) {
-      assertThat(ids(unit)).containsAll(acknowledged).isEqualTo(ids(source));
+      Set<Integer> found = ids(unit);
+      DataSafety.assertNoWriteLost(unit.instance().identity().unit(), acknowledged, found);
+      assertThat(found).isEqualTo(ids(source));
     }
     assertThat(trio.loop().journal()).noneMatch(entry -> entry.startsWith("clone"));
   }

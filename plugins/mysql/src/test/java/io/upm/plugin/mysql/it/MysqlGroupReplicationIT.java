@@ -9,6 +9,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -80,6 +81,14 @@ final class MysqlGroupReplicationIT {
     return unit.instance().identity().unit();
   }
 
+  private static void awaitAcknowledgedRowsOnAllMembers(MysqlWriter writer) {
+    for (MysqlUnit unit : UNITS) {
+      DataSafety.verify(
+          name(unit) + " has every acknowledged row",
+          () -> await().untilAsserted(() -> assertHolds(unit, writer)));
+    }
+  }
+
   private static void assertHolds(MysqlUnit unit, MysqlWriter writer) {
     assertThat(unit.rows("SELECT id FROM shop.orders").stream().map(row -> row.get("id")))
         .containsAll(writer.acknowledged().stream().map(String::valueOf).toList());
@@ -90,10 +99,13 @@ final class MysqlGroupReplicationIT {
     assertThat(setUp.stream().filter(step -> !step.matches("(?s)(failed|remember).*")).distinct())
         .as("steps, some of which may be repeated on a busy machine")
         .containsExactly("found-group db-0", "join-group db-1", "join-group db-2");
-    assertThat(loop.lastReport().nodes())
-        .filteredOn(node -> node.role().equals("Primary"))
-        .singleElement()
-        .satisfies(node -> assertThat(node.route()).contains(Route.READWRITE));
+    DataSafety.verify(
+        "the group has exactly one primary",
+        () ->
+            assertThat(loop.lastReport().nodes())
+                .filteredOn(node -> node.role().equals("Primary"))
+                .singleElement()
+                .satisfies(node -> assertThat(node.route()).contains(Route.READWRITE)));
     assertThat(loop.lastReport().nodes())
         .filteredOn(node -> node.role().equals("Secondary"))
         .hasSize(2)
@@ -122,7 +134,7 @@ final class MysqlGroupReplicationIT {
       LOG.info("writes stood still for {}", writer.gap());
       assertThat(primary()).isNotSameAs(former);
       assertThat(loop.memory().source()).isEqualTo(loop.writable());
-      UNITS.forEach(unit -> await().untilAsserted(() -> assertHolds(unit, writer)));
+      awaitAcknowledgedRowsOnAllMembers(writer);
     }
   }
 
@@ -141,7 +153,7 @@ final class MysqlGroupReplicationIT {
 
       writer.close();
       assertThat(primary()).isNotSameAs(former);
-      UNITS.forEach(unit -> await().untilAsserted(() -> assertHolds(unit, writer)));
+      awaitAcknowledgedRowsOnAllMembers(writer);
     }
   }
 
@@ -203,8 +215,11 @@ final class MysqlGroupReplicationIT {
     loop.settle();
 
     assertThat(loop.journal()).contains("join-group " + name(member));
-    assertThat(member.value("SELECT note FROM shop.orders WHERE id = 900000"))
-        .isEqualTo("of the group");
+    DataSafety.verify(
+        "the member has the committed row after it rejoins",
+        () ->
+            assertThat(member.value("SELECT note FROM shop.orders WHERE id = 900000"))
+                .isEqualTo("of the group"));
   }
 
   /** Settled in the way that status tells. */
@@ -260,12 +275,18 @@ final class MysqlGroupReplicationIT {
 
       loop.settle();
 
-      assertThat(loop.journal().stream().filter(step -> step.startsWith("found")).distinct())
-          .as("founders: %s", loop.journal())
-          .hasSize(1);
-      assertThat(loop.journal()).doesNotContain("found-group db-2");
+      DataSafety.verify(
+          "only one member bootstraps the group",
+          () ->
+              assertThat(
+                      loop.journal().stream().filter(step -> step.startsWith("found")).distinct())
+                  .as("founders: %s", loop.journal())
+                  .hasSize(1));
+      DataSafety.verify(
+          "a member that lacks transactions does not bootstrap the group",
+          () -> assertThat(loop.journal()).doesNotContain("found-group db-2"));
       assertThat(loop.writable()).as("the spec's wish, once it had everything").contains("db-2");
-      UNITS.forEach(unit -> await().untilAsserted(() -> assertHolds(unit, writer)));
+      awaitAcknowledgedRowsOnAllMembers(writer);
     }
   }
 
@@ -289,7 +310,11 @@ final class MysqlGroupReplicationIT {
           return loop.turnOrRetry() instanceof Decision.Nothing && loop.lastReport().ready();
         });
 
-    assertThat(empty.value("SELECT note FROM shop.orders WHERE id = 700000")).isEqualTo("kept");
+    DataSafety.verify(
+        "the re-cloned member has the committed row",
+        () ->
+            assertThat(empty.value("SELECT note FROM shop.orders WHERE id = 700000"))
+                .isEqualTo("kept"));
   }
 
   @Test
@@ -315,8 +340,11 @@ final class MysqlGroupReplicationIT {
     loop.settle();
 
     assertThat(loop.lastReport().nodes()).hasSize(5);
-    assertThat(copy.value("SELECT COUNT(*) FROM shop.orders"))
-        .isEqualTo(primary().value("SELECT COUNT(*) FROM shop.orders"));
+    DataSafety.verify(
+        "the new member has every row of the primary",
+        () ->
+            assertThat(copy.value("SELECT COUNT(*) FROM shop.orders"))
+                .isEqualTo(primary().value("SELECT COUNT(*) FROM shop.orders")));
     shrink();
   }
 

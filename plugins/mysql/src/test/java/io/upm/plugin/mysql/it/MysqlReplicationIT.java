@@ -13,6 +13,7 @@ import io.upm.spi.instance.StopRequest;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
+import io.upm.testkit.DataSafety;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -104,11 +105,16 @@ final class MysqlReplicationIT {
 
   @Test
   void aReplicaRefusesWritesEvenOfAdministrators() {
-    assertThat(b.value("SELECT @@global.super_read_only")).isEqualTo("1");
-    assertThatThrownBy(() -> trio.insert(b, 99))
-        .hasRootCauseMessage(
-            "The MySQL server is running with the --super-read-only option so it cannot execute"
-                + " this statement");
+    DataSafety.verify(
+        "the replica is read-only",
+        () -> assertThat(b.value("SELECT @@global.super_read_only")).isEqualTo("1"));
+    DataSafety.verify(
+        "the replica refuses writes",
+        () ->
+            assertThatThrownBy(() -> trio.insert(b, 99))
+                .hasRootCauseMessage(
+                    "The MySQL server is running with the --super-read-only option so it cannot execute"
+                        + " this statement"));
   }
 
   @Test
@@ -144,7 +150,9 @@ final class MysqlReplicationIT {
     loop.turn();
 
     assertThat(loop.journal()).containsExactly("set-read-only db-2");
-    assertThat(c.value("SELECT @@global.super_read_only")).isEqualTo("1");
+    DataSafety.verify(
+        "the replica is read-only again",
+        () -> assertThat(c.value("SELECT @@global.super_read_only")).isEqualTo("1"));
   }
 
   @Test
@@ -158,13 +166,18 @@ final class MysqlReplicationIT {
     assertThat(loop.report("db-0").problem()).isEqualTo("unknown: it does not accept connections");
     assertThat(loop.report("db-0").route()).isEmpty();
     a.start();
-    assertThat(a.value("SELECT @@global.super_read_only")).isEqualTo("1");
+    DataSafety.verify(
+        "a restarted source is read-only",
+        () -> assertThat(a.value("SELECT @@global.super_read_only")).isEqualTo("1"));
     loop.settle();
 
     assertThat(loop.journal()).contains("open-for-writes db-0");
     assertThat(status(a, "Rpl_semi_sync_source_status")).isEqualTo("ON");
-    assertThat(a.value("SELECT COUNT(*) FROM shop.orders WHERE id BETWEEN 100 AND 149"))
-        .isEqualTo("50");
+    DataSafety.verify(
+        "the restarted source has every acknowledged row",
+        () ->
+            assertThat(a.value("SELECT COUNT(*) FROM shop.orders WHERE id BETWEEN 100 AND 149"))
+                .isEqualTo("50"));
     trio.insert(150);
     trio.awaitRow(b, 150);
     trio.awaitRow(c, 150);
@@ -188,7 +201,11 @@ final class MysqlReplicationIT {
 
     var write = CompletableFuture.runAsync(() -> trio.insert(300));
 
-    assertThatThrownBy(() -> write.get(2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+    DataSafety.verify(
+        "the source acknowledges no write that no replica has",
+        () ->
+            assertThatThrownBy(() -> write.get(2, TimeUnit.SECONDS))
+                .isInstanceOf(TimeoutException.class));
     await()
         .untilAsserted(
             () -> assertThat(loop.report("db-0").problem()).startsWith("its commits wait"));
@@ -334,16 +351,21 @@ final class MysqlReplicationIT {
         .containsExactly("Source", "Replica", "Replica");
     assertThat(loop.report("db-1").route()).contains(Route.READWRITE);
     int rows = acknowledged.get() - 500;
-    assertThat(
-            Integer.parseInt(
-                b.value(
-                    "SELECT COUNT(*) FROM shop.orders WHERE id BETWEEN 501 AND "
-                        + acknowledged.get())))
-        .isEqualTo(rows);
+    DataSafety.verify(
+        "the new source has every acknowledged row",
+        () ->
+            assertThat(
+                    Integer.parseInt(
+                        b.value(
+                            "SELECT COUNT(*) FROM shop.orders WHERE id BETWEEN 501 AND "
+                                + acknowledged.get())))
+                .isEqualTo(rows));
     trio.insert(b, 599);
     trio.awaitRow(a, 599);
     trio.awaitRow(c, 599);
-    assertThat(a.value("SELECT @@global.super_read_only")).isEqualTo("1");
+    DataSafety.verify(
+        "the old source is read-only",
+        () -> assertThat(a.value("SELECT @@global.super_read_only")).isEqualTo("1"));
   }
 
   /** Nothing more has to be decided for that. */

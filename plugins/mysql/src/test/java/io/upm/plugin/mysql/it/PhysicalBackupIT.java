@@ -22,6 +22,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.S3Server;
 import java.io.IOException;
@@ -112,9 +113,13 @@ class PhysicalBackupIT {
 
       GtidSet held = GtidSet.parse(unit.value(GTIDS));
       assertThat(restored.values()).containsEntry("gtidExecuted", held.toString());
-      assertThat(held.contains(least)).as("%s in %s", least, held).isTrue();
+      DataSafety.verify(
+          "the restore has every transaction of the backup",
+          () -> assertThat(held.contains(least)).as("%s in %s", least, held).isTrue());
       assertThat(most.contains(held)).as("%s in %s", held, most).isTrue();
-      assertThat(unit.value(ROWS)).isEqualTo(String.valueOf(held.minus(before).count()));
+      DataSafety.verify(
+          "the restore has a row for each transaction",
+          () -> assertThat(unit.value(ROWS)).isEqualTo(String.valueOf(held.minus(before).count())));
       assertThat(unit.value("SELECT SUM(n) FROM shop.pair")).as("of halves").isEqualTo("0");
       assertThat(unit.value(UUID)).isNotEqualTo(uuid);
       assertThat(unit.value("SELECT COUNT(*) FROM mysql.user WHERE user LIKE 'upm%'"))
@@ -188,9 +193,14 @@ class PhysicalBackupIT {
       restore(unit, place, wanted.replaceAll(":1-", ":"), context(unit));
       unit.start();
 
-      assertThat(unit.value(GTIDS)).isEqualTo(wanted);
-      assertThat(unit.value("SELECT GROUP_CONCAT(what ORDER BY n) FROM shop.t"))
-          .isEqualTo("in it,after it");
+      DataSafety.verify(
+          "the restore has every transaction up to its target",
+          () -> assertThat(unit.value(GTIDS)).isEqualTo(wanted));
+      DataSafety.verify(
+          "the restore has every row up to its target",
+          () ->
+              assertThat(unit.value("SELECT GROUP_CONCAT(what ORDER BY n) FROM shop.t"))
+                  .isEqualTo("in it,after it"));
       assertThat(unit.rows("SHOW GRANTS FOR app@'%'")).hasSize(1);
     }
   }
@@ -291,27 +301,46 @@ class PhysicalBackupIT {
         load.awaitRows(50);
         assertThatThrownBy(() -> backUp(replica, null))
             .hasMessageContaining("spec.parameters.encryption is missing: AES256: ");
-        await()
-            .until(
-                () -> replica.rows("SHOW DATABASES"), names -> names.toString().contains("shop"));
+        DataSafety.verify(
+            "the replica has the database of its source",
+            () ->
+                await()
+                    .until(
+                        () -> replica.rows("SHOW DATABASES"),
+                        names -> names.toString().contains("shop")));
         backup = backUp(replica, "AES256");
         load.awaitRows(50);
       }
       String all = source.value(GTIDS);
-      await().untilAsserted(() -> assertThat(replica.value(GTIDS)).isEqualTo(all));
+      DataSafety.verify(
+          "the replica has the same transactions as the source",
+          () -> await().untilAsserted(() -> assertThat(replica.value(GTIDS)).isEqualTo(all)));
       replica.run("STOP REPLICA");
       replica.run("START REPLICA");
       source.run("INSERT INTO shop.t (what) VALUES ('later')");
-      await().untilAsserted(() -> assertThat(replica.value(GTIDS)).isEqualTo(source.value(GTIDS)));
+      DataSafety.verify(
+          "the replica has the same transactions as the source",
+          () ->
+              await()
+                  .untilAsserted(
+                      () -> assertThat(replica.value(GTIDS)).isEqualTo(source.value(GTIDS))));
 
       replica.stop();
       restore(replica, backup.values().get("backup"), null, context(replica));
       replica.start();
 
       GtidSet held = GtidSet.parse(replica.value(GTIDS));
-      assertThat(held.contains(GtidSet.parse(backup.values().get("gtidExecuted")))).isTrue();
+      DataSafety.verify(
+          "the restore has every transaction of the backup",
+          () ->
+              assertThat(held.contains(GtidSet.parse(backup.values().get("gtidExecuted"))))
+                  .isTrue());
       assertThat(GtidSet.parse(backup.values().get("gtidAtEnd")).contains(held)).isTrue();
-      assertThat(replica.value(ROWS)).isEqualTo(String.valueOf(held.minus(before).count()));
+      DataSafety.verify(
+          "the restore has a row for each transaction",
+          () ->
+              assertThat(replica.value(ROWS))
+                  .isEqualTo(String.valueOf(held.minus(before).count())));
       assertThat(replica.rows("SHOW REPLICA STATUS")).isEmpty();
       assertThat(replica.value("SELECT COUNT(*) FROM mysql.slave_master_info")).isEqualTo("0");
       assertThat(replica.value(UUID)).isNotEqualTo(source.value(UUID));

@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
@@ -76,7 +77,9 @@ class PointInTimeIT {
           .hasMessageContaining(first.values().get("backup") + " goes on from it");
 
       restore(full, moment);
-      assertThat(unit.value(ROWS)).isEqualTo("1,2,3,4,5,6,7,8,9,10");
+      DataSafety.verify(
+          "the restore has exactly the rows up to its target",
+          () -> assertThat(unit.value(ROWS)).isEqualTo("1,2,3,4,5,6,7,8,9,10"));
       assertThat(unit.value("SELECT COUNT(*) FROM shop.t WHERE what = 'naïve 🦆 \r\n'"))
           .isEqualTo("10");
       assertThat(unit.value(GTIDS)).isEqualTo(atMoment);
@@ -88,9 +91,13 @@ class PointInTimeIT {
 
       for (String each : List.of(between, afterEight)) {
         restore(full, each.replaceAll(":1-", ":"));
-        assertThat(unit.value(GTIDS)).isEqualTo(each);
+        DataSafety.verify(
+            "the restore has exactly the transactions up to its target",
+            () -> assertThat(unit.value(GTIDS)).isEqualTo(each));
       }
-      assertThat(unit.value(ROWS)).isEqualTo("1,2,3,4,5,6,7,8");
+      DataSafety.verify(
+          "the restore has exactly the rows up to its target",
+          () -> assertThat(unit.value(ROWS)).isEqualTo("1,2,3,4,5,6,7,8"));
 
       write(20, 21);
       assertThatThrownBy(this::archive).hasMessageContaining("its history is another one");

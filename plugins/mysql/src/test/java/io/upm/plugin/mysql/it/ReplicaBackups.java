@@ -11,6 +11,7 @@ import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,11 +67,14 @@ final class ReplicaBackups {
         "CREATE DEFINER = owner@'%' EVENT shop.`odd `` name` ON SCHEDULE EVERY 1 DAY"
             + " STARTS '2999-01-01 00:00:00' DO DELETE FROM shop.t");
     source.run("CREATE EVENT shop.idle ON SCHEDULE EVERY 1 DAY DISABLE DO DO 1");
-    await()
-        .untilAsserted(() -> {
-          assertThat(replica.rows(EVENT).toString()).contains("SIDE_DISABLED owner@%");
-          assertThat(replica.rows(IDLE).toString()).contains("SIDE_DISABLED");
-        });
+    DataSafety.verify(
+        "the replica has the events of its source, disabled",
+        () ->
+            await()
+                .untilAsserted(() -> {
+                  assertThat(replica.rows(EVENT).toString()).contains("SIDE_DISABLED owner@%");
+                  assertThat(replica.rows(IDLE).toString()).contains("SIDE_DISABLED");
+                }));
     String all;
     String shop;
     try (var way = new Way(source.box().port(), SOURCE, replica.box().port())) {

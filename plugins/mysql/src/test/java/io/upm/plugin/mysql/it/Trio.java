@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,11 +93,14 @@ final class Trio implements AutoCloseable {
   }
 
   void awaitRow(MysqlUnit unit, int id) {
-    await()
-        .alias("row %d in %s".formatted(id, unit.instance().identity().unit()))
-        .until(
-            () -> unit.rows("SELECT id FROM shop.orders WHERE id = " + id),
-            rows -> !rows.isEmpty());
+    DataSafety.verify(
+        "the server has the committed row",
+        () ->
+            await()
+                .alias("row %d in %s".formatted(id, unit.instance().identity().unit()))
+                .until(
+                    () -> unit.rows("SELECT id FROM shop.orders WHERE id = " + id),
+                    rows -> !rows.isEmpty()));
   }
 
   @Override

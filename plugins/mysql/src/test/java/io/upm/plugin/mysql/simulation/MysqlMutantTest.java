@@ -8,10 +8,12 @@ import io.upm.plugin.mysql.replication.MysqlReplication;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
 import io.upm.testkit.simulation.Simulation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation notices mistakes: what passes it has earned that. */
+@Tag("mutants")
 class MysqlMutantTest {
   private static final long MOST_HISTORIES = 20_000;
   private static final long HISTORIES = 3_000;

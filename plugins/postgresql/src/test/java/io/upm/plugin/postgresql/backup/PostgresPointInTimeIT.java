@@ -21,6 +21,7 @@ import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.action.ActionResult;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class PostgresPointInTimeIT {
       for (String point : LONG ? points : List.of(time)) {
         bench.restore(copy, full, point);
         kept = "0,1,2,3,4,5".substring(0, 2 * points.indexOf(point) + 1);
-        assertThat(rows(copy.start())).as(point).isEqualTo(kept);
+        assertRestoredRows(copy.start(), "the target '%s'".formatted(point), kept);
       }
       assertThat(copy.run("check-data", new CheckRelations.Wanted()).values())
           .containsOnlyKeys("relations", "pages");
@@ -93,7 +94,7 @@ class PostgresPointInTimeIT {
       String gap = "the WAL file " + middle + " is missing";
       assertThatThrownBy(() -> bench.restore(copy, full, "latest")).hasMessageContaining(gap);
       assertThatThrownBy(() -> bench.restore(copy, full, time)).hasMessageContaining(gap);
-      assertThat(rows(copy.start())).isEqualTo(kept);
+      assertRestoredRows(copy.start(), "the last successful target", kept);
       try (var archiver = new WalArchiver(source.agent())) {
         archiver.follow(source.instance());
         await()
@@ -107,7 +108,10 @@ class PostgresPointInTimeIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
+  @EnabledIfSystemProperty(
+      named = "upm.long",
+      matches = "true",
+      disabledReason = "only with --long")
   void latestSaysThatTheArchiveWasBehind(String image) throws Exception {
     try (var bench = new StoreBench(image, directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();
@@ -129,13 +133,16 @@ class PostgresPointInTimeIT {
       PostgresUnit copy = bench.unit();
       assertThat(bench.restore(copy, full, "latest").message())
           .contains("last commit: ", "lacks at least 1 of");
-      assertThat(rows(copy.start())).isEqualTo("0");
+      assertRestoredRows(copy.start(), "the end of the archive", "0");
     }
   }
 
   @ParameterizedTest
   @MethodSource("images")
-  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
+  @EnabledIfSystemProperty(
+      named = "upm.long",
+      matches = "true",
+      disabledReason = "only with --long")
   void replicaArchivesWhatItsLostPrimaryCouldNot(String image) throws Exception {
     try (var bench = new StoreBench(image, directory)) {
       PostgresUnit primary = bench.archiving(bench.unit()).start();
@@ -154,7 +161,9 @@ class PostgresPointInTimeIT {
               assertThat(primary.probe().facts().get(WalArchiver.FACT))
                   .contains("WAL can't be archived"));
       assertThat(ReadyWal.of(primary.instance()).names()).contains(owed);
-      await().atMost(PostgresUnit.PATIENCE).until(() -> rows(replica).equals("0,1,2"));
+      DataSafety.verify(
+          "the replica has every committed row",
+          () -> await().atMost(PostgresUnit.PATIENCE).until(() -> rows(replica).equals("0,1,2")));
       primary.kill();
       // As the topology does: the archive then has timeline 4, and neither 2 nor 3.
       for (String skipped : List.of("00000002.history", "00000003.history")) {
@@ -168,7 +177,7 @@ class PostgresPointInTimeIT {
 
       // In place: its last row is in a file that only its shutdown ends.
       ActionResult restored = bench.restore(replica, full, "latest");
-      assertThat(rows(replica.start())).isEqualTo("0,1,2,3");
+      assertRestoredRows(replica.start(), "the end of the archive", "0,1,2,3");
       assertThat(restored.values()).containsKey("replaced");
 
       switchWal(replica);
@@ -254,7 +263,7 @@ class PostgresPointInTimeIT {
           .isAfter(before)
           .isBefore(Instant.now());
       assertThat(restored.message()).doesNotContain("behind");
-      assertThat(rows(unit.start())).isEqualTo("0,1");
+      assertRestoredRows(unit.start(), "the end of the archive", "0,1");
       assertThat(unit.value("SHOW max_connections")).isEqualTo("100");
       assertThat(unit.value("SELECT subenabled FROM pg_subscription")).isEqualTo("f");
     }
@@ -274,7 +283,10 @@ class PostgresPointInTimeIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
+  @EnabledIfSystemProperty(
+      named = "upm.long",
+      matches = "true",
+      disabledReason = "only with --long")
   void damageFailsTheCheckAndATablespaceTheBackup(String image) throws Exception {
     try (var bench = new StoreBench(image, directory)) {
       PostgresUnit unit = bench.unit().start();
@@ -340,5 +352,12 @@ class PostgresPointInTimeIT {
       bench.on("discard-backup", unit, Map.of("backup", dump));
       assertThat(bench.files(dump, ".*")).isEmpty();
     }
+  }
+
+  private static void assertRestoredRows(PostgresUnit unit, String target, String expected) {
+    String found = rows(unit);
+    DataSafety.verify(
+        "the restore has exactly the rows up to " + target,
+        () -> assertThat(found).isEqualTo(expected));
   }
 }

@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.instance.Peer;
+import io.upm.testkit.DataSafety;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Archive and restore together with the topology. */
-@EnabledIfSystemProperty(named = "upm.long", matches = "true")
+@EnabledIfSystemProperty(named = "upm.long", matches = "true", disabledReason = "only with --long")
 class RestoredSetIT {
   @Test
   void newSetBeginsWithAllThatWasArchivedAcrossASwitchover(@TempDir Path directory) {
@@ -46,10 +47,13 @@ class RestoredSetIT {
       anew.settle();
 
       anew.primary().sql("INSERT INTO t VALUES (3)");
-      await()
-          .atMost(PostgresUnit.PATIENCE)
-          .ignoreExceptions()
-          .untilAsserted(() -> assertThat(rows(second.getLast())).isEqualTo("0,1,2,3"));
+      DataSafety.verify(
+          "the standby of the restored set has every row",
+          () ->
+              await()
+                  .atMost(PostgresUnit.PATIENCE)
+                  .ignoreExceptions()
+                  .untilAsserted(() -> assertThat(rows(second.getLast())).isEqualTo("0,1,2,3")));
     }
   }
 

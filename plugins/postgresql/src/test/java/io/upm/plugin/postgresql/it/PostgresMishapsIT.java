@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.Password;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.BenchContext;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -77,11 +78,14 @@ class PostgresMishapsIT {
     loop.settle();
     loop.primary().sql("INSERT INTO t VALUES (%d)".formatted(++rows));
     for (PostgresUnit unit : units) {
-      patiently()
-          .untilAsserted(() ->
-              assertThat(unit.value("SELECT count(*) FROM t"))
-                  .as(story + "\n" + loop)
-                  .isEqualTo("" + rows));
+      DataSafety.verify(
+          "%s has exactly the acknowledged rows".formatted(unit.endpoint().name()),
+          () ->
+              patiently()
+                  .untilAsserted(() ->
+                      assertThat(unit.value("SELECT count(*) FROM t"))
+                          .as(story + "\n" + loop)
+                          .isEqualTo("" + rows)));
     }
     System.out.println(story + ": " + loop.journal());
     loop.journal().clear();

@@ -8,6 +8,7 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.topology.SetView;
+import io.upm.testkit.DataSafety;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -85,22 +86,32 @@ class PostgresOutsideIT {
 
     old.start();
     var commit = CompletableFuture.runAsync(() -> old.sql("INSERT INTO t VALUES (-1)"));
-    await()
-        .atMost(PostgresUnit.PATIENCE)
-        .until(() ->
-            old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
-                .equals("1"));
+    DataSafety.verify(
+        "the old primary acknowledges no commit",
+        () ->
+            await()
+                .atMost(PostgresUnit.PATIENCE)
+                .until(() ->
+                    old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                        .equals("1")));
     assertThat(loop.settleWaiting("it has WAL that the primary has not").unblock())
         .contains("pg_rewind");
-    assertThat(commit)
-        .as("the former primary acknowledges nothing")
-        .failsWithin(PostgresUnit.PATIENCE);
+    DataSafety.verify(
+        "the commit on the old primary fails",
+        () ->
+            assertThat(commit)
+                .as("the former primary acknowledges nothing")
+                .failsWithin(PostgresUnit.PATIENCE));
 
     fill(old, loop.primary());
     loop.settle();
-    await()
-        .atMost(PostgresUnit.PATIENCE)
-        .until(
-            () -> old.value("SELECT string_agg(id::text, ',' ORDER BY id) FROM t").equals("1,2,3"));
+    DataSafety.verify(
+        "the re-cloned server has exactly the acknowledged rows",
+        () ->
+            await()
+                .atMost(PostgresUnit.PATIENCE)
+                .until(() ->
+                    old.value("SELECT string_agg(id::text, ',' ORDER BY id) FROM t")
+                        .equals("1,2,3")));
   }
 }

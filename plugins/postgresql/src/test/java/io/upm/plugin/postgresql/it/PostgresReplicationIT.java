@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.testkit.DataSafety;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Base64;
@@ -70,13 +71,16 @@ class PostgresReplicationIT {
     loop.settle();
     loop.primary().sql("INSERT INTO t VALUES (%d)".formatted(++rows));
     for (PostgresUnit unit : units) {
-      await()
-          .atMost(PostgresUnit.PATIENCE)
-          .ignoreExceptions()
-          .untilAsserted(() ->
-              assertThat(unit.value("SELECT count(*) FROM t"))
-                  .as(story + "\n" + loop)
-                  .isEqualTo("" + rows));
+      DataSafety.verify(
+          "%s has exactly the acknowledged rows".formatted(unit.endpoint().name()),
+          () ->
+              await()
+                  .atMost(PostgresUnit.PATIENCE)
+                  .ignoreExceptions()
+                  .untilAsserted(() ->
+                      assertThat(unit.value("SELECT count(*) FROM t"))
+                          .as(story + "\n" + loop)
+                          .isEqualTo("" + rows)));
     }
     System.out.println(story + ": " + loop.journal());
     loop.journal().clear();
@@ -114,13 +118,18 @@ class PostgresReplicationIT {
     old.sql("CHECKPOINT");
     others.parallelStream().forEach(PostgresUnit::stop);
     var commit = CompletableFuture.runAsync(() -> old.sql("INSERT INTO t VALUES (-1)"));
-    await()
-        .atMost(PostgresUnit.PATIENCE)
-        .until(() ->
-            old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
-                .equals("1"));
+    DataSafety.verify(
+        "a primary without standbys acknowledges no commit",
+        () ->
+            await()
+                .atMost(PostgresUnit.PATIENCE)
+                .until(() ->
+                    old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                        .equals("1")));
     old.kill();
-    assertThat(commit).failsWithin(PostgresUnit.PATIENCE);
+    DataSafety.verify(
+        "the commit that no standby has is never acknowledged",
+        () -> assertThat(commit).failsWithin(PostgresUnit.PATIENCE));
 
     others.getFirst().start();
     loop.settleWaiting(
@@ -128,7 +137,12 @@ class PostgresReplicationIT {
     others.getLast().start();
     loop.until(_ -> NodeReports.anyTakesWrites(loop.lastReport().nodes()));
     old.start();
-    assertThat(old.value("SELECT pg_is_in_recovery()")).as("it starts as a standby").isEqualTo("t");
+    DataSafety.verify(
+        "the old primary does not start as a second primary",
+        () ->
+            assertThat(old.value("SELECT pg_is_in_recovery()"))
+                .as("it starts as a standby")
+                .isEqualTo("t"));
     isWell("failover");
 
     Map<String, String> told = loop.results().getLast().values();

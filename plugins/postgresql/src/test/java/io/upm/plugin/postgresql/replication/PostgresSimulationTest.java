@@ -7,6 +7,7 @@ import io.upm.testkit.simulation.Decider;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,7 @@ class PostgresSimulationTest {
   }
 
   /** Those left out take three faults in one moment: {@link PostgresWitnessTest} has them. */
+  @Tag("mutants")
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,

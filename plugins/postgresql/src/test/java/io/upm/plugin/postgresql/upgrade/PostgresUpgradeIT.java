@@ -17,6 +17,7 @@ import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,7 +123,9 @@ class PostgresUpgradeIT {
   }
 
   private static void isUpgraded(PostgresUnit later) throws SQLException {
-    assertThat(later.value("SELECT count(*) FROM words")).isEqualTo("2001");
+    DataSafety.verify(
+        "the upgraded server has every row",
+        () -> assertThat(later.value("SELECT count(*) FROM words")).isEqualTo("2001"));
     later.value(CHECK);
     later.session(ODD).close();
     assertThat(
@@ -197,7 +200,10 @@ class PostgresUpgradeIT {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "upm.long", matches = "true")
+  @EnabledIfSystemProperty(
+      named = "upm.long",
+      matches = "true",
+      disabledReason = "only with --long")
   void aReplicatedSetFollowsItsPrimaryAndAFormerOneConvertsNothing() throws Exception {
     var set =
         new ArrayList<>(List.of(member(series().getFirst(), 0), member(series().getFirst(), 1)));
@@ -239,9 +245,12 @@ class PostgresUpgradeIT {
 
     primary.sql("INSERT INTO titles VALUES (2)");
     assertThat(primary.value("SHOW synchronous_standby_names")).contains("pg_1");
-    await()
-        .atMost(PostgresUnit.PATIENCE)
-        .until(() -> standby.value("SELECT sum(n) FROM titles").equals("3"));
+    DataSafety.verify(
+        "the upgraded standby has every row",
+        () ->
+            await()
+                .atMost(PostgresUnit.PATIENCE)
+                .until(() -> standby.value("SELECT sum(n) FROM titles").equals("3")));
   }
 
   /** It has data of its own making: without any, its agent would wait for spec.restoreFrom. */

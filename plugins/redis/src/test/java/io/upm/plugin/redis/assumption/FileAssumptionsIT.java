@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.testkit.DataSafety;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,9 @@ final class FileAssumptionsIT {
     assertThat(info.get("master_replid")).isNotEqualTo(history);
     assertThatThrownBy(() -> server.call("GET", "k0")).hasMessageStartingWith("LOADING");
     server.call("CONFIG", "SET", "key-load-delay", "0");
-    await().atMost(AskedRedis.PATIENCE).until(() -> server.info().keys() == KEYS);
+    DataSafety.verify(
+        "the restarted server loads every key",
+        () -> await().atMost(AskedRedis.PATIENCE).until(() -> server.info().keys() == KEYS));
   }
 
   /** aof.c, loadSingleAppendOnlyFile: a SELECT that fails doesn't keep it from going on. */

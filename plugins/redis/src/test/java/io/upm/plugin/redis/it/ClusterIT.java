@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,10 @@ final class ClusterIT {
         kill(loop, units.get(1), writer);
         resize(loop, units, image, writer);
         writer.end();
-        assertThat(writer.lost()).as(loop::toString).isEmpty();
+        List<Integer> lost = writer.lost();
+        DataSafety.verify(
+            "the cluster has every key that a replica confirmed",
+            () -> assertThat(lost).as(loop::toString).isEmpty());
         System.out.printf("%s: %d keys%n", image, writer.written());
       }
     } finally {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,11 +42,15 @@ final class ClusterRestartIT {
       restartAllElsewhere(units);
       loop.settle(6);
       assertThat(units).allMatch(ClusterRestartIT::tellsWhereItIs);
-      assertThat(keys(units, loop)).isEqualTo(KEYS);
+      DataSafety.verify(
+          "the cluster has every key after the restart",
+          () -> assertThat(keys(units, loop)).isEqualTo(KEYS));
 
       killWithoutLog(source(units, loop));
       loop.settle(6);
-      assertThat(keys(units, loop)).isEqualTo(KEYS);
+      DataSafety.verify(
+          "the cluster has every key after the restart",
+          () -> assertThat(keys(units, loop)).isEqualTo(KEYS));
     } finally {
       units.forEach(RedisUnit::close);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,9 @@ final class DowngradeIT {
 
       upgraded.takeVolume(reverted);
       upgraded.start();
-      assertThat(upgraded.call("GET", "kept")).isEqualTo("1");
+      DataSafety.verify(
+          "the server keeps its key after a refused downgrade",
+          () -> assertThat(upgraded.call("GET", "kept")).isEqualTo("1"));
     } finally {
       units.forEach(RedisUnit::close);
     }
@@ -71,7 +74,9 @@ final class DowngradeIT {
       RedisUnit reverted = revertLast(RedisEngine.REPLICATION_MODE, loop.source());
       new RedisLoop(List.copyOf(units.subList(0, 3))).settle();
 
-      assertThat(reverted.call("GET", "kept")).isEqualTo("1");
+      DataSafety.verify(
+          "the downgraded replica has the keys of its source",
+          () -> assertThat(reverted.call("GET", "kept")).isEqualTo("1"));
       awaitCleared(reverted);
     } finally {
       units.forEach(RedisUnit::close);
@@ -94,9 +99,12 @@ final class DowngradeIT {
       loop.settle(6);
 
       assertThat(loop.role("db-5")).isEqualTo("Replica");
-      assertThat(reverted.call("DBSIZE"))
-          .isEqualTo(members.get(2).call("DBSIZE"))
-          .isNotEqualTo("0");
+      DataSafety.verify(
+          "the downgraded replica has the keys of its source",
+          () ->
+              assertThat(reverted.call("DBSIZE"))
+                  .isEqualTo(members.get(2).call("DBSIZE"))
+                  .isNotEqualTo("0"));
       awaitCleared(reverted);
     } finally {
       units.forEach(RedisUnit::close);

@@ -11,6 +11,7 @@ import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterChange;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,9 @@ final class PersistenceIT {
       unit.stop();
       unit.configure(Map.of());
       unit.start();
-      assertThat(unit.call("GET", "kept")).isEqualTo("1");
+      DataSafety.verify(
+          "the restarted server has the last acknowledged value",
+          () -> assertThat(unit.call("GET", "kept")).isEqualTo("1"));
       await()
           .atMost(RedisUnit.PATIENCE)
           .until(() ->
@@ -64,7 +67,9 @@ final class PersistenceIT {
       unit.kill();
       unit.configure(SNAPSHOTS);
       unit.start();
-      assertThat(unit.call("GET", "kept")).isEqualTo("2");
+      DataSafety.verify(
+          "the restarted server has the last acknowledged value",
+          () -> assertThat(unit.call("GET", "kept")).isEqualTo("2"));
     }
   }
 
@@ -82,7 +87,9 @@ final class PersistenceIT {
       unit.stop();
       unit.start();
 
-      assertThat(unit.call("GET", "kept")).isEqualTo("2");
+      DataSafety.verify(
+          "the restarted server has the last acknowledged value",
+          () -> assertThat(unit.call("GET", "kept")).isEqualTo("2"));
     }
   }
 
@@ -112,7 +119,10 @@ final class PersistenceIT {
       units.forEach(RedisUnit::start);
       loop.settle();
 
-      assertThat(loop.source().call("GET", "confirmed")).as(loop::toString).isEqualTo("1");
+      DataSafety.verify(
+          "the source has the write that its replicas confirmed",
+          () ->
+              assertThat(loop.source().call("GET", "confirmed")).as(loop::toString).isEqualTo("1"));
     } finally {
       units.forEach(RedisUnit::close);
     }
@@ -143,7 +153,9 @@ final class PersistenceIT {
       units.forEach(RedisUnit::start);
       loop.settle();
 
-      assertThat(loop.source().call("GET", "kept")).as(loop::toString).isEqualTo("2");
+      DataSafety.verify(
+          "the source has the write that its replicas confirmed",
+          () -> assertThat(loop.source().call("GET", "kept")).as(loop::toString).isEqualTo("2"));
     } finally {
       units.forEach(RedisUnit::close);
     }
@@ -178,7 +190,9 @@ final class PersistenceIT {
 
       assertThat(unit.probe().facts()).containsEntry("volume", "used");
       assertThat(unit.call("CONFIG", "GET", "appendonly")).contains("yes");
-      assertThat(unit.call("GET", "kept")).isEqualTo("1");
+      DataSafety.verify(
+          "the restarted server has the last acknowledged value",
+          () -> assertThat(unit.call("GET", "kept")).isEqualTo("1"));
     }
   }
 

@@ -18,6 +18,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.metric.MetricSample;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
@@ -62,7 +63,9 @@ final class RedisBackupIT {
         assertThat(Thread.interrupted()).isTrue();
         unit.start();
 
-        assertThat(unit.call("GET", "before")).isEqualTo("1");
+        DataSafety.verify(
+            "the restore has the key of the backup",
+            () -> assertThat(unit.call("GET", "before")).isEqualTo("1"));
         assertThat(unit.call("EXISTS", "after")).isEqualTo("0");
       }
       new RedisSnapshot().run(new RedisSnapshot.Wanted(), context);

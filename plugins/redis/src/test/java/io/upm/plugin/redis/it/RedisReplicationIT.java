@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,11 @@ final class RedisReplicationIT {
       IntStream.range(0, 3).forEach(at -> units.add(RedisUnit.running(image, "replication", at)));
       var loop = new RedisLoop(units);
       RedisUnit first = units.getFirst();
-      assertThatThrownBy(() -> first.call("SET", "too", "early")).hasMessageContaining("READONLY");
+      DataSafety.verify(
+          "a server refuses writes until it is the source",
+          () ->
+              assertThatThrownBy(() -> first.call("SET", "too", "early"))
+                  .hasMessageContaining("READONLY"));
       loop.settle();
       assertThat(loop.memory().source()).contains("db-0");
 
@@ -37,7 +42,7 @@ final class RedisReplicationIT {
         freeze(loop, units, writer);
         writer.close();
         RedisUnit source = source(loop, units);
-        assertThat(writer.lost(source)).as(() -> writer + "\n" + loop).isEmpty();
+        writer.assertNoConfirmedWriteLost(source, loop);
         System.out.println(image + ": " + writer);
       }
     } finally {
@@ -59,7 +64,7 @@ final class RedisReplicationIT {
     writer.awaitMore();
 
     assertThat(loop.memory().source()).contains("db-1");
-    assertThat(writer.lostUnconfirmed(units.get(1))).isEmpty();
+    writer.assertNoAcknowledgedWriteLost(units.get(1));
     assertThat(units.get(1).call("INFO", "stats")).contains("sync_full:0");
   }
 
@@ -85,16 +90,21 @@ final class RedisReplicationIT {
       writer.awaitMore();
       old.thaw();
 
-      assertThatThrownBy(
-              () -> {
-                // The first may be taken before it looks at its replicas; nobody confirms it.
-                String confirmed = taken(stale);
-                assertThat(confirmed).isIn("0", "");
-                while (true) {
-                  taken(stale);
-                }
-              })
-          .hasMessageMatching("(NOREPLICAS|READONLY).*");
+      DataSafety.verify(
+          "the old source refuses writes after it thaws",
+          () ->
+              assertThatThrownBy(
+                      () -> {
+                        // The first may be taken before it looks at its replicas; nobody confirms
+                        // it.
+                        String confirmed = taken(stale);
+                        assertThat(confirmed).isIn("0", "");
+                        long began = System.nanoTime();
+                        while (System.nanoTime() - began < RedisUnit.PATIENCE.toNanos()) {
+                          taken(stale);
+                        }
+                      })
+                  .hasMessageMatching("(NOREPLICAS|READONLY).*"));
     }
     loop.settle();
     assertThat(loop.memory().source()).isNotEqualTo(java.util.Optional.of(old.endpoint().name()));

@@ -1,9 +1,11 @@
 package io.upm.plugin.redis.it;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.testkit.DataSafety;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -79,14 +81,19 @@ final class RedisWriter implements AutoCloseable {
     await().atMost(RedisUnit.PATIENCE).until(() -> done > before + 20);
   }
 
-  /** Writes that a replica confirmed, and that the server doesn't have. */
-  synchronized List<Integer> lost(RedisUnit source) throws RedisFailure {
-    return missing(source, confirmed);
+  /** Fails unless the source has every write that a replica confirmed. */
+  synchronized void assertNoConfirmedWriteLost(RedisUnit source, RedisLoop loop)
+      throws RedisFailure {
+    List<Integer> lost = missing(source, confirmed);
+    DataSafety.verify(
+        "the source has every write that a replica confirmed",
+        () -> assertThat(lost).as(() -> this + "\n" + loop).isEmpty());
   }
 
-  /** The same of all that were acknowledged. */
-  synchronized List<Integer> lostUnconfirmed(RedisUnit source) throws RedisFailure {
-    return missing(source, acknowledged);
+  /** Fails unless the source has every acknowledged write, even one that no replica confirmed. */
+  synchronized void assertNoAcknowledgedWriteLost(RedisUnit source) throws RedisFailure {
+    List<Integer> lost = missing(source, acknowledged);
+    DataSafety.verify("the source has every acknowledged write", () -> assertThat(lost).isEmpty());
   }
 
   private static List<Integer> missing(RedisUnit source, TreeSet<Integer> written)

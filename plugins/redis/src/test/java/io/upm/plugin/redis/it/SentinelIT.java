@@ -8,6 +8,7 @@ import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class SentinelIT {
         freeze(loop, units, writer);
         restartAll(loop, units, writer);
         writer.close();
-        assertThat(writer.lost(loop.source())).as(() -> writer + "\n" + loop).isEmpty();
+        writer.assertNoConfirmedWriteLost(loop.source(), loop);
         System.out.println(image + " with Sentinels: " + writer);
       }
     } finally {
@@ -79,7 +80,7 @@ final class SentinelIT {
         missFailover(loop, sentinels, writer);
 
         writer.close();
-        assertThat(writer.lost(loop.source())).as(() -> writer + "\n" + loop).isEmpty();
+        writer.assertNoConfirmedWriteLost(loop.source(), loop);
         System.out.println(image + " with Sentinels of their own: " + writer);
       }
       changePassword(units, sentinels);
@@ -209,14 +210,18 @@ final class SentinelIT {
   /** They tell each other every other second, and see to it that all follow. */
   private static void assertAgreed(RedisLoop loop, List<RedisUnit> units) {
     Endpoint source = loop.source().endpoint();
-    await()
-        .atMost(RedisUnit.PATIENCE)
-        .untilAsserted(() ->
-            assertThat(units)
-                .as(loop::toString)
-                .allSatisfy(unit ->
-                    assertThat(unit.sentinel("SENTINEL", "MASTER", "db"))
-                        .contains("ip, %s, port, %d,".formatted(source.host(), source.port()))
-                        .doesNotContain("failover_in_progress")));
+    DataSafety.verify(
+        "all Sentinels name the same source",
+        () ->
+            await()
+                .atMost(RedisUnit.PATIENCE)
+                .untilAsserted(() ->
+                    assertThat(units)
+                        .as(loop::toString)
+                        .allSatisfy(unit ->
+                            assertThat(unit.sentinel("SENTINEL", "MASTER", "db"))
+                                .contains(
+                                    "ip, %s, port, %d,".formatted(source.host(), source.port()))
+                                .doesNotContain("failover_in_progress"))));
   }
 }

@@ -52,7 +52,7 @@ final class TlsIT {
         assertThat(encrypts(units.getFirst())).isTrue();
         writer.awaitMore();
         writer.close();
-        assertThat(writer.lost(units.get(1))).as(() -> writer + "\n" + loop).isEmpty();
+        writer.assertNoConfirmedWriteLost(units.get(1), loop);
       }
       assertThat(units.get(1).call("INFO", "stats")).contains("sync_full:1");
 

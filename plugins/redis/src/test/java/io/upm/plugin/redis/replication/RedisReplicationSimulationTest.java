@@ -7,6 +7,7 @@ import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,6 +57,7 @@ class RedisReplicationSimulationTest {
   }
 
   /** What passes has earned that. */
+  @Tag("mutants")
   @ParameterizedTest
   @EnumSource
   void noticesAMistake(RedisMutant mutant) {
@@ -69,6 +71,7 @@ class RedisReplicationSimulationTest {
   }
 
   /** Beside the servers, where no decision could make up for it. */
+  @Tag("mutants")
   @ParameterizedTest
   @EnumSource
   void noticesWhatOnceLostData(FormerWay way) {

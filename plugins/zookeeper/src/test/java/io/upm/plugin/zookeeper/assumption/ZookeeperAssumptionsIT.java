@@ -20,6 +20,7 @@ import io.upm.spi.metric.EngineMetrics;
 import io.upm.spi.metric.MetricSample;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;
@@ -179,7 +180,9 @@ class ZookeeperAssumptionsIT {
     MemberFolder folder = MemberFolder.of(stranger.instance());
     VolumeNote own = folder.note().orElseThrow();
     stranger.kill();
-    await().atMost(PATIENCE).until(() -> first.serving().isEmpty());
+    DataSafety.verify(
+        "a server without a quorum stops serving",
+        () -> await().atMost(PATIENCE).until(() -> first.serving().isEmpty()));
     int before = first.box().log().length();
     folder.write(VolumeNote.member("b".repeat(12)));
     try {
@@ -208,14 +211,19 @@ class ZookeeperAssumptionsIT {
   void aVoterWithoutDataElectsNobody() throws IOException {
     ZookeeperUnit emptied = bench.unit(1);
     emptied.kill();
-    await().atMost(PATIENCE).until(() -> bench.unit(0).serving().isEmpty());
+    DataSafety.verify(
+        "a server without a quorum stops serving",
+        () -> await().atMost(PATIENCE).until(() -> bench.unit(0).serving().isEmpty()));
     Directories.delete(MemberFolder.of(emptied.instance()).history());
     await().atMost(PATIENCE).pollInSameThread().until(() -> emptied.tend().alive());
 
-    await()
-        .atMost(PATIENCE)
-        .during(Duration.ofSeconds(4))
-        .until(() -> !bench.unit(0).serving().isPresent());
+    DataSafety.verify(
+        "a voter without data elects no leader",
+        () ->
+            await()
+                .atMost(PATIENCE)
+                .during(Duration.ofSeconds(4))
+                .until(() -> !bench.unit(0).serving().isPresent()));
     assertThat(emptied.box().log()).contains("n.zxid:0xffffffffffffffff");
   }
 

@@ -11,6 +11,7 @@ import io.upm.plugin.zookeeper.action.RecoverEnsemble;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.topology.Decision;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
@@ -173,15 +174,15 @@ class EnsembleStoryIT {
 
     assertThat(bench.journal()).containsSubsequence("join zk-0", "join zk-2", "join zk-1");
     List<String> restored = ZnodeClient.names(unit);
-    assertThat(restored)
-        .containsAll(before)
-        .doesNotContain("afterwards", "in-the-snapshot", "in-the-log");
+    DataSafety.assertNoWriteLost("The restored member", before, restored);
+    assertThat(restored).doesNotContain("afterwards", "in-the-snapshot", "in-the-log");
     await("both are told that their sessions have expired")
         .atMost(Duration.ofSeconds(30))
         .until(() -> !early.isAlive() && !late.isAlive());
     for (int other : List.of(0, 2)) {
-      assertThat(ZnodeClient.names(bench.unit(other)))
-          .containsExactlyInAnyOrderElementsOf(restored);
+      List<String> found = ZnodeClient.names(bench.unit(other));
+      DataSafety.assertNoWriteLost("zk-" + other, restored, found);
+      assertThat(found).containsExactlyInAnyOrderElementsOf(restored);
       assertThat(
               bench
                   .unit(other)
@@ -193,7 +194,10 @@ class EnsembleStoryIT {
 
   private void assertAllHave(int units, Set<String> acknowledged) throws Exception {
     for (int at = 0; at < units; at++) {
-      assertThat(ZnodeClient.names(bench.unit(at))).as("%s", bench).containsAll(acknowledged);
+      List<String> found = ZnodeClient.names(bench.unit(at));
+      DataSafety.verify(
+          "zk-%d has every acknowledged znode".formatted(at),
+          () -> assertThat(found).as("%s", bench).containsAll(acknowledged));
       assertThat(bench.unit(at).serving().orElseThrow().members().servers()).hasSize(units);
     }
   }

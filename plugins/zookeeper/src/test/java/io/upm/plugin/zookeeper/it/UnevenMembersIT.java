@@ -14,6 +14,7 @@ import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Step;
+import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LiveNodes;
 import io.upm.testkit.engine.LocalImages;
@@ -77,7 +78,9 @@ class UnevenMembersIT {
     unit.configure();
     unit.run("restore", restore);
     bench.settle();
-    assertThat(ZnodeClient.names(unit)).contains("large").doesNotContain("lock");
+    List<String> restored = ZnodeClient.names(unit);
+    DataSafety.assertNoWriteLost("The restored member", List.of("large"), restored);
+    assertThat(restored).doesNotContain("lock");
     await().atMost(Duration.ofSeconds(30)).until(() -> !holder.isAlive());
   }
 
