@@ -70,6 +70,8 @@
     <short.lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived>
     <!-- "./upm test" gives each suite a folder of its own, as several suites of one module can run at the same time. -->
     <upm.reports>${project.build.directory}</upm.reports>
+    <!-- "./upm test" lists the classes here. With -Dit.test, their nested classes would be left out. -->
+    <upm.integration.tests>**/*IT.java</upm.integration.tests>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -81,6 +83,7 @@
     <japicmp.version>0.26.2</japicmp.version>
 
     <errorprone.version>2.50.0</errorprone.version>
+    <upm.errorprone.options/>
     <nullaway.version>0.14.3</nullaway.version>
     <spotless.version>3.11.0</spotless.version>
   </properties>
@@ -205,6 +208,7 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
+            <includes><include>${upm.integration.tests}</include></includes>
             <reportsDirectory>${upm.reports}/failsafe-reports</reportsDirectory>
             <summaryFile>${upm.reports}/failsafe-reports/failsafe-summary.xml</summaryFile>
           </configuration>
@@ -267,7 +271,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TruthIncompatibleType:OFF -Xep:FutureTransformAsync:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:ParameterName:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TruthIncompatibleType:OFF -Xep:FutureTransformAsync:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:ParameterName:OFF ${upm.errorprone.options}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -299,8 +303,8 @@
             <version>${spotless.version}</version>
             <configuration>
               <java>
+                <!-- Removes unused imports, too. -->
                 <googleJavaFormat/>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions><execution><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>

@@ -7,11 +7,6 @@
   <name>UPM acceptance tests</name>
   <description>The architecture's arrows, and the whole as a user sees it on a real node.</description>
 
-  <properties>
-    <!-- An expression of JUnit's tags: "mysql" are the tests on nodes that need no other plugin of ours. -->
-    <upm.engines>any() | none()</upm.engines>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><scope>test</scope></dependency>
@@ -52,6 +47,10 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><argLine>${argLine} ${short.lived}</argLine></configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
           <!-- Imported by name, for the rules about their classes. -->
@@ -82,15 +81,25 @@
                 <!-- Tests that measure nothing and leave nodes, runtime and plugins as they are. -->
                 <id>default</id>
                 <configuration>
-                  <groups>side-by-side &amp; (${upm.engines})</groups>
+                  <groups>side-by-side &amp; !authors</groups>
                   <runOrder>alphabetical</runOrder>
-                  <forkCount>3</forkCount>
+                  <!-- With three, Pods that request little CPU starve on two cores. -->
+                  <forkCount>2</forkCount>
                 </configuration>
               </execution>
               <execution>
                 <id>alone</id>
                 <goals><goal>integration-test</goal></goals>
-                <configuration><groups>!side-by-side &amp; (${upm.engines})</groups></configuration>
+                <configuration><groups>!side-by-side &amp; !authors</groups></configuration>
+              </execution>
+              <execution>
+                <!-- These tests build plugin projects with Maven and start local servers. They need no node. -->
+                <id>authors</id>
+                <goals><goal>integration-test</goal></goals>
+                <configuration>
+                  <groups>authors</groups>
+                  <argLine>${argLine}</argLine>
+                </configuration>
               </execution>
             </executions>
           </plugin>

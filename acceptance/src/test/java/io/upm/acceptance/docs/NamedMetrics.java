@@ -34,6 +34,15 @@ public final class NamedMetrics {
 
   private NamedMetrics() {}
 
+  /** Returns the metrics of one engine, and those that belong to no engine. */
+  public static List<String> servedWith(String engine) throws IOException {
+    return named().stream()
+        .filter(name ->
+            name.startsWith(engine + "_")
+                || !name.matches("(kafka|mysql|postgresql|redis|zookeeper)_.*"))
+        .toList();
+  }
+
   /** All of them. */
   public static Set<String> named() throws IOException {
     var names = new TreeSet<String>();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
+@Tag("redis")
 class AdviceIT {
   private Cluster cluster;
   private Advised upm;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -120,7 +121,9 @@ class BackupIT {
         .isEqualTo("Succeeded");
     start();
     DatabaseClient restored = DatabaseClient.ofUnit(cluster, UNIT);
-    assertThat(restored.read(SUMS)).containsExactly(sums);
+    DataSafety.verify(
+        "the restored server has the rows of the backup",
+        () -> assertThat(restored.read(SUMS)).containsExactly(sums));
     assertThat(restored.read("SELECT name FROM shop.items WHERE id = 1")).containsExactly(EMOJI);
     assertThat(restored.read("SELECT shop.twice(21)")).containsExactly("42");
     assertThat(restored.read("SHOW DATABASES")).contains("shop").doesNotContain("later");
@@ -156,7 +159,9 @@ class BackupIT {
     calls.run("lost", UNIT, "restore", "store", source());
 
     cluster.awaitReady(SET, 1);
-    assertThat(DatabaseClient.ofUnit(cluster, UNIT).read(SUMS)).containsExactly(sums);
+    DataSafety.verify(
+        "the restored server has the rows of the backup",
+        () -> assertThat(DatabaseClient.ofUnit(cluster, UNIT).read(SUMS)).containsExactly(sums));
   }
 
   /** Right before a table was dropped, with all that was acknowledged until then. */
@@ -193,7 +198,9 @@ class BackupIT {
         .as("%s", Cluster.at(call, "status", "message"))
         .isEqualTo("Succeeded");
     DatabaseClient restored = DatabaseClient.ofUnit(cluster, UNIT);
-    assertThat(restored.read("SELECT COUNT(*) FROM time.lost")).containsExactly("301");
+    DataSafety.verify(
+        "the restored server has the rows of the backup",
+        () -> assertThat(restored.read("SELECT COUNT(*) FROM time.lost")).containsExactly("301"));
     assertThat(restored.read("SHOW TABLES FROM time")).containsExactly("lost");
   }
 
@@ -219,13 +226,21 @@ class BackupIT {
     cluster.awaitReady("reborn", 2);
 
     for (String unit : List.of("reborn-0", "reborn-1")) {
-      assertThat(DatabaseClient.ofUnit(cluster, unit).read(SUMS)).as(unit).containsExactly(sums);
+      DataSafety.verify(
+          "the restored server has the rows of the backup",
+          () ->
+              assertThat(DatabaseClient.ofUnit(cluster, unit).read(SUMS))
+                  .as(unit)
+                  .containsExactly(sums));
     }
     DatabaseClient.ofUnit(cluster, "reborn-0").execute("CREATE DATABASE later");
-    await()
-        .untilAsserted(() ->
-            assertThat(DatabaseClient.ofUnit(cluster, "reborn-1").read("SHOW DATABASES"))
-                .contains("later"));
+    DataSafety.verify(
+        "the replica has the new database",
+        () ->
+            await()
+                .untilAsserted(() ->
+                    assertThat(DatabaseClient.ofUnit(cluster, "reborn-1").read("SHOW DATABASES"))
+                        .contains("later")));
     assertThat(cluster.list("GrpcCall"))
         .filteredOn(call -> call.getMetadata().getName().startsWith("reborn-"))
         .hasSize(2)
@@ -264,8 +279,11 @@ class BackupIT {
         .contains("the name of a database that isn't there or is empty");
     assertThat(Cluster.at(beside, "status", "message"))
         .isEqualTo("backup %s is restored as database single_before".formatted(place));
-    assertThat(database.read("SELECT HEX(b) FROM single_before.t ORDER BY n"))
-        .containsExactly("00FF", "27");
+    DataSafety.verify(
+        "the restored server has the rows of the backup",
+        () ->
+            assertThat(database.read("SELECT HEX(b) FROM single_before.t ORDER BY n"))
+                .containsExactly("00FF", "27"));
     assertThat(database.read("SELECT COUNT(*) FROM single.t")).containsExactly("0");
     assertThat(cluster.exec(UNIT, "mysql", "ls", "-a", "/run/upm"))
         .as("the file that the client logged in with")

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("side-by-side")
+@Tag("mysql")
 class CliIT {
   private static final String SET = "tool";
   private static final String ENGINE = "mysql";
@@ -284,9 +285,7 @@ class CliIT {
         .filter(line -> !line.startsWith("#"))
         .forEach(line -> served.add(line.split("[ {]", 2)[0]));
 
-    assertThat(NamedMetrics.named())
-        .filteredOn(name -> !name.matches("(kafka|postgresql|redis|zookeeper)_.*"))
-        .isSubsetOf(served);
+    assertThat(NamedMetrics.servedWith(ENGINE)).isSubsetOf(served);
   }
 
   /** One for all tests that look into it, by the names of its files. */

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.testkit.DataSafety;
 import java.io.ByteArrayOutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -308,6 +309,14 @@ final class Cluster implements AutoCloseable {
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(e.getMessage() + "\n" + Scene.of(this), e);
     }
+  }
+
+  /**
+   * Waits for acknowledged writes to appear. A timeout may mean that they are lost, so it fails
+   * with a {@code DataSafetyError}, which the test runner never retries.
+   */
+  void awaitData(String expectation, BooleanSupplier condition) {
+    DataSafety.verify(expectation, () -> await(expectation, condition));
   }
 
   /** Whether the condition of that type is True. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** The tutorial: an engine that nothing in UPM knows of, as its page has it built and used. */
 @Lengthy
 @Tag("side-by-side")
-@Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class EtcdExampleIT {
@@ -192,7 +192,10 @@ class EtcdExampleIT {
     try (var client = EtcdClient.at(readwrite())) {
       // The Service leads there once kube-proxy has heard of it.
       cluster.await("the Service", () -> answers(client));
-      assertThat(client.keys("snapshot/", "snapshot0")).containsExactly("snapshot/before");
+      DataSafety.verify(
+          "the restored cluster has the keys of the snapshot",
+          () ->
+              assertThat(client.keys("snapshot/", "snapshot0")).containsExactly("snapshot/before"));
     }
   }
 
@@ -211,12 +214,13 @@ class EtcdExampleIT {
   /** Whatever was acknowledged is on every member, and nobody had to wait for long. */
   private void assertKept(EtcdWriter writer, String prefix) throws IOException {
     Set<String> acknowledged = writer.stop();
-    assertThat(writer.longestPause()).isLessThan(LONGEST_PAUSE);
     for (String unit : units(3)) {
       try (var client = EtcdClient.at(cluster.podAddress(unit))) {
-        assertThat(client.keys(prefix, prefix.replace('/', '0'))).containsAll(acknowledged);
+        DataSafety.assertNoWriteLost(
+            unit, acknowledged, client.keys(prefix, prefix.replace('/', '0')));
       }
     }
+    assertThat(writer.longestPause()).isLessThan(LONGEST_PAUSE);
   }
 
   private Set<String> voters() throws IOException {

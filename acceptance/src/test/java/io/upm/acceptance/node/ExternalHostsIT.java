@@ -59,7 +59,9 @@ class ExternalHostsIT {
           "CREATE TABLE outside.t (id INT PRIMARY KEY)",
           "INSERT INTO outside.t VALUES (7)");
       var readonly = DatabaseClient.ofService(cluster, TOPOLOGY + "-readonly");
-      cluster.await("the row", () -> readonly.tryRead("SELECT id FROM outside.t").contains("7"));
+      cluster.awaitData(
+          "the replica has the row",
+          () -> readonly.tryRead("SELECT id FROM outside.t").contains("7"));
       assertThat(addressesBehind(cluster, TOPOLOGY + "-readwrite"))
           .containsExactly(databases.podAddress("host-0"));
     }

@@ -1,5 +1,6 @@
 package io.upm.acceptance.node;
 
+import io.upm.testkit.DataSafetyError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,4 +23,13 @@ record FaultOutcome(
     int contradictions,
     Map<String, Long> phases,
     List<String> remarks,
-    List<String> complaints) {}
+    List<String> complaints) {
+  /** Fails with a {@link DataSafetyError} if the round lost a row or had a second writer. */
+  void assertDataSafe() {
+    if (lost > 0 || contradictions > 0) {
+      throw new DataSafetyError(
+          "%s, round %d: %d acknowledged rows are lost, and a second writer accepted %d rows. %s"
+              .formatted(fault, round, lost, contradictions, complaints));
+    }
+  }
+}

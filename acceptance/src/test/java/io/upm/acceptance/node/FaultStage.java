@@ -111,38 +111,56 @@ final class FaultStage implements AutoCloseable {
     return Objects.requireNonNull(volumes, "small volumes");
   }
 
-  /** Has a fault happen, and everything recover from it. */
+  /**
+   * Injects a fault and waits for the recovery. If the round loses a row or has a second writer,
+   * this method returns an outcome even when a wait times out, so that the benchmark counts both.
+   * The caller records the outcome and then calls {@link FaultOutcome#assertDataSafe}.
+   */
   FaultOutcome play(StagedFault fault, int round) throws IOException {
     remarks.clear();
     complaints.clear();
     fault.prepare(this);
     long first = writer.take();
-    awaitRows(20);
-    long epoch = epoch();
-    countFromNow();
-    Duration gap;
+    Duration gap = null;
+    Set<Long> lost = Set.of();
+    var contradictions = new ArrayList<String>();
+    Map<String, Long> phases = Map.of();
     try {
-      fault.happen(this, round);
-      gap = writer.longestPause();
-    } finally {
-      heal();
+      awaitRows(20);
+      long epoch = epoch();
+      countFromNow();
+      try {
+        fault.happen(this, round);
+        gap = writer.longestPause();
+      } finally {
+        heal();
+      }
+      awaitRecovery();
+
+      Set<Long> acknowledged = acknowledgedAfter(first);
+      Ledger source = set.ledger(set.source());
+      lost = NumberedWriter.missing(source, acknowledged);
+      remarkOnUnsafeRows(source, writer.unsafeAfter(first));
+      if (lost.isEmpty()) {
+        set.awaitRowsOnCopies(acknowledged);
+      }
+      phases = phases(epoch);
+      contradictions.addAll(direct.contradictions());
+    } catch (IOException | RuntimeException | AssertionError failure) {
+      if (lost.isEmpty()) {
+        lost = findLostRowsAfterFailure(first, failure);
+      }
+      contradictions.addAll(direct.contradictions());
+      if (lost.isEmpty() && contradictions.isEmpty()) {
+        throw failure;
+      }
+      complaints.add("The round did not finish: " + failure);
     }
-    awaitRecovery();
-    var acknowledged = new HashSet<>(writer.acknowledgedAfter(first));
-    acknowledged.addAll(direct.acknowledgedAfter(first));
-    Ledger source = set.ledger(set.source());
-    Set<Long> lost = NumberedWriter.missing(source, acknowledged);
-    Set<Long> unsafe = writer.unsafeAfter(first);
-    if (!unsafe.isEmpty()) {
-      remark(
-          "%d of %d rows without a promise are lost"
-              .formatted(NumberedWriter.missing(source, unsafe).size(), unsafe.size()));
+    if (gap == null) {
+      // Writes may never have resumed, so the time since the fault is the upper bound.
+      gap = Duration.between(since, Instant.now());
     }
     expect(lost.isEmpty(), "no acknowledged row is lost; %s are".formatted(lost));
-    if (lost.isEmpty()) {
-      set.awaitRowsOnCopies(acknowledged);
-    }
-    List<String> contradictions = direct.contradictions();
     expect(contradictions.isEmpty(), "one server takes writes; " + contradictions);
     expect(gap.compareTo(fault.most()) < 0, "writes stop for less than " + fault.most());
     return new FaultOutcome(
@@ -151,9 +169,34 @@ final class FaultStage implements AutoCloseable {
         gap,
         lost.size(),
         contradictions.size(),
-        phases(epoch),
+        phases,
         List.copyOf(remarks),
         List.copyOf(complaints));
+  }
+
+  private Set<Long> acknowledgedAfter(long row) {
+    var acknowledged = new HashSet<>(writer.acknowledgedAfter(row));
+    acknowledged.addAll(direct.acknowledgedAfter(row));
+    return acknowledged;
+  }
+
+  private void remarkOnUnsafeRows(Ledger source, Set<Long> unsafe) throws IOException {
+    if (!unsafe.isEmpty()) {
+      remark(
+          "%d of %d rows without a promise are lost"
+              .formatted(NumberedWriter.missing(source, unsafe).size(), unsafe.size()));
+    }
+  }
+
+  /** Returns the acknowledged rows that the primary lacks, or none if it is unreachable. */
+  private Set<Long> findLostRowsAfterFailure(long first, Throwable failure) {
+    try {
+      Set<Long> acknowledged = acknowledgedAfter(first);
+      return NumberedWriter.missing(set.ledger(set.source()), acknowledged);
+    } catch (IOException | RuntimeException | AssertionError unreachable) {
+      failure.addSuppressed(unreachable);
+      return Set.of();
+    }
   }
 
   /** Whether another fault can happen to it; not if that can't be told. */

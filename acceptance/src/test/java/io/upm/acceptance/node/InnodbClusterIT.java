@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.net.Socket;
 import java.sql.SQLException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @Tag("mysql")
 @Tag("side-by-side")
+@Tag("mysql-router")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InnodbClusterIT {
@@ -67,7 +69,9 @@ class InnodbClusterIT {
     awaitAnswer(READ_WRITE, "SELECT @@super_read_only", "0");
     through(READ_WRITE).execute("CREATE DATABASE routed");
 
-    awaitAnswer(READ_ONLY, "SHOW DATABASES LIKE 'routed'", "routed");
+    DataSafety.verify(
+        "the secondaries have the new database",
+        () -> awaitAnswer(READ_ONLY, "SHOW DATABASES LIKE 'routed'", "routed"));
     assertThatThrownBy(() -> through(READ_ONLY).execute("DROP DATABASE routed"))
         .hasMessageContaining("read-only");
   }

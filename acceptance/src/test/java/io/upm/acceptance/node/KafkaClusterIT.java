@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Kafka on nodes, while a declared user writes from outside. */
 @Tag("side-by-side")
+@Tag("kafka")
 class KafkaClusterIT {
   private static final String SET = KafkaSet.SET;
 
@@ -23,7 +24,7 @@ class KafkaClusterIT {
         var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT))) {
       set.kill("ActiveController");
 
-      set.writer.assertNothingLost();
+      set.assertNothingLost();
     }
   }
 
@@ -71,7 +72,7 @@ class KafkaClusterIT {
       cluster.edit("UnitSet", SET, spec -> spec.put("env", good));
       set.awaitWell(3);
 
-      set.writer.assertNothingLost();
+      set.assertNothingLost();
     }
   }
 
@@ -95,7 +96,7 @@ class KafkaClusterIT {
       cluster.edit(KafkaSet.KIND, SET, spec -> spec.put("upgradeHoldSeconds", 0));
       cluster.await("a later metadata.version", () -> metadataVersion(admin) > before);
 
-      set.writer.assertNothingLost();
+      set.assertNothingLost();
     }
   }
 

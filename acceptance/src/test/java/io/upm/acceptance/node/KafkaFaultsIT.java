@@ -9,11 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** What a producer notices of faults and changes, with UPM's defaults: {@code bench/kafka/run}. */
-@EnabledIfSystemProperty(named = "upm.kafka.rounds", matches = "\\d+")
+@Tag("kafka")
+@EnabledIfSystemProperty(
+    named = "upm.kafka.rounds",
+    matches = "\\d+",
+    disabledReason = "a benchmark: bench/kafka/run starts it")
 class KafkaFaultsIT {
   /** Of each kind in a round: their times vary most. */
   private static final int KILLS = 4;
@@ -64,7 +69,7 @@ class KafkaFaultsIT {
     set.writer.takeGaps();
     fault.run();
     gaps.computeIfAbsent(what, _ -> new ArrayList<>()).addAll(set.writer.takeGaps());
-    records.put(set, set.writer.assertNothingLost());
+    records.put(set, set.assertNothingLost());
     var table =
         new StringBuilder(
             "| | times | median | p95 | longest |\n| --- | --- | --- | --- | --- |\n");

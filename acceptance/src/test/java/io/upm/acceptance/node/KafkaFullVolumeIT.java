@@ -2,9 +2,11 @@ package io.upm.acceptance.node;
 
 import java.io.IOException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka ends when its volume is full, and has to come back by itself when there is room. */
+@Tag("kafka")
 @Lengthy
 class KafkaFullVolumeIT {
   @Test
@@ -26,7 +28,7 @@ class KafkaFullVolumeIT {
       volumes.free();
 
       set.awaitWell(3);
-      set.writer.assertNothingLost();
+      set.assertNothingLost();
     }
   }
 }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.clients.RecordWriter;
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,6 +103,11 @@ final class KafkaSet implements AutoCloseable {
   }
 
   String addresses() {
+    return addresses(cluster);
+  }
+
+  /** Returns the bootstrap servers for a client outside the cluster. */
+  static String addresses(Cluster cluster) {
     return IntStream.range(0, 3)
         .mapToObj(at -> SET + "-" + at)
         .map(unit -> {
@@ -114,6 +121,17 @@ final class KafkaSet implements AutoCloseable {
           return cluster.pod(unit).orElseThrow().getStatus().getHostIP() + ":" + port;
         })
         .collect(Collectors.joining(","));
+  }
+
+  /** Checks that each acknowledged record is stored once, and returns the number of records. */
+  int assertNothingLost() {
+    // A timeout here means that the cluster is unavailable, not that it has lost records.
+    writer.awaitWrites();
+    var records = new AtomicInteger();
+    DataSafety.verify(
+        "the topic has each acknowledged record once",
+        () -> records.set(writer.assertNothingLost()));
+    return records.get();
   }
 
   void awaitWell(int units) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's plugin is exchanged while a client writes. */
+@Tag("kafka")
 @Lengthy
 class KafkaSwapIT {
   private static final String ENGINE = "kafka";
@@ -33,7 +35,7 @@ class KafkaSwapIT {
                     .allMatch(unit -> NEW.equals(Cluster.at(unit, "status", "agent", "plugin"))));
 
         set.awaitWell(3);
-        set.writer.assertNothingLost();
+        set.assertNothingLost();
         assertThat(processes(cluster, set)).isEqualTo(processes);
       } finally {
         plugin.remove();

@@ -2,6 +2,7 @@ package io.upm.acceptance.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.testkit.DataSafety;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -54,8 +55,11 @@ class KilledChangesIT {
       awaitValue(cluster, database, "back_log", last);
       cluster.awaitReady(SET, 1);
       assertThat(reason(cluster)).isEqualTo("Applied");
-      assertThat(database.read("SELECT COUNT(*) FROM kept.t"))
-          .containsExactly(String.valueOf(ROUNDS));
+      DataSafety.verify(
+          "every acknowledged row is there",
+          () ->
+              assertThat(database.read("SELECT COUNT(*) FROM kept.t"))
+                  .containsExactly(String.valueOf(ROUNDS)));
       assertThat(cluster.restarts(UNIT)).as("restarts of the container").isZero();
     }
   }

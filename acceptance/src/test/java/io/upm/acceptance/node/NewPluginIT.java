@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.acceptance.author.LocalRepository;
 import io.upm.acceptance.docs.PageCommands;
+import io.upm.testkit.DataSafety;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * exist to a database on the node. Adapted is only what belongs to this machine: the registry is
  * one of its own and without TLS, Maven is offline, and Debian's image has another name.
  */
-@Tag("mysql")
+@Tag("base-image")
+@Tag("docs")
 class NewPluginIT {
   private static final String REGISTRY = "registry.example.com";
   private static final String SET = "first";
@@ -75,7 +77,9 @@ class NewPluginIT {
                 .filter(pod -> !pod.getMetadata().getUid().equals(uid))
                 .isPresent());
     cluster.awaitReady(SET, UNITS);
-    assertThat(ask(cluster, SET + "-1", "GET unit")).isEqualTo("VALUE 1");
+    DataSafety.verify(
+        "the value outlives the Pod",
+        () -> assertThat(ask(cluster, SET + "-1", "GET unit")).isEqualTo("VALUE 1"));
     assertThat(ask(cluster, SET + "-0", "GET unit")).isEqualTo("VALUE 0");
   }
 

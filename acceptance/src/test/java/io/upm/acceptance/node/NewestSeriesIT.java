@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("side-by-side")
 @Tag("mysql")
+@Tag("mysql-9.7")
 class NewestSeriesIT {
   private static final String SET = "newest";
 

@@ -67,8 +67,8 @@ final class NumberedWriter implements AutoCloseable {
 
   /** Awaits that a server has every row that was acknowledged to a writer. */
   static void awaitRows(Cluster cluster, Ledger ledger, Set<Long> acknowledged) {
-    cluster.await(
-        acknowledged.size() + " acknowledged rows",
+    cluster.awaitData(
+        "the server has all %d acknowledged rows".formatted(acknowledged.size()),
         () -> {
           try {
             return missing(ledger, acknowledged).isEmpty();

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
+@Tag("quick")
+@Tag("docs")
 class PagesIT {
   private Cluster cluster;
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's WAL goes into a store by itself, and a new set begins at a point in it. */
 @Tag("side-by-side")
+@Tag("postgresql")
 class PostgresBackupIT {
   private static final String SET =
       """
@@ -62,7 +63,6 @@ class PostgresBackupIT {
       """;
 
   @Test
-  @Lengthy
   void backupIsTriedAndNewSetsBeginBeforeAndAfterASwitchover(@TempDir Path directory)
       throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-backup");
@@ -70,7 +70,7 @@ class PostgresBackupIT {
       cluster.apply(SET.formatted("ledger", ARCHIVING.formatted(store.endpoint())));
       cluster.awaitReady("ledger", 2);
       write(cluster, "ledger-0", "CREATE TABLE t (n int)");
-      cluster.await(
+      cluster.awaitData(
           "the replica has the table",
           () -> sql(cluster, "ledger-1", "SELECT count(*) FROM t").equals("0"));
       backUpAndTry(cluster, store, "nightly", "full");
@@ -88,7 +88,6 @@ class PostgresBackupIT {
 
   /** As the manual says. The standby's volume stays meanwhile, with what is to be undone. */
   @Test
-  @Lengthy
   void synchronousSetIsRestoredInPlace(@TempDir Path directory) throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-in-place");
         var store = store(cluster, directory)) {
@@ -113,8 +112,9 @@ class PostgresBackupIT {
           .as("%s", Cluster.at(call, "status"))
           .isEqualTo("Succeeded");
       cluster.edit("Unit", "ledger-0", spec -> spec.put("startup", true));
-      cluster.await(
-          "it has started", () -> sql(cluster, "ledger-0", "SELECT sum(n) FROM t").equals("1"));
+      cluster.awaitData(
+          "the restored server has the rows of the backup",
+          () -> sql(cluster, "ledger-0", "SELECT sum(n) FROM t").equals("1"));
       new Tool(cluster.namespace)
           .run("promote", "ledger", "--to", "ledger-0", "--accept-data-loss")
           .expect(0);
@@ -122,8 +122,8 @@ class PostgresBackupIT {
       resize(cluster, "rpl_sync", 2);
 
       write(cluster, "ledger-0", "INSERT INTO t VALUES (100)");
-      cluster.await(
-          "its replica follows",
+      cluster.awaitData(
+          "the replica has the restored rows and the new ones",
           () -> sql(cluster, "ledger-1", "SELECT sum(n) FROM t").equals("111"));
     }
   }
@@ -176,8 +176,8 @@ class PostgresBackupIT {
     cluster.apply(SET.formatted(set, from));
     cluster.awaitReady(set, 2);
     write(cluster, set + "-0", "INSERT INTO t VALUES (10)");
-    cluster.await(
-        "its replica follows",
+    cluster.awaitData(
+        "the replica has the restored rows and the new ones",
         () -> sql(cluster, set + "-1", "SELECT sum(n) FROM t").equals(String.valueOf(sum + 10)));
   }
 

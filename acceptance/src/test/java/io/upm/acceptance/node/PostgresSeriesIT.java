@@ -3,11 +3,14 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.testkit.DataSafety;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replicated PostgreSQL with a declared database and user goes to a later series. */
 @Tag("side-by-side")
+@Tag("postgresql")
+@Tag("postgresql-debian")
 class PostgresSeriesIT {
   private static final String SET = "books";
   private static final String FORMER =
@@ -51,7 +54,6 @@ class PostgresSeriesIT {
       """;
 
   @Test
-  @Lengthy
   void goesToALaterSeriesOnceItIsPreparedAndItsStandbyFollows() {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-series")) {
       cluster.apply(MANIFESTS.formatted(FORMER));
@@ -77,7 +79,9 @@ class PostgresSeriesIT {
           "both units have the later series",
           () -> cluster.isReady(SET, 2) && ask(cluster, "books-readonly", series).equals("17"));
       awaitAnswer(cluster, "books-readwrite", "INSERT INTO titles VALUES (17)", "INSERT 0 1");
-      awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "32");
+      DataSafety.verify(
+          "the standby has the rows from before and after the upgrade",
+          () -> awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "32"));
     }
   }
 

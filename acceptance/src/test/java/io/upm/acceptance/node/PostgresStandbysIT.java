@@ -2,9 +2,11 @@ package io.upm.acceptance.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client writes through the Service of a PostgreSQL set while its primary changes. */
+@Tag("postgresql")
 class PostgresStandbysIT {
   private static final int PATIENCE_MILLIS = 2000;
 

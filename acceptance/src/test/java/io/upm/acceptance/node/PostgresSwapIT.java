@@ -3,10 +3,12 @@ package io.upm.acceptance.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL's plugin is exchanged while a client writes. */
+@Tag("postgresql")
 @Lengthy
 class PostgresSwapIT {
   private static final String ENGINE = "postgresql";

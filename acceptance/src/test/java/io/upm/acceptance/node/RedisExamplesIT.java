@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** The examples of Redis as they stand, whose sources are killed. */
 @Tag("side-by-side")
+@Tag("redis")
 class RedisExamplesIT {
   private static final int KEYS = 300;
 
@@ -34,11 +36,16 @@ class RedisExamplesIT {
 
       cluster.await(
           "another source",
+          () -> !List.of(source).equals(sources(cluster, "RedisReplication", "sessions")));
+      cluster.awaitData(
+          "the new source has all keys",
           () ->
               !List.of(source).equals(sources(cluster, "RedisReplication", "sessions"))
                   && holdsAll(cluster, "sessions"));
       cluster.awaitReady("sessions", 3);
-      assertThat(holdsAll(cluster, "sessions")).isTrue();
+      DataSafety.verify(
+          "all acknowledged keys are there",
+          () -> assertThat(holdsAll(cluster, "sessions")).isTrue());
       awaitUser(cluster, "sessions", 3);
     }
   }
@@ -60,7 +67,9 @@ class RedisExamplesIT {
                 && named(cluster).equals(Set.of(now.getFirst()));
           });
       cluster.awaitReady("sessions", 3);
-      assertThat(holdsAll(cluster, "sessions")).isTrue();
+      DataSafety.verify(
+          "all acknowledged keys are there",
+          () -> assertThat(holdsAll(cluster, "sessions")).isTrue());
     }
   }
 
@@ -100,7 +109,8 @@ class RedisExamplesIT {
             return now.size() == 3 && !now.contains(source);
           });
       cluster.awaitReady("cart", 6);
-      assertThat(holdsAll(cluster, "cart")).isTrue();
+      DataSafety.verify(
+          "all acknowledged keys are there", () -> assertThat(holdsAll(cluster, "cart")).isTrue());
 
       for (int units : List.of(8, 6)) {
         cluster.edit("UnitSet", "cart", spec -> spec.put("units", units));
@@ -110,7 +120,9 @@ class RedisExamplesIT {
                 cluster.isReady("cart", units)
                     && sources(cluster, "RedisCluster", "cart").size() == units / 2);
         awaitUser(cluster, "cart", units);
-        assertThat(holdsAll(cluster, "cart")).isTrue();
+        DataSafety.verify(
+            "all acknowledged keys are there",
+            () -> assertThat(holdsAll(cluster, "cart")).isTrue());
       }
       cluster.await("surplus Pods gone", () -> cluster.pod("cart-6").isEmpty());
       servesClientsOutside(cluster);
@@ -129,7 +141,9 @@ class RedisExamplesIT {
       kill(cluster, source);
 
       cluster.await(
-          "another source",
+          "another source", () -> !sources(cluster, "RedisCluster", "cart").contains(source));
+      cluster.awaitData(
+          "the new source has the client's key",
           () -> !sources(cluster, "RedisCluster", "cart").contains(source) && holds(client));
       cluster.awaitReady("cart", 6);
       cluster.await("all of them again", () -> nodePorts(cluster).equals(known(cluster)));
@@ -137,9 +151,8 @@ class RedisExamplesIT {
     cluster.edit("UnitSet", "cart", spec -> spec.remove("unitService"));
     cluster.await(
         "the servers name Pods",
-        () ->
-            redis(cluster, "cart", "echo CLUSTER SLOTS").contains(cluster.podAddress("cart-0"))
-                && holdsAll(cluster, "cart"));
+        () -> redis(cluster, "cart", "echo CLUSTER SLOTS").contains(cluster.podAddress("cart-0")));
+    cluster.awaitData("all acknowledged keys are there", () -> holdsAll(cluster, "cart"));
   }
 
   private static void declareUser(Cluster cluster, String set) {

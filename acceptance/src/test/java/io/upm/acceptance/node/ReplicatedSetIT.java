@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.testkit.DataSafety;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +71,8 @@ class ReplicatedSetIT {
       writable += set.unit(unit).read("SELECT 1 WHERE @@global.super_read_only = 0").size();
     }
 
-    assertThat(writable).isEqualTo(1);
+    long writers = writable;
+    DataSafety.verify("exactly one server is writable", () -> assertThat(writers).isEqualTo(1));
     assertThat(
             set.readwrite()
                 .read(

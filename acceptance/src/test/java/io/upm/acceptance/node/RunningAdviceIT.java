@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
+@Tag("redis")
 class RunningAdviceIT {
   private static final String USER = "1000680000";
   private static final String MANIFEST = "/DATA_MOUNT/redis/appendonlydir/appendonly.aof.manifest";
@@ -72,7 +74,9 @@ class RunningAdviceIT {
     upm.await(set.name(), remedy("RESTART_SET", "databases needs a restart")).type("unitset/");
     assertThat(upm.awaitWell(set.name())).doesNotContain("paused");
     assertThat(set.ask("CONFIG", "GET", "databases")).endsWith("8");
-    assertThat(set.ask("-n", "5", "GET", "key")).isEqualTo("kept");
+    DataSafety.verify(
+        "the acknowledged key is there",
+        () -> assertThat(set.ask("-n", "5", "GET", "key")).isEqualTo("kept"));
 
     set.ask("CONFIG", "SET", "hz", "30");
     set.change(
@@ -90,7 +94,8 @@ class RunningAdviceIT {
     set.kubectl("delete pvc claims-0-data --wait=false");
     upm.await(set.name(), remedy("KEEP_VOLUME", "claims-0-data is being deleted")).type();
     upm.awaitWell(set.name());
-    assertThat(set.ask("GET", "key")).isEqualTo("kept");
+    DataSafety.verify(
+        "the acknowledged key is there", () -> assertThat(set.ask("GET", "key")).isEqualTo("kept"));
     assertThat(set.run("id -u")).isEqualTo(USER);
     // Nothing else would remove it with the namespace.
     set.kubectl(
@@ -178,7 +183,9 @@ class RunningAdviceIT {
     cluster.await("pair-1 is removed", () -> cluster.find("Unit", "pair-1").isEmpty());
     assertThat(advice.type("upm switchover")).contains("pair-0 takes the writes");
     upm.awaitWell(set.name());
-    assertThat(set.ask("SET", "key", "written", "GET")).isEqualTo("kept");
+    DataSafety.verify(
+        "the acknowledged key is there",
+        () -> assertThat(set.ask("SET", "key", "written", "GET")).isEqualTo("kept"));
   }
 
   /** Saves five minutes: once the unit lacks its volume, it has done so for ten. */

@@ -1,5 +1,6 @@
 package io.upm.acceptance.node;
 
+import io.upm.testkit.DataSafety;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -18,6 +19,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * passwords, a RedisReplication of their own, and a set of Sentinels. The client is outside.
  */
 @Tag("side-by-side")
+@Tag("redis")
 class SentinelSetIT {
   private static final String PASSWORD = "known-to-all";
   private static final int KEYS = 100;
@@ -70,7 +72,14 @@ class SentinelSetIT {
 
       Set<HostAndPort> others =
           Set.of(outside(cluster, "cache-1-svc"), outside(cluster, "cache-2-svc"));
-      await(cluster, "another source", () -> others.contains(source(cluster)) && holdsAll(cluster));
+      await(cluster, "another source", () -> others.contains(source(cluster)));
+      DataSafety.verify(
+          "the new source has all acknowledged keys",
+          () ->
+              await(
+                  cluster,
+                  "all keys on the new source",
+                  () -> others.contains(source(cluster)) && holdsAll(cluster)));
       cluster.signal("CONT", "cache-0", "redis", "redis-server");
       cluster.await(
           "UPM follows",

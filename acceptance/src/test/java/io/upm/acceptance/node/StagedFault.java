@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What can happen to a replicated set while clients write. {@link FailoverIT} has some of them
- * happen once, {@code bench/failover/run} all or any as often as one likes.
+ * What can happen to a replicated set while clients write. {@link FailoverScenario} has some of
+ * them happen once, {@code bench/failover/run} all or any as often as one likes.
  */
 enum StagedFault {
   /** None at all: what clients notice when it is planned. */

@@ -3,9 +3,11 @@ package io.upm.acceptance.node;
 import static io.upm.acceptance.node.Advised.remedy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** As {@link AdviceIT}, with what takes a change of all nodes, and so runs alone. */
+@Tag("redis")
 class TaintAdviceIT {
   private static final String TAINT = "acceptance=reserved:NoSchedule";
 

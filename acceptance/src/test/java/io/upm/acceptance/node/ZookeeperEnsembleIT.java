@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example of ZooKeeper, while a client writes through its Service. */
 @Tag("side-by-side")
+@Tag("zookeeper")
 class ZookeeperEnsembleIT {
   private static final String SET = "locks";
   private static final String KIND = "ZookeeperEnsemble";

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ZooKeeper's plugin is exchanged while a client writes. */
+@Tag("zookeeper")
 @Lengthy
 class ZookeeperSwapIT {
   private static final String ENGINE = "zookeeper";

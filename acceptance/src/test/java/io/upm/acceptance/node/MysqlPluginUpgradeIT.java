@@ -11,21 +11,21 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plugins are exchanged under databases that serve, and nobody notices. */
+/** Upgrades and downgrades the MySQL plugin while its databases serve clients. */
+@Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class PluginUpgradeIT {
+class MysqlPluginUpgradeIT {
   private static final String SET = "swap";
-  private static final String REDIS = "cache";
   private static final String ENGINE = "mysql";
   private static final String OLD = "0.1.0";
   private static final String NEW = "0.2.0";
-  private static final String FAULTY = "0.3.0";
   private static final String SHOWN = "Servers that follow the source.";
 
   @TempDir private static Path zips;
@@ -34,15 +34,13 @@ class PluginUpgradeIT {
   private ReplicatedSet set;
   private RuntimePods runtime;
   private PluginExchange exchange;
-  private PluginExchange redis;
 
   @BeforeAll
-  void createSets() throws IOException {
+  void createSet() throws IOException {
     cluster = Cluster.inNamespace("acceptance-swap");
     runtime = RuntimePods.ofClusterUnderTest(cluster);
     set = new ReplicatedSet(cluster, SET);
     exchange = new PluginExchange(set);
-    redis = new PluginExchange(new ReplicatedSet(cluster, REDIS, Replicated.REDIS));
     cluster.apply(Manifests.secret(SET + "-secret"));
     set.apply(3);
     PluginZip.built(ENGINE).write(zips.resolve("mysql-" + OLD + ".zip"));
@@ -50,15 +48,6 @@ class PluginUpgradeIT {
         .version(NEW)
         .replace("crds/", SHOWN, SHOWN + " As of 0.2.0.")
         .write(zips.resolve("mysql-" + NEW + ".zip"));
-    for (String version : List.of(OLD, NEW)) {
-      PluginZip.built("redis")
-          .version(version)
-          .write(zips.resolve("redis-%s.zip".formatted(version)));
-    }
-    PluginZip.built("redis")
-        .version(FAULTY)
-        .without("classes/io/upm/plugin/redis/replication/RedisDecide.class")
-        .write(zips.resolve("redis-%s.zip".formatted(FAULTY)));
     runtime.put(zips);
     cluster.awaitReady(SET, 3);
     exchange.plugin().want(OLD);
@@ -70,9 +59,7 @@ class PluginUpgradeIT {
     if (runtime != null) {
       runtime.start(zips);
       exchange.plugin().remove();
-      redis.plugin().remove();
       cluster.delete("UnitSet", SET);
-      cluster.delete("UnitSet", REDIS);
       cluster.await("no unit is left", () -> cluster.list("Unit").isEmpty());
     }
     cluster.close();
@@ -150,36 +137,6 @@ class PluginUpgradeIT {
   void andSoItIsOnTheWayBack() throws Exception {
     exchange.underWrites(NEW, OLD);
     assertThat(description()).doesNotContain("As of 0.2.0");
-  }
-
-  @Test
-  @Order(4)
-  void andWithRedis() {
-    haveRedis();
-
-    redis.underWrites(OLD, NEW);
-    redis.underWrites(NEW, OLD);
-  }
-
-  @Test
-  @Order(5)
-  void oneThatFailsIsRolledBackAsAdvised() {
-    haveRedis();
-    var upm = new Advised(cluster);
-    redis.plugin().wantForGood(FAULTY);
-
-    Advised.Line advice = upm.await(REDIS, Advised.remedy("ROLLBACK", "redis@" + FAULTY));
-    assertThat(advice.type()).contains("rolling redis back to version " + OLD);
-
-    redis.awaitEverywhere(OLD);
-    upm.awaitWell(REDIS);
-  }
-
-  private void haveRedis() {
-    cluster.apply(Replicated.REDIS.manifest(REDIS, 3));
-    cluster.awaitReady(REDIS, 3);
-    redis.plugin().want(OLD);
-    redis.awaitEverywhere(OLD);
   }
 
   private String description() {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -23,7 +24,8 @@ import picocli.CommandLine;
  * The project that {@code upm plugin init} makes is built outside of this one, offline, against
  * UPM's artifacts in a local repository, and passes the TCK without an edit.
  */
-class PluginProjectTest {
+@Tag("authors")
+class PluginProjectIT {
   private static final Pattern UPM_VERSION = Pattern.compile("<upm.version>(.+)</upm.version>");
 
   @TempDir private Path directory;

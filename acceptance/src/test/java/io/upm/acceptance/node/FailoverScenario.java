@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,39 +18,35 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Faults happen to a replicated set, while a client writes numbered rows and remembers which were
- * acknowledged. {@code bench/failover/run} has more of them happen, and more often.
+ * Injects faults into a replicated set while a client writes numbered rows and records which were
+ * acknowledged. Each engine has a subclass. {@code bench/failover/run} injects more faults, and
+ * repeats them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class FailoverIT {
-  /** Those of each run of all tests. */
-  private static final Map<Replicated, Set<StagedFault>> USUAL =
-      new EnumMap<>(
-          Map.of(
-              Replicated.MYSQL,
-              EnumSet.of(
-                  StagedFault.POD_KILLED,
-                  StagedFault.SERVER_FROZEN,
-                  StagedFault.NETWORK_CUT_ONE_WAY,
-                  StagedFault.RUNTIME_KILLED_IN_FAILOVER,
-                  StagedFault.SOURCE_AND_REPLICA_CUT),
-              Replicated.REDIS,
-              EnumSet.of(StagedFault.SERVER_KILLED, StagedFault.NETWORK_CUT)));
-
+abstract class FailoverScenario {
+  private final Replicated defaultMode;
+  private final Set<StagedFault> defaultFaults;
   private final FaultFigures figures = new FaultFigures();
   private FaultStage stage;
   private boolean small;
 
-  /** All faults in turns, so that a run that is interrupted has figures of each. */
-  static Stream<Arguments> rounds() {
-    String engine = System.getProperty("upm.failover.engine", "");
-    String names = System.getProperty("upm.failover.faults", "");
-    Set<Replicated> engines =
-        engine.isEmpty() ? EnumSet.allOf(Replicated.class) : Set.of(Replicated.valueOf(engine));
-    return engines.stream().flatMap(one -> rounds(one, chosen(one, names)));
+  /** The arguments apply unless the benchmark chooses another mode or other faults. */
+  FailoverScenario(Replicated defaultMode, Set<StagedFault> defaultFaults) {
+    this.defaultMode = defaultMode;
+    this.defaultFaults = defaultFaults;
   }
 
-  private static Stream<Arguments> rounds(Replicated engine, Set<StagedFault> chosen) {
+  /** All faults in turns, so that a run that is interrupted has figures of each. */
+  Stream<Arguments> rounds() {
+    Replicated mode =
+        Replicated.valueOf(System.getProperty("upm.failover.engine", defaultMode.name()));
+    assertThat(mode.container())
+        .as("the engine of upm.failover.engine=%s in %s", mode, getClass().getSimpleName())
+        .isEqualTo(defaultMode.container());
+    return roundsOf(mode, chosen(System.getProperty("upm.failover.faults", "")));
+  }
+
+  private static Stream<Arguments> roundsOf(Replicated engine, Set<StagedFault> chosen) {
     return IntStream.rangeClosed(1, Integer.getInteger("upm.failover.rounds", 1))
         .boxed()
         .flatMap(round -> chosen.stream().map(fault -> Arguments.of(engine, fault, round)))
@@ -85,6 +79,7 @@ class FailoverIT {
       write();
     }
     System.out.printf("%s: write gap after %s %d ms%n", engine, fault, outcome.gap().toMillis());
+    outcome.assertDataSafe();
     assertThat(outcome.complaints()).isEmpty();
   }
 
@@ -110,9 +105,9 @@ class FailoverIT {
     return fault == StagedFault.DISK_FULL;
   }
 
-  private static Set<StagedFault> chosen(Replicated engine, String names) {
+  private Set<StagedFault> chosen(String names) {
     return switch (names) {
-      case "" -> USUAL.getOrDefault(engine, Set.of());
+      case "" -> defaultFaults;
       case "all" -> EnumSet.allOf(StagedFault.class);
       default -> {
         var chosen = EnumSet.noneOf(StagedFault.class);

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The plugins of this repository that are built outside of its build, packaged as their pages say,
  * and used with their real engines, leave nothing behind. That of MySQL has its own test.
  */
-class PluginReloadTest {
+@Tag("authors")
+class PluginReloadIT {
   private static final String UPM = "0.1.0";
   private static final String UNIT = "db-0";
   private static final String LOOPBACK = "127.0.0.1";

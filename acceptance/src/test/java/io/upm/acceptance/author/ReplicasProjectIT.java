@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -20,7 +21,8 @@ import picocli.CommandLine;
  * {@code examples/replicas-plugin}, which {@code docs/plugin-replicas.md} explains, is built
  * outside of this project, offline, and passes its tests and the TCK.
  */
-class ReplicasProjectTest {
+@Tag("authors")
+class ReplicasProjectIT {
   private static final Path EXAMPLE = Path.of("..", "examples", "replicas-plugin");
   private static final Pattern UPM_VERSION = Pattern.compile("<upm.version>(.+)</upm.version>");
 
