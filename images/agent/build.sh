@@ -7,6 +7,20 @@ AGENT_MAIN=io.upm.agent.AgentMain
 AGENT_MODULES=java.base,java.logging,jdk.httpserver,jdk.unsupported
 AGENT_MODULES+=,java.management,java.naming,java.security.jgss,java.security.sasl,java.sql
 
+# The training run loads one plugin, which covers the classes that loading any plugin needs. It is named here, because the run calls the
+# plugin without an engine, and not every plugin can be called that way.
+TRAINING_PLUGIN='upm-plugin-mysql'
+
+# Compiles the Go programs into Go's build cache.
+prepare_go() {
+  local folder
+  need go
+  for folder in "$REPO"/agent/{launcher,mover} "$IMAGES/agent/install"; do
+    note "compiling ${folder#"$REPO/"}"
+    (cd "$folder" && use_go_cache && go list -export . >/dev/null)
+  done
+}
+
 # build_agent [ARCHITECTURE]
 build_agent() {
   local agent=$REPO/agent taken=$SNAPSHOTS/agent architecture=${1:-amd64}
@@ -14,6 +28,7 @@ build_agent() {
   need_built "$agent/instance-manager/jvm.flags" "$agent/launcher/main.go"
   take_built "$agent/instance-manager/target" upm-agent.jar "$taken"
   cp "$agent/instance-manager/jvm.flags" "$taken/"
+  find "$taken/plugins" -type f ! -name "$TRAINING_PLUGIN-[0-9]*" -delete
   cp -r "$agent/launcher" "$taken/launcher"
   cp -r "$agent/mover" "$taken/mover"
   publish "$(name_for agent "$architecture")" "$(fingerprint "$IMAGES"/agent/{build.sh,Containerfile,install} \
@@ -27,7 +42,7 @@ make_agent() {
   version=$(project_version)
   runtime=$(jre "$AGENT_MODULES" "$architecture")
   mkdir -p "$work/context" "$app/opt/upm/bin"
-  cp -a "$runtime" "$work/context/jre"
+  cp -al "$runtime" "$work/context/jre"
   cp -r "$taken/lib" "$app/opt/upm/lib"
   GOARCH=$architecture go_program "$taken/launcher" "$app/opt/upm/bin/launcher"
   GOARCH=$architecture go_program "$taken/mover" "$app/opt/upm/bin/mover"
@@ -40,7 +55,7 @@ make_agent() {
 
 # train WORK TAKEN ARCHITECTURE: writes agent.args and, from a run at the final path on our oldest libc, agent.aot.
 train() {
-  local work=$1 taken=$2 root=$1/root upm=$1/context/app/opt/upm archive flags classpath try
+  local work=$1 taken=$2 root=$1/root upm=$1/context/app/opt/upm archive flags classpath
   flags=$(grep -v '^ *\(#\|$\)' "$taken/jvm.flags")
   classpath=$(cd "$upm" && printf '/opt/upm/%s\n' lib/*.jar | LC_ALL=C sort | paste -sd:)
   if [[ $3 != amd64 ]]; then
@@ -51,23 +66,15 @@ train() {
   archive=$(root_fs "$BOOKWORM")
   unpack "$archive" "$root"
   mkdir -p "$root/opt"
-  cp -a "$work/context/jre" "$root/opt/upm"
+  cp -al "$work/context/jre" "$root/opt/upm"
   cp -a "$upm/." "$root/opt/upm/"
 
   # A changed jar is not noticed by the cache (JDK-8377932), so both are only ever made and shipped together.
   printf '%s\n' "$flags" >"$root/tmp/flags"
   printf '%s\n' "$flags" "-cp $classpath" "$AGENT_MAIN" >"$upm/agent.args"
-  # On a busy machine it may run out of time.
-  for try in 1 2 3; do
-    if run_training "$work" "$taken" "$classpath"; then
-      install -m 644 "$root/tmp/agent.aot" "$upm/agent.aot"
-      sed -i "s|^-cp |-XX:AOTCache=/opt/upm/agent.aot\n&|" "$upm/agent.args"
-      break
-    fi
-    tail -n 20 "$work/train.log" >&2
-    note "agent: training run $try failed"
-  done
-  [[ -e $upm/agent.aot ]] || note "agent: NO AOT CACHE; the agent will start more slowly"
+  require_training agent "$work/train.log" run_training "$work" "$taken" "$classpath"
+  install -m 644 "$root/tmp/agent.aot" "$upm/agent.aot"
+  sed -i "s|^-cp |-XX:AOTCache=/opt/upm/agent.aot\n&|" "$upm/agent.args"
   rm -rf --one-file-system "$root"
 }
 
@@ -75,7 +82,6 @@ run_training() {
   local work=$1 root=$1/root plugins=("$2"/plugins/*.zip)
   local java=(timeout --kill-after=10 600 setpriv --reuid 65532 --regid 65532 --clear-groups env MALLOC_ARENA_MAX=1 /opt/upm/bin/java @/tmp/flags)
   local main=(-cp "$3" "$AGENT_MAIN" --train)
-  # One is enough for the classes that loading any plugin takes; its own are only right for this very zip.
   if [[ -e ${plugins[0]} ]]; then
     cp "${plugins[0]}" "$root/tmp/plugin.zip"
     main+=(/tmp/plugin.zip)
@@ -83,6 +89,6 @@ run_training() {
   in_root --offline "$root" "${java[@]}" -XX:AOTCacheOutput=/tmp/agent.aot "${main[@]}" >"$work/train.log" 2>&1 &&
     [[ -s $root/tmp/agent.aot ]] &&
     # A cache that can't be used is an error in this mode only.
-    in_root --offline "$root" "${java[@]}" -XX:AOTCache=/tmp/agent.aot -XX:AOTMode=on "$LOG_MACHINE_CODE" "${main[@]}" >>"$work/train.log" 2>&1 &&
+    in_root --offline "$root" "${java[@]}" -XX:AOTCache=/tmp/agent.aot -XX:AOTMode=on "$LOG_MACHINE_CODE" --dry-run "${main[@]}" >>"$work/train.log" 2>&1 &&
     without_machine_code "$work/train.log"
 }

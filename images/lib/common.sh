@@ -32,6 +32,9 @@ fingerprint() {
   done | sha256sum | cut -c1-16
 }
 
+# sha256_of FILE: OpenSSL uses the processor's SHA instructions, which makes it several times faster than sha256sum on large files.
+sha256_of() { openssl dgst -sha256 -r "$1" | cut -c1-64; }
+
 # once TARGET FUNCTION ARG…: unless TARGET is there, has FUNCTION make WORK/out, which becomes TARGET in one rename.
 once() {
   local target=$1 function=$2

@@ -1,5 +1,8 @@
 # shellcheck shell=bash
 
+# shellcheck source=/dev/null
+. "$IMAGES/../hack/go.sh"
+
 JAVA_FEATURE=25
 # Every file we put into an image gets this time: Java's caches compare it, and archives stay the same.
 EPOCH=2026-01-01T00:00:00Z
@@ -34,7 +37,7 @@ jre_inputs() { if [[ $1 == arm64 ]]; then echo "$IMAGES/java-arm64"; else echo "
 
 make_jre() {
   local work=$1 home=$2 modules=$3
-  "$home/bin/jlink" --add-modules "$modules" --strip-debug --no-man-pages --no-header-files --output "$work/out" >&2
+  "$home/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --add-modules "$modules" --strip-debug --no-man-pages --no-header-files --output "$work/out" >&2
   # jlink's own index of the runtime; only tools that read another JDK need it.
   rm -f "$work/out/lib/jrt-fs.jar"
   forget_local_authorities "$home" "$work/out/lib/security/cacerts"
@@ -55,6 +58,19 @@ LOG_MACHINE_CODE=-Xlog:aot+codecache+init
 
 # without_machine_code LOG
 without_machine_code() { ! grep 'Loaded .* AOT code entries' "$1" >&2; }
+
+# require_training IMAGE LOG COMMAND…: fails the build unless the training run succeeds. An image without its AOT cache works, but starts
+# slower and needs more memory, which nobody would notice. The run gets a second try, as it can time out on a busy machine.
+require_training() {
+  local image=$1 log=$2 try
+  for try in 1 2; do
+    note "$image: training the AOT cache"
+    if "${@:3}"; then return; fi
+    tail -n 15 "$log" >&2
+    note "$image: training run $try failed"
+  done
+  die "The $image image was not built, because the training run for its AOT cache failed twice. The end of its log is above."
+}
 
 # project_version: of the parent POM, whose own version comes first in it.
 project_version() { grep -m1 -oP '<version>\K[^<]+' "$REPO/pom.xml"; }
@@ -79,10 +95,7 @@ take_built() {
   find "$dir" -type f -exec chmod 644 {} +
 }
 
-# go_program FOLDER FILE: for GOARCH. The caches are those of the tests in Go, which compile the same packages with the same flags.
-go_program() {
-  (cd "$1" && CGO_ENABLED=0 GOFLAGS='-buildvcs=false -modcacherw -trimpath' GOWORK=off \
-    GOCACHE=$UPM_CACHE/go-build GOMODCACHE=$UPM_CACHE/go-mod go build -ldflags='-s -w' -o "$2" .)
-}
+# go_program FOLDER FILE: builds the program for GOARCH.
+go_program() { (cd "$1" && use_go_cache && go build -ldflags='-s -w' -o "$2" .); }
 
 settle_times() { find "$@" -exec touch --no-dereference --date="$EPOCH" {} +; }

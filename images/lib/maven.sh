@@ -16,7 +16,7 @@ make_jars() {
   mkdir "$work/context"
   ln "$system" "$work/context/root.tar"
   pom_with "$@" >"$work/pom.xml"
-  mvn -q -B -f "$work/pom.xml" "$MAVEN_DEPENDENCY_PLUGIN:copy-dependencies" -DincludeScope=runtime \
+  MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC" mvn -q -B -f "$work/pom.xml" "$MAVEN_DEPENDENCY_PLUGIN:copy-dependencies" -DincludeScope=runtime \
     "-DoutputDirectory=$work/context/app$libraries" >&2
   image "$work" "$folder/Containerfile" "$reference"
 }
@@ -31,6 +31,21 @@ make_java_system() {
   mkdir -p "$root/usr/share/man/man1"
   install_packages "$root" "$BOOKWORM" openjdk-17-jre-headless
   pack "$root" "$work/out"
+}
+
+# download_artifact WORK GROUP:ARTIFACT:VERSION:TYPE:CLASSIFIER: into a repository of its own, WORK/m2, so that a large file doesn't stay in
+# the user's. It is declared as a dependency of Maven's smallest plugin, because the dependency plugin would first download 220 files.
+download_artifact() {
+  local work=$1 group artifact version type classifier
+  IFS=: read -r group artifact version type classifier <<<"$2"
+  cat >"$work/pom.xml" <<POM
+<project><modelVersion>4.0.0</modelVersion><groupId>image</groupId><artifactId>image</artifactId><version>1</version>
+<build><plugins><plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version><dependencies><dependency>
+<groupId>$group</groupId><artifactId>$artifact</artifactId><version>$version</version><type>$type</type><classifier>$classifier</classifier>
+</dependency></dependencies></plugin></plugins></build></project>
+POM
+  note "downloading $artifact $version"
+  (cd "$work" && MAVEN_OPTS="${MAVEN_OPTS:-} -XX:+UseSerialGC" mvn -B -q -Dmaven.repo.local="$work/m2" clean >&2)
 }
 
 # pom_with GROUP:ARTIFACT:VERSION…

@@ -17,7 +17,7 @@ make_mysql_80() {
   archive=$(root_fs "$BOOKWORM")
   unpack "$archive" "$root"
   install_packages "$root" "$BOOKWORM" libaio1 libncurses6 libnuma1 libtinfo6 libtirpc3 tzdata
-  cp -a "$server" "$root/usr/local/mysql"
+  cp -al "$server" "$root/usr/local/mysql"
   for name in "${MYSQL_PROGRAMS[@]}"; do
     ln -s "../local/mysql/bin/$name" "$root/usr/bin/$name"
   done
@@ -64,11 +64,9 @@ mysql_80_server() {
 make_mysql_80_server() {
   local work=$1 zip
   need mvn unzip strip readelf
-  # A repository of its own: 553 MB that no one needs twice.
-  (cd "$work" && mvn -B -q -Dmaven.repo.local="$work/m2" "$MAVEN_DEPENDENCY_PLUGIN:copy" \
-    -Dartifact="$MYSQL_80_ARTIFACT" -DoutputDirectory="$work/zip" >&2)
-  zip=$(echo "$work"/zip/*.zip)
-  echo "$MYSQL_80_SHA256  $zip" | sha256sum --check --quiet >&2
+  download_artifact "$work" "$MYSQL_80_ARTIFACT"
+  zip=$(find "$work/m2" -name '*.zip')
+  [[ $(sha256_of "$zip") == "$MYSQL_80_SHA256" ]] || die "$MYSQL_80_ARTIFACT doesn't have the SHA-256 digest that images/versions expects."
   unzip -q "$zip" -d "$work/out" 'LICENSE' 'share/*' 'lib/plugin/*' 'lib/private/*' "${MYSQL_PROGRAMS[@]/#/bin/}" \
     -x 'lib/plugin/debug/*' '*/libpluginmecab.so'
   drop_aliases "$work/out/lib/private"

@@ -18,7 +18,7 @@ make_postgresql() {
   mkdir "$work/context"
   ln "$system" "$work/context/root.tar"
   make_postgresql_programs "$work" "$series"
-  image "$work" "$IMAGES/postgresql/Containerfile" "upm.local/postgres:${POSTGRESQL_VERSIONS[$series]}" --build-arg "MAJOR=$series" --layers=false
+  image "$work" "$IMAGES/postgresql/Containerfile" "upm.local/postgres:${POSTGRESQL_VERSIONS[$series]}" --build-arg "MAJOR=$series"
 }
 
 make_postgresql_system() {

@@ -4,32 +4,55 @@ RUNTIME_MODULES=java.se,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.manage
 # What Java needs; no shell among it.
 RUNTIME_PACKAGES=(base-files libc6 libcrypt1 tzdata)
 
+# Creates the Java runtimes of both images, and the Debian system that their training runs on.
+prepare_java() {
+  root_fs "$BOOKWORM" >/dev/null
+  runtime_jre >/dev/null
+  jre "$AGENT_MODULES" >/dev/null
+}
+
+# runtime_jre: prints the folder of the Java runtime for amd64, with a shared archive of the JDK's classes that fits the entry point's flags.
+runtime_jre() {
+  local plain
+  plain=$(jre "$RUNTIME_MODULES")
+  once "$plain-cds" add_shared_archive "$plain"
+  echo "$plain-cds"
+}
+
+add_shared_archive() {
+  cp -al "$2" "$1/out"
+  "$1/out/bin/java" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xshare:dump >"$1/cds.log"
+}
+
 # build_runtime [ARCHITECTURE]
 build_runtime() {
-  local taken=$SNAPSHOTS/runtime architecture=${1:-amd64}
+  local taken=$SNAPSHOTS/runtime architecture=${1:-amd64} digest
   rm -rf "$taken"
   take_built "$REPO/upm-runtime/target" upm-runtime.jar "$taken"
   [[ -n $(ls "$taken/plugins") ]] || note "runtime: no plugin is built, so none is in the image"
   # What a training run is given to do.
   mkdir -p "$taken/work"
   cp "$REPO"/crds/*.yaml "$REPO/examples/demo.yaml" "$IMAGES/runtime/jvm.flags" "$taken/work/"
-  publish "$(name_for runtime "$architecture")" "$(fingerprint "$IMAGES"/runtime/{build.sh,Containerfile} \
-    "$IMAGES"/lib/{chroot,image,java,rootfs}.sh "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")" \
-    make_runtime "$taken" "$architecture"
+  digest=$(fingerprint "$IMAGES"/runtime/{build.sh,Containerfile} "$IMAGES"/lib/{chroot,image,java,rootfs}.sh \
+    "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")
+  if [[ -n $UNTRAINED && $architecture == amd64 && ! -e $UPM_CACHE/images/runtime-$digest.tar ]]; then
+    publish runtime-untrained "$digest" make_runtime "$taken" "$architecture" runtime_arguments
+  else
+    publish "$(name_for runtime "$architecture")" "$digest" make_runtime "$taken" "$architecture" train_runtime
+  fi
 }
 
+# make_runtime WORK TAKEN ARCHITECTURE FUNCTION: on amd64, FUNCTION writes Java's arguments, with or without an AOT cache.
 make_runtime() {
   local work=$1 taken=$2 architecture=$3 runtime
-  runtime=$(jre "$RUNTIME_MODULES" "$architecture")
+  if [[ $architecture == amd64 ]]; then runtime=$(runtime_jre); else runtime=$(jre "$RUNTIME_MODULES" "$architecture"); fi
   mkdir -p "$work/context/app/opt/upm"
   cp -r "$taken/lib" "$taken/plugins" "$work/context/app/opt/upm/"
-  cp -a "$runtime" "$work/context/jre"
+  cp -al "$runtime" "$work/context/jre"
   if [[ $architecture == amd64 ]]; then
-    # The shared archive of the JDK's own classes that fits the flags of the entry point.
-    "$work/context/jre/bin/java" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xshare:dump >"$work/cds.log"
     settle_times "$work/context"
     runtime_root "$work"
-    train_runtime "$work" "$taken"
+    "$4" "$work" "$taken"
   else
     unpack_debian "$work/root" "$architecture" "$BOOKWORM" "${RUNTIME_PACKAGES[@]}"
     slim "$work/root"
@@ -92,30 +115,24 @@ runtime_arguments() {
 
 # train_runtime WORK TAKEN: also makes runtime.aot, by a run at the final path.
 train_runtime() {
-  local work=$1 taken=$2 root=$1/full upm=$1/context/app/opt/upm try
+  local work=$1 taken=$2 root=$1/full upm=$1/context/app/opt/upm
   runtime_arguments "$work" "$taken"
   mkdir -p "$root/opt"
-  cp -a "$work/context/jre" "$root/opt/java"
-  cp -a "$upm" "$root/opt/upm"
+  cp -al "$work/context/jre" "$root/opt/java"
+  cp -al "$upm" "$root/opt/upm"
   cp -r "$taken/work" "$root/tmp/work"
   cp "$work/flags" "$root/tmp/work/args"
-  # On a busy machine it may not end in time.
-  for try in 1 2 3; do
-    if run_runtime_training "$root" >"$work/train.log" 2>&1 && without_machine_code "$work/train.log"; then
-      install -m 644 "$root/tmp/runtime.aot" "$upm/runtime.aot"
-      sed -i '1i -XX:AOTCache=/opt/upm/runtime.aot' "$upm/runtime.args"
-      return
-    fi
-    note "runtime: training run $try failed"
-  done
-  tail -n 20 "$work/train.log" >&2
-  note "runtime: NO AOT CACHE; the runtime will start more slowly"
+  require_training runtime "$work/train.log" run_logged_runtime_training "$root" "$work/train.log"
+  install -m 644 "$root/tmp/runtime.aot" "$upm/runtime.aot"
+  sed -i '1i -XX:AOTCache=/opt/upm/runtime.aot' "$upm/runtime.args"
 }
+
+run_logged_runtime_training() { run_runtime_training "$1" >"$2" 2>&1 && without_machine_code "$2"; }
 
 run_runtime_training() {
   local root=$1 training trained
   training=(setpriv --reuid 65532 --regid 65532 --clear-groups env MALLOC_ARENA_MAX=1 UPM_PLUGIN_DIRECTORY=/opt/upm/plugins
-    /opt/java/bin/java -cp '/opt/upm/lib/*' io.upm.runtime.train.Training)
+    /opt/java/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -cp '/opt/upm/lib/*' io.upm.runtime.train.Training)
   # The memory that the chart gives it, of which its heap is a part.
   trained=(/opt/java/bin/java -XX:MaxRAM=512m @/tmp/work/args)
   # shellcheck disable=SC2046 # one word for each manifest

@@ -8,11 +8,12 @@ KUBERNETES_PROGRAMS=(kube-apiserver kube-controller-manager kube-scheduler kubel
 build_all() { alone build build_missing; }
 
 build_missing() {
+  if [[ ! -d $KUBERNETES_DIR ]]; then fetch_all_from_conda; fi
   build_one "$KUBERNETES_DIR" "${KUBERNETES_PROGRAMS[*]}" build_kubernetes
   build_one "$ETCD_DIR" etcd build_etcd
   build_one "$COREDNS_DIR" coredns build_coredns
   build_one "$HELM_DIR" helm build_helm
-  build_one "$OWN_DIR" "pause.tar probe.tar probe open-volumes" build_own
+  build_one "$OWN_DIR" "pause.tar open-volumes" build_own
 }
 
 # What only benchmarks need; nobody who brings up a cluster waits for it.
@@ -20,6 +21,7 @@ build_kwok_if_missing() { build_one "$KWOK_DIR" kwok build_kwok; }
 
 # What only tests need.
 build_registry_if_missing() { build_one "$REGISTRY_DIR" registry build_registry; }
+build_probe_if_missing() { build_one "$PROBE_DIR" "probe.tar probe" build_probe; }
 build_s3_if_missing() { build_one "$S3_DIR" versitygw build_s3; }
 
 # alone NAME COMMAND…
@@ -80,15 +82,30 @@ with_plugins() {
   go_command build -trimpath -ldflags="-s -w" -o "$file" .
 }
 
+# Reading conda-forge's index takes longer than the downloads, so a cold build fetches all packages at once. If that fails, from_conda tries
+# each on its own.
+fetch_all_from_conda() {
+  command -v micromamba >/dev/null || return 0
+  note "downloading Kubernetes, CoreDNS and Helm"
+  rm -rf "$BUILD_TMP/all-packaged"
+  MAMBA_ROOT_PREFIX=$BUILD_TMP/mamba micromamba create -y -q --no-deps -p "$BUILD_TMP/all-packaged" -c conda-forge --override-channels \
+    "kubernetes-"{server,node,client}"=${KUBERNETES_VERSION#v}" "coredns=${COREDNS_VERSION#v}" "kubernetes-helm=${HELM_VERSION#v}" &>/dev/null ||
+    rm -rf "$BUILD_TMP/all-packaged"
+}
+
 # from_conda OUT PACKAGE=VERSION… -- PROGRAM…: fails where micromamba or a package is missing.
 from_conda() {
   local out=$1 packages=() prefix=$BUILD_TMP/packaged
   shift
   while [[ $1 != -- ]]; do packages+=("$1"); shift; done
   shift
+  if [[ -x $BUILD_TMP/all-packaged/bin/$1 ]]; then
+    mv "${@/#/$BUILD_TMP/all-packaged/bin/}" "$out/"
+    return
+  fi
   command -v micromamba >/dev/null || return 1
   rm -rf "$prefix"
-  MAMBA_ROOT_PREFIX=$BUILD_TMP/mamba micromamba create -y -q -p "$prefix" -c conda-forge --override-channels "${packages[@]}" >packaged.log 2>&1 || return 1
+  MAMBA_ROOT_PREFIX=$BUILD_TMP/mamba micromamba create -y -q --no-deps -p "$prefix" -c conda-forge --override-channels "${packages[@]}" >packaged.log 2>&1 || return 1
   mv "${@/#/$prefix/bin/}" "$out/"
 }
 
@@ -149,18 +166,29 @@ build_kwok() { go_tools "$1" "-X sigs.k8s.io/kwok/pkg/consts.Version=$KWOK_VERSI
 
 build_registry() { from_debian "$1" bookworm "docker-registry=${REGISTRY_VERSION#v}*" docker-registry registry; }
 
-build_s3() { go_tools "$1" "" "github.com/versity/versitygw/cmd/versitygw@$S3_VERSION"; }
+# With the shared build cache, which has the standard library already. Only tests use this server, so it is compiled without optimisation.
+build_s3() (
+  local package=github.com/versity/versitygw/cmd/versitygw
+  use_go_cache
+  export GOMODCACHE=$BUILD_TMP/mod
+  go get -tool "$package@$S3_VERSION" 2>go-get.log || { cat go-get.log >&2; return 1; }
+  go build -gcflags='github.com/...=-dwarf=false -c=1 -N -l' -ldflags="-s -w" -o "$1/" "$package"
+)
 
 build_own() {
-  local program
-  for program in pause testimage volumes; do
-    go_command build -trimpath -ldflags="-s -w" -o "$program" "$HERE/$program/main.go"
-  done
+  own_program pause
+  own_program volumes
   scratch_image "$1/pause.tar" "$PAUSE_IMAGE" pause
-  scratch_image "$1/probe.tar" "$PROBE_IMAGE" testimage
-  mv testimage "$1/probe"
   mv volumes "$1/open-volumes"
 }
+
+build_probe() {
+  own_program testimage
+  scratch_image "$1/probe.tar" "$PROBE_IMAGE" testimage
+  mv testimage "$1/probe"
+}
+
+own_program() { (use_go_cache && go build -ldflags="-s -w" -o "$1" "$HERE/$1/main.go"); }
 
 # scratch_image ARCHIVE NAME PROGRAM: an image of one static program, in the format of "docker save"; neither a base image
 # nor an image builder is needed.

@@ -55,6 +55,7 @@ REGISTRY_DIR=$UPM_CACHE/bin/registry-$REGISTRY_VERSION
 S3_DIR=$UPM_CACHE/bin/versitygw-$S3_VERSION
 # By content of their sources.
 OWN_DIR=$UPM_CACHE/bin/own-$(cat "$HERE"/{pause,testimage,volumes}/main.go | cksum | cut -d' ' -f1)
+PROBE_DIR=$OWN_DIR-probe
 PKI=$UPM_STATE/pki
 KUBECONFIG_ADMIN=$UPM_STATE/kubeconfig
 PAUSE_IMAGE=upm.local/pause:1

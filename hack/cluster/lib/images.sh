@@ -17,7 +17,7 @@ load_image() {
   local archive=$1 sum node jobs=() job failed=0
   shift
   [[ -r $archive ]] || die "no such file: $archive"
-  sum=$(sha256sum "$archive" | cut -d' ' -f1)
+  sum=$(openssl dgst -sha256 -r "$archive" | cut -d' ' -f1)
   for node in "$@"; do
     import_image "$archive" "$sum" "$node" &
     jobs+=($!)

@@ -2,7 +2,7 @@
 # Debian packages, installed only where missing; no service of theirs is started or enabled.
 
 PACKAGES=(containerd runc containernetworking-plugins iptables conntrack ipset socat
-  buildah debootstrap iproute2 util-linux procps openssl curl ca-certificates)
+  buildah mmdebstrap iproute2 util-linux procps openssl curl ca-certificates)
 
 install_packages() {
   local missing=() package

@@ -10,6 +10,7 @@ smoke() {
     unset UPM_STATE UPM_OCTET
     UPM_CLUSTER=$SMOKE_CLUSTER exec "$HERE/cluster" smoke
   fi
+  alone build-probe build_probe_if_missing
   self down
   trap 'self down' EXIT
 
@@ -18,11 +19,11 @@ smoke() {
   check "two nodes come up, and up lets go of the caller's pipe" timeout 300 bash -c "'$HERE/cluster' up --nodes 2 2>&1 | cat >&2"
   check "a healthy cluster has nothing to do" said "nothing to do" self up
   check "the API server says its version" said "Server Version: $KUBERNETES_VERSION" kube version
-  check "an image is loaded" said "loaded $PROBE_IMAGE" self load-image "$OWN_DIR/probe.tar"
-  check "and not twice" said "is there" self load-image "$OWN_DIR/probe.tar"
+  check "an image is loaded" said "loaded $PROBE_IMAGE" self load-image "$PROBE_DIR/probe.tar"
+  check "and not twice" said "is there" self load-image "$PROBE_DIR/probe.tar"
   check "a third node joins, and has it" third_node
   check "an image is removed" said "n3: removed" self remove-image "$PROBE_IMAGE"
-  check "and can be loaded again" said "loaded $PROBE_IMAGE" self load-image "$OWN_DIR/probe.tar"
+  check "and can be loaded again" said "loaded $PROBE_IMAGE" self load-image "$PROBE_DIR/probe.tar"
   smoke_workload
   check "what goes to a Pod that is not there can't leave the host" unreachable "${POD_RANGE%.*.*}.227.1"
   check "a node has no way out of the machine" unreachable_from "$SMOKE_CLUSTER-n1" 198.51.100.1
@@ -144,7 +145,7 @@ spec:
 YAML
 }
 
-three_addresses_for_host() { [[ $("$OWN_DIR/probe" lookup peers.default.svc.cluster.local. "$SERVICE_DNS" | wc -w) == 3 ]]; }
+three_addresses_for_host() { [[ $("$PROBE_DIR/probe" lookup peers.default.svc.cluster.local. "$SERVICE_DNS" | wc -w) == 3 ]]; }
 
 three_addresses() { [[ $(probe peers-0 lookup peers | wc -w) == 3 ]]; }
 
