@@ -27,7 +27,7 @@ debian_packages() {
 # fingerprint_of PATH…: over the names and contents of all files there, without what is built.
 fingerprint_of() {
   (
-    cd "$REPO"
+    cd "$REPO" || exit
     find "$@" -type d \( -name target -o -name .git \) -prune -o -type f ! -name .jqwik-database -print0 |
       sort -z | xargs -0r sha256sum | sha256sum | cut -c1-32
   )
@@ -36,7 +36,7 @@ fingerprint_of() {
 # Over the names and contents of all that goes into the Java build.
 sources_fingerprint() {
   (
-    cd "$REPO"
+    cd "$REPO" || exit
     find . -type d \( -name target -o -name .git \) -prune -o -type f \
       \( -name pom.xml -o -path '*/src/*' -o -path './.mvn/*' -o -path './agent/*' \) -print0 |
       sort -z | xargs -0r sha256sum | sha256sum | cut -c1-32
@@ -57,8 +57,8 @@ do_java() {
   rm -f "$JAVA_STAMP"
   # shellcheck disable=SC2046 # one word each
   if [[ -n $(bring_modules $(modules | grep -vx acceptance)) ]]; then
-    # Tests are compiled when they are run.
-    maven -Dmaven.test.skip=true --projects '!acceptance' package
+    # Tests and linters are left to "./upm test".
+    maven -Dmaven.test.skip=true -Dupm.lint=false --projects '!acceptance' package
   fi
   collect_plugins
   mkdir -p "${JAVA_STAMP%/*}"
@@ -83,7 +83,10 @@ do_java_tests() {
   # shellcheck disable=SC2046 # one word each
   due=$(bring_modules $(modules))
   if [[ -n $due ]]; then
+    forget_classes <<<"$due"
+    # Error Prone's warnings can't fail the build, and looking for them is slow. "mvn verify" shows them.
     maven --threads 2 "-Dmaven.repo.local=$REPOSITORY" -Dupm.acceptance=true -DskipTests \
+      -Dupm.errorprone.options=-XepDisableAllWarnings \
       --projects "$(cut -d' ' -f1 <<<"$due" | paste -sd,)" install
     keep_modules <<<"$due"
     share_repository
@@ -104,6 +107,7 @@ lend_artifacts() {
   due=$(bring_modules $({ needed_modules upm-testkit; needed_modules plugins/kit; } | awk '!seen[$0]++'))
   if [[ -n $due ]]; then
     note "compiling what plugins are built with ..."
+    forget_classes <<<"$due"
     maven --quiet "-Dmaven.repo.local=$REPOSITORY" -DskipTests --projects "$(cut -d' ' -f1 <<<"$due" | paste -sd,)" install >&2
     keep_modules <<<"$due"
     share_repository
@@ -136,34 +140,35 @@ collect_plugins() {
 }
 
 do_packages() {
-  node packages
-  debian_packages "${BUILD_PACKAGES[@]}"
+  # shellcheck disable=SC2046 # one word each
+  debian_packages $(node_packages) "${BUILD_PACKAGES[@]}"
 }
+
+node_packages() { bash -c '. "$1"; echo "${PACKAGES[@]}"' bash "$REPO/hack/cluster/lib/packages.sh"; }
 
 do_programs() { node build; }
 
 # build_images NAME…: leaves the path of each archive in LOGS/NAME.archive.
 build_images() {
-  local name
+  local name arguments
   for name in "$@"; do
-    "$REPO/images/build" "$name" | tail -n 1 >"$LOGS/$name.archive"
+    arguments=("$name")
+    # A major upgrade runs the old version's programs from another folder. Debian's programs can do that, as the official image's can;
+    # conda-forge's can't.
+    if [[ $name == postgresql-debian ]]; then arguments=(--packages "postgresql-15,libnss-wrapper" --name postgres); fi
+    if [[ $name == runtime && -n ${SKIP_RUNTIME_TRAINING:-} ]]; then arguments+=(--untrained); fi
+    "$REPO/images/build" "${arguments[@]}" | tail -n 1 >"$LOGS/$name.archive"
     [[ -s $LOGS/$name.archive ]] || die "images/build $name printed no path"
   done
 }
 
 archive_of() { cat "$LOGS/$1.archive"; }
 
-do_engine() {
-  # shellcheck disable=SC2046 # one word for each image
-  build_images mysql-8.0 $(more_images)
-}
+# The images of the engines that this run starts on nodes.
+ENGINE_IMAGES=()
 
-# Other engines' images, where a sample needs one or it has been built: what runs on it must keep it.
-more_images() {
-  local name
-  for name in mysql-9.7 mysql-router redis-7.0 zookeeper-3.9 kafka-4 postgresql-17; do
-    if [[ $name == "$(sample_image)" ]] || compgen -G "$UPM_CACHE/images/$name-*.tar" >/dev/null; then echo "$name"; fi
-  done
-}
+do_engines() { build_images "${ENGINE_IMAGES[@]}"; }
 
-do_images() { build_images agent runtime; }
+do_go() { "$REPO/images/build" --prepare go; }
+
+do_jres() { "$REPO/images/build" --prepare java; }

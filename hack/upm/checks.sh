@@ -26,6 +26,14 @@ says() {
 
 not_says() { ! says "$@" >/dev/null; }
 
+# links_resolve FOLDER: whether every relative link in the pages of a release leads to a file.
+links_resolve() {
+  local page link
+  while IFS=: read -r page link; do
+    [[ -e ${page%/*}/$link ]] || { echo "$page: $link"; return 1; }
+  done < <(grep -roHP '\]\(\K[^)#:]+(?=[)#])' --include='*.md' "$1/docs" "$1/examples")
+}
+
 end_checks() {
   echo "$passed passed, $failed failed"
   ((failed == 0))

@@ -1,10 +1,20 @@
 # shellcheck shell=bash
 # UPM in the cluster.
 
-do_load() {
+load_images() {
   local name
-  # shellcheck disable=SC2046 # one word for each image
-  for name in agent runtime mysql-8.0 $(sample_image); do load_archive "$(archive_of "$name")"; done
+  for name; do load_archive "$(archive_of "$name")"; done
+}
+
+# Databases that an earlier run started must keep their image, or their Pods would be replaced. So an image that this run didn't build
+# still gets its override, from the archive that was used last.
+find_earlier_images() {
+  local name archive
+  for name in "${NODE_IMAGE[@]}" mysql-9.7; do
+    if [[ -s $LOGS/$name.archive ]]; then continue; fi
+    archive=$(find "$UPM_CACHE/images" -name "$name-????????????????.tar" -printf '%T@ %p\n' | sort -n | tail -n 1 | cut -d' ' -f2-)
+    if [[ -n $archive ]]; then echo "$archive" >"$LOGS/$name.archive"; fi
+  done
 }
 
 do_install() {
@@ -12,6 +22,7 @@ do_install() {
   kube apply --server-side --force-conflicts --field-manager=upm-up -f "$REPO/crds"
   make_system_namespace
   forget_interrupted_release
+  find_earlier_images
   write_values >"$LOGS/values.yaml"
   echo "> helm upgrade"
   helm upgrade --install "$RELEASE" "$REPO/charts/upm" --namespace "$SYSTEM" --skip-crds --values "$LOGS/values.yaml"
@@ -61,16 +72,28 @@ forget_interrupted_release() {
 }
 
 write_values() {
-  local runtime name
+  local runtime overrides
   runtime=$(archive_of runtime)
   # The archive's name holds a digest: another image means other Pods, though its reference stays.
   cat <<YAML
 image: {reference: "$(image_reference "$runtime")"}
-agentImage: {reference: "$(image_reference "$(archive_of agent)")"}
+agentImage: {reference: "${UPM_REGISTRY:-upm.local}/upm-agent:$(project_version)"}
 podAnnotations: {upm.syntropycloud.io/image-archive: "$(basename "$runtime" .tar)"}
-imageOverrides:
-  mysql:
 YAML
+  overrides=$(image_overrides)
+  if [[ -n $overrides ]]; then printf 'imageOverrides:\n%s\n' "$overrides"; fi
+  # A standby on the same node would be lost together with the leader.
+  if ((!FOREIGN)) && [[ $(node nodes | wc -l) == 1 ]]; then echo "replicas: 1"; fi
+  # Tests keep a node's processors busy, which are shared by what Pods request.
+  if [[ -n ${RUNTIME_CPU:-} ]]; then echo "resources: {requests: {cpu: $RUNTIME_CPU}}"; fi
+  if [[ -n ${RUNTIME_LEASE:-} ]]; then echo "leaseSeconds: $RUNTIME_LEASE"; fi
+  # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.
+  if ((!FOREIGN)); then printf 'plugins: {unencryptedRegistries: ["%s"]}\n' "$HOST_ADDRESS:5000"; fi
+}
+
+image_overrides() {
+  local name
+  if [[ -s $LOGS/mysql-8.0.archive || -s $LOGS/mysql-9.7.archive ]]; then echo "  mysql:"; fi
   for name in mysql-8.0 mysql-9.7; do
     if [[ -s $LOGS/$name.archive ]]; then override "$(image_reference "$(archive_of "$name")")"; fi
   done
@@ -103,11 +126,6 @@ YAML
     # What isn't loaded is asked for nowhere else.
     for name in 15 16 18; do override "upm.local/postgres:{version}" "$name"; done
   fi
-  # Tests keep a node's processors busy, which are shared by what Pods request.
-  if [[ -n ${RUNTIME_CPU:-} ]]; then echo "resources: {requests: {cpu: $RUNTIME_CPU}}"; fi
-  if [[ -n ${RUNTIME_LEASE:-} ]]; then echo "leaseSeconds: $RUNTIME_LEASE"; fi
-  # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.
-  if ((!FOREIGN)); then printf 'plugins: {unencryptedRegistries: ["%s"]}\n' "$HOST_ADDRESS:5000"; fi
 }
 
 # override REFERENCE [VERSION]: for that version, or for the one that is its tag.

@@ -10,6 +10,29 @@ project_version() { grep -m1 -oP '^  <version>\K[^<]+' "$REPO/pom.xml"; }
 
 artifact_of() { grep -m1 -oP '^  <artifactId>\K[^<]+' "$REPO/$1/pom.xml"; }
 
+# needed_modules FOLDER: it, those that its POM names, and theirs.
+needed_modules() {
+  local wanted=("$1") seen=" " folder artifact
+  while ((${#wanted[@]})); do
+    folder=${wanted[0]}
+    wanted=("${wanted[@]:1}")
+    if [[ $seen == *" $folder "* ]]; then continue; fi
+    seen+="$folder "
+    echo "$folder"
+    while read -r artifact; do wanted+=("$(folder_of "$artifact")"); done < <(
+      grep -oP '<groupId>io\.upm</groupId>\s*<artifactId>\K[^<]+' "$REPO/$folder/pom.xml" | grep -vx upm-parent
+    )
+  done
+}
+
+# folder_of ARTIFACT
+folder_of() {
+  local file
+  file=$(grep -lx "  <artifactId>$1</artifactId>" "$REPO"/*/pom.xml "$REPO"/*/*/pom.xml)
+  file=${file#"$REPO/"}
+  echo "${file%/pom.xml}"
+}
+
 # built_name FOLDER: names a module by its sources, those of all modules that it uses, and Java.
 built_name() {
   local paths
@@ -38,6 +61,12 @@ bring_module() {
   rm -rf "$target" "$installed"
   mkdir -p "${installed%/*}"
   cp -a --reflink=auto "$from/target" "$target" && cp -a --reflink=auto "$from/installed" "$installed"
+}
+
+# forget_classes: of the modules that bring_modules printed. Maven would keep the classes that "./upm up" compiled without linters.
+forget_classes() {
+  local folder _
+  while read -r folder _; do rm -rf "$REPO/$folder"/target/{classes,test-classes,maven-status}; done
 }
 
 # keep_modules: those that bring_modules printed, once they are built.

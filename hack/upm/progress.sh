@@ -73,7 +73,10 @@ open_ticks() {
 # has taken its beginning out of the pipe, so what it got is kept for the next.
 next_tick() {
   local part code=0
+  AWAITS_TICK=1
   IFS= read -r -t "$1" -u "$TICKS" part || code=$?
+  AWAITS_TICK=
+  if [[ -n ${INTERRUPTED:-} ]]; then interrupted; fi
   TICK+=$part
   return "$code"
 }

@@ -25,8 +25,8 @@ run_release() {
   find_tools
   begin_release
   declare_build do_java_tests
-  if with_arm64; then step arm64 "UPM's images for arm64" "packages java" images; fi
-  step release "the folder" "programs images $(if with_arm64; then echo arm64; fi)"
+  if with_arm64; then step arm64 "UPM's images for arm64" "packages java" "agent runtime"; fi
+  step release "the folder" "programs agent runtime $(if with_arm64; then echo arm64; fi)"
   only_steps release
   run_steps "$(new_logs release)"
   [[ -z $STEP_FAILED ]] || die "release: not finished; run it again to go on from there"
@@ -174,8 +174,7 @@ release_tests() {
   code=$?
   set -e
   if ((code)); then
-    echo "FAILED: no release was made"
-    count 0 1
+    count_failure release "no release was made, see $LOGS/test_release.log"
   else
     checks "$REPO/hack/upm/check-release" "$OUT"
   fi

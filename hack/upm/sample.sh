@@ -18,13 +18,17 @@ samples() {
 # sample_says KEY: the first value of that key in its UnitSet.
 sample_says() { sed -n "/^kind: UnitSet/,\$s/^  *$1: *\"\{0,1\}\([^\"]*\)\"\{0,1\}\$/\1/p" "$SAMPLE" | head -n 1; }
 
-# Which image of images/build its engine runs on; MySQL's is there anyway.
-sample_image() {
-  if [[ $SAMPLE == /* && $(sample_says type) == redis ]]; then echo redis-7.0; fi
-  if [[ $SAMPLE == /* && $(sample_says type) == zookeeper ]]; then echo zookeeper-3.9; fi
-  if [[ $SAMPLE == /* && $(sample_says type) == kafka ]]; then echo kafka-4; fi
-  if [[ $SAMPLE == /* && $(sample_says type) == postgresql ]]; then echo postgresql-17; fi
-  if [[ $SAMPLE == */mysql-router.yaml ]]; then echo mysql-router; fi
+# The image that an engine runs on in samples and in tests on nodes, by the plugin's folder.
+declare -A NODE_IMAGE=([mysql]=mysql-8.0 [mysql-router]=mysql-router [redis]=redis-7.0 [zookeeper]=zookeeper-3.9 [kafka]=kafka-4
+  [postgresql]=postgresql-17)
+
+# Prints the images that the sample or the demo needs, on one line.
+sample_images() {
+  local type
+  if [[ $SAMPLE == none ]]; then return; fi
+  while read -r type; do echo "${NODE_IMAGE[$type]:-${NODE_IMAGE[${type%%-*}]}}"; done < <(
+    sed -n 's/^  type: *"\{0,1\}\([a-z-]*\).*/\1/p' "${SAMPLE:-$REPO/examples/demo.yaml}"
+  ) | sort -u | xargs
 }
 
 do_sample() {

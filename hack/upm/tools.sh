@@ -1,18 +1,57 @@
 # shellcheck shell=bash
-# What must be on the machine already: Java, Maven, Go. Found in the usual places; a sentence says what is missing.
+# The tools that must be on the machine already: Java, Maven, Go, and for some images micromamba. They are found in the usual places. All
+# that are missing are named at once, before anything is built, each with the command that installs it.
 
 NEEDED_JAVA=25
+NEEDED_MAVEN=3.8
 NEEDED_GO=1.26
 
-find_java() {
+JAVA_HOMES=(/usr/lib/jvm/* /opt/*jdk* /opt/*java* /usr/local/*jdk* "$HOME"/.sdkman/candidates/java/*)
+GO_BINS=(/usr/local/go/bin /usr/lib/go*/bin)
+
+# Debian 12 has no packages of these versions of Java and Go, and none of micromamba.
+declare -A INSTALL_COMMAND=(
+  [java]="curl -fsSL https://api.adoptium.net/v3/binary/latest/$NEEDED_JAVA/ga/linux/x64/jdk/hotspot/normal/eclipse | sudo tar -xz -C /opt"
+  [maven]="sudo apt-get install maven"
+  [go]="sudo mkdir -p /usr/lib/go-$NEEDED_GO && curl -fsSL https://go.dev/dl/go$NEEDED_GO.8.linux-amd64.tar.gz | sudo tar -xz --strip-components=1 -C /usr/lib/go-$NEEDED_GO"
+  [micromamba]="curl -fsSL https://micro.mamba.pm/api/micromamba/linux-64/latest | sudo tar -xj -C /usr/local bin/micromamba"
+  [git]="sudo apt-get install git"
+)
+
+# missing_tool NAME MESSAGE
+missing_tool() { MISSING_TOOLS+=$'\n'"  $2 To install it, run:"$'\n'"      ${INSTALL_COMMAND[$1]}"; }
+
+# require_tools CHECK…: runs the checks, and ends the script if any of them reports a missing tool.
+require_tools() {
+  local check
+  MISSING_TOOLS=
+  for check; do "$check"; done
+  [[ -z $MISSING_TOOLS ]] || die "Nothing was built, because this machine lacks a tool.$MISSING_TOOLS"
+}
+
+find_java() { require_tools locate_java; }
+
+# find_tools [CHECK…]: all that building UPM and the images in ENGINE_IMAGES needs, and what the further checks look for.
+find_tools() {
+  local checks=(locate_java locate_maven locate_go "$@")
+  command -v apt-get >/dev/null || die "This command needs Debian 12, and this machine has no apt-get. To install UPM in a cluster, see docs/install.md."
+  if [[ " ${ENGINE_IMAGES[*]}" =~ \ postgresql-[0-9] ]]; then checks+=(locate_micromamba); fi
+  require_tools "${checks[@]}"
+  if ! command -v micromamba >/dev/null && ! cluster_programs_there; then
+    note "micromamba isn't installed, so Kubernetes is compiled from source, which takes about 10 minutes. To use packages instead, run:"
+    note "    ${INSTALL_COMMAND[micromamba]}"
+  fi
+}
+
+locate_java() {
   local home
-  for home in "${JAVA_HOME:-}" /usr/lib/jvm/* /opt/*jdk* /opt/*java* /usr/local/*jdk* "$HOME"/.sdkman/candidates/java/*; do
+  for home in "${JAVA_HOME:-}" "${JAVA_HOMES[@]}"; do
     if java_is_new_enough "$home"; then
       export JAVA_HOME=$home
       return
     fi
   done
-  die "no Java $NEEDED_JAVA development kit: install one below /usr/lib/jvm, or set JAVA_HOME"
+  missing_tool java "JDK $NEEDED_JAVA was not found in JAVA_HOME, /usr/lib/jvm or /opt."
 }
 
 java_is_new_enough() {
@@ -22,14 +61,15 @@ java_is_new_enough() {
   ((${major:-0} >= NEEDED_JAVA))
 }
 
-find_maven() {
+# Maven's plugins check its version, so it isn't started here, which would take a second.
+locate_maven() {
   if [[ -n ${MAVEN_HOME:-} && -x $MAVEN_HOME/bin/mvn ]]; then PATH=$MAVEN_HOME/bin:$PATH; fi
-  command -v mvn >/dev/null || die "no Maven: install the package maven, or set MAVEN_HOME"
+  command -v mvn >/dev/null || missing_tool maven "Maven $NEEDED_MAVEN or newer was not found on the PATH or in MAVEN_HOME."
 }
 
-find_go() {
+locate_go() {
   local dir version
-  for dir in "$(dirname "$(command -v go || echo /usr/local/go/bin/go)")" /usr/local/go/bin /usr/lib/go*/bin; do
+  for dir in "$(dirname "$(command -v go || echo /nowhere/go)")" "${GO_BINS[@]}"; do
     [[ -x $dir/go ]] || continue
     version=$("$dir/go" env GOVERSION)
     if printf 'go%s\n%s\n' "$NEEDED_GO" "$version" | sort -V -C; then
@@ -37,15 +77,14 @@ find_go() {
       return
     fi
   done
-  die "no Go $NEEDED_GO or newer: install it below /usr/local/go, or put it on the PATH"
+  missing_tool go "Go $NEEDED_GO or newer was not found on the PATH, in /usr/local/go or in /usr/lib."
 }
 
-# All of them, before anything begins.
-find_tools() {
-  find_java
-  find_maven
-  find_go
+locate_micromamba() {
+  command -v micromamba >/dev/null || missing_tool micromamba "micromamba was not found on the PATH, and PostgreSQL's image is built with it."
 }
+
+locate_git() { command -v git >/dev/null || missing_tool git "git was not found on the PATH."; }
 
 need_root() {
   if ((EUID == 0)); then return; fi

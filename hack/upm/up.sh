@@ -9,52 +9,65 @@ run_up() {
       *) die "up: unknown option $1" ;;
     esac
   done
+  read -ra ENGINE_IMAGES <<<"$(sample_images)"
   find_tools
   NODES=$nodes
   cold=$(missing_builds)
-  declare_up
+  # Training the runtime's AOT cache takes eight times as long as it saves on a node that is only for trying UPM.
+  if ((!FOREIGN)); then SKIP_RUNTIME_TRAINING=1; fi
+  declare_up do_java
   if [[ $SAMPLE == none ]]; then
     :
   elif [[ -n $SAMPLE ]]; then
-    step sample "sample $(sample_says name)" install
+    step sample "sample $(sample_says name)" "$INSTALLED"
   else
-    step demo "$DEMO_TITLE" install
+    step demo "$DEMO_TITLE" "$INSTALLED"
   fi
   run_steps "$(new_logs up)"
   [[ -z $STEP_FAILED ]] || die "up: not finished; run it again to go on from there"
   case $SAMPLE in
     none) ;;
     "") show_demo ;;
-    *) show "$(sample_says name)" ;;
+    *) show_status sample ;;
   esac
   echo
   echo "up in $(duration "$SECONDS"), ${cold:-warm: nothing had to be built}"
 }
 
-# declare_build [COMMAND]: that builds UPM, if not "do_java".
+# declare_build [COMMAND]: COMMAND builds UPM, if not "do_java".
 declare_build() {
   step packages "Debian packages"
   step programs "Kubernetes programs" packages
   step java "UPM" "" "" "${1:-do_java}"
-  step engine "MySQL image" packages
-  step images "UPM's images" "packages java"
+  step go "the agent's Go programs"
+  step jres "Debian and Java for the images" packages
+  step engines "engine images" packages
+  step agent "the agent's image" "java go jres" "" build_images agent
+  step runtime "the runtime's image" "java jres" "" build_images runtime
 }
 
-# declare_up [STEP [COMMAND]]: STEP comes before the installation, COMMAND builds UPM.
+INSTALLED="install load_agent load_engines"
+
+# declare_up COMMAND: COMMAND builds UPM. Steps that start databases need those in INSTALLED.
 declare_up() {
-  declare_build "${2:-}"
-  if ((FOREIGN)); then
-    step load "images into the cluster" "programs engine images"
-  else
-    step node "Kubernetes node" programs
-    step load "images into the node" "node engine images"
+  local cluster=programs images="engines load_runtime"
+  declare_build "$1"
+  if ((!FOREIGN)); then
+    # An idle node takes a tenth of a processor, so it starts only shortly before the first image is ready.
+    step node "Kubernetes node" programs jres
+    cluster=node
   fi
-  if (($#)); then step "$1" "more engines into the node" "load engines"; fi
-  step install "UPM into the cluster" "${1:-load}"
+  step load_engines "engine images into the cluster" "$cluster engines" "" load_images "${ENGINE_IMAGES[@]}"
+  step load_agent "the agent's image into the cluster" "$cluster agent" "" load_images agent
+  step load_runtime "the runtime's image into the cluster" "$cluster runtime" "" load_images runtime
+  # Units that run already would ask for the new agent at once. A new node has none, so there the runtime can start earlier.
+  if ((FOREIGN)) || [[ -e $KUBECONFIG_ADMIN ]]; then images+=" load_agent"; fi
+  step install "UPM into the cluster" "$images"
 }
 
 run_build() {
   (($# == 0)) || die "build: unknown option $1"
+  read -ra ENGINE_IMAGES <<<"$(sample_images)"
   find_tools
   declare_build
   run_steps "$(new_logs build)"
@@ -84,15 +97,14 @@ new_logs() {
   echo "$logs"
 }
 
-# show SET
-show() {
+# show_status STEP: repeats the status that the step ended with.
+show_status() {
   echo
-  # A moment that isn't well is not the end of what was well before.
-  cli status "$1" --namespace "$DEMO_NAMESPACE" --wait 1m
+  sed -n '/^UnitSet /,$p' "$LOGS/$1.log"
 }
 
 show_demo() {
-  show "$DEMO"
+  show_status demo
   echo
   echo "To look in:"
   echo

@@ -1,0 +1,247 @@
+# shellcheck shell=bash
+# Runs the due targets of plan.sh: one step for each suite, after the steps that provide its servers, in lanes that share the processors.
+
+# The Maven goals of a suite's integration tests, by the ids of the executions in the POMs.
+declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integration-test@alone"
+  [alone]=failsafe:integration-test@alone [authors]=failsafe:integration-test@authors)
+
+# Suites run in two lanes, so that the processors are busy and nothing starves: tests that wait for processes time out on a machine that runs
+# everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
+# ones start after them.
+declare_tests() {
+  local engine short_suites
+  declare_up do_java_tests
+  # Even an idle cluster slows down the other steps, so it starts when the short suites are half done.
+  if ((!FOREIGN)); then STEP_LATER["node"]+=" java test_acceptance"; fi
+  step servers "registry and object store for tests" "programs go"
+  step containers "containers for integration tests" packages engines
+
+  LANE=
+  suite scripts packages "scripts"
+  suite pages "" "pages of a release"
+  suite chart programs "Helm chart"
+  suite images go "images' programs"
+  suite spi java "SPI"
+  suite host java "plugin host"
+  suite testkit java "test kit"
+  suite kit java "plugins' kit"
+  suite acceptance java "architecture and docs"
+  suite authors "java programs" "plugin authors' projects"
+  if has_only_quick agent; then suite agent "java servers" "agent"; fi
+  for engine in "${ENGINES[@]}"; do
+    if has_only_quick "$engine"; then suite "$engine" java "$engine plugin"; fi
+  done
+  short_suites=$LANE
+
+  LANE=
+  if has_only_quick runtime; then suite runtime "java programs" "runtime"; fi
+  LANE+=$short_suites
+  suite nodes "$INSTALLED servers" "on nodes, side by side"
+  local after_nodes=$LANE
+  suite alone "$INSTALLED servers" "on nodes, one at a time"
+  step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
+  suite demo demo "demo"
+  # These two create nodes of their own.
+  suite release "java programs agent runtime" "release"
+  suite cluster programs "cluster"
+  if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
+
+  LANE=$after_nodes
+  if ! has_only_quick agent; then suite agent "java servers" "agent"; fi
+  for engine in "${ENGINES[@]}"; do
+    if ! has_only_quick "$engine"; then suite "$engine" "java servers containers" "$engine plugin"; fi
+  done
+
+  step again "retry of tests that timed out" "" "$(printf 'test_%s ' "${SUITES[@]}")"
+}
+
+# has_only_quick SUITE: whether all its due targets are in the default tier.
+has_only_quick() {
+  local target
+  for target in $(due_in "$1"); do is_quick "$target" || return 1; done
+}
+
+# suite NAME "STEP…" TITLE: runs after all that are in LANE, and not just the last, which may have passed earlier and be left out.
+suite() {
+  step "test_$1" "tests: $3" "$2" "$LANE" run_suite "$1"
+  LANE+=" test_$1"
+}
+
+# Gives tests on nodes priority over what runs after this call. Not more than that: with a tenth of the processors, an agent doesn't start
+# within its tests' timeouts.
+lower_priority() { renice -n 5 "$BASHPID" >/dev/null; }
+
+run_suite() {
+  SUITE=$1
+  if [[ ! $SUITE =~ ^(nodes|alone|demo)$ ]]; then lower_priority; fi
+  case $SUITE in
+    scripts) debian_packages shellcheck; checks "$REPO/hack/upm/check" ;;
+    pages) checks "$REPO/hack/upm/check-pages" ;;
+    chart) checks "$REPO/charts/check" ;;
+    cluster) checks "$REPO/hack/cluster/cluster" smoke ;;
+    release) release_tests ;;
+    demo) checks "$REPO/hack/upm/check-demo" ;;
+    *)
+      # shellcheck disable=SC2086 # one word each
+      if due_in "$SUITE" | grep -x "$SUITE" >/dev/null; then go_tests ${GO_FOLDERS[$SUITE]:-}; fi
+      # shellcheck disable=SC2046 # one word each
+      if [[ $SUITE != images ]]; then module_tests "$LOGS/reports/$SUITE" $(due_in "$SUITE"); fi
+      ;;
+  esac
+  # shellcheck disable=SC2046 # one word each
+  conclude $(due_in "$SUITE")
+  # shellcheck disable=SC2046 # one word each
+  echo "= $(total_counts $(due_in "$SUITE"))"
+}
+
+# checks COMMAND…: runs a script whose last line is "N passed, N failed".
+checks() {
+  local output=$LOGS/$SUITE.checks
+  "$@" 2>&1 | tee "$output" || true
+  if [[ $(tail -n 1 "$output") =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
+    count "$SUITE" "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}"
+    grep '^FAILED' "$output" >>"$(outcome "$SUITE").failures" || true
+  else
+    count_failure "$SUITE" "${1##*/} ended without saying how many checks passed, see $output"
+  fi
+}
+
+# go_tests FOLDER…: with all checks of "go vet".
+go_tests() {
+  local folder events code short=false
+  if is_shortened "$SUITE"; then short=true; fi
+  for folder; do
+    events=$LOGS/go-${folder##*/}.json code=0
+    echo "> $folder"
+    (cd "$REPO/$folder" && use_go_cache && UPM_S3_SERVER=$S3_DIR/versitygw go test "-short=$short" -count=1 -vet=all -json ./...) >"$events" || code=$?
+    sed -n 's/.*"Output":"\(.*\)\\n"}$/\1/p' "$events"
+    read_go_events "$SUITE" "$events" "$code"
+  done
+}
+
+# module_tests REPORT-FOLDER TARGET…: as java_tests. The runtime's integration tests get control planes, which run only as long as these
+# tests do, because even idle ones slow down the other suites.
+module_tests() {
+  local reports=$1 CONTROL_PLANES=$CONTROL_PLANES
+  shift
+  if [[ $SUITE != runtime ]]; then
+    java_tests "$reports" "$@"
+    return
+  fi
+  if [[ $1 == runtime ]]; then
+    java_tests "$reports" runtime
+    shift
+  fi
+  (($#)) || return 0
+  if (($# <= 2)); then CONTROL_PLANES=1; fi
+  all_control_planes up --nodes 0
+  java_tests "$reports" "$@"
+  all_control_planes down
+}
+
+# java_tests REPORT-FOLDER TARGET…: of SUITE, in its module, which is built, with the other modules as they were installed.
+java_tests() {
+  local reports=$1 target goals=() classes='' code=0
+  shift
+  for target; do
+    if [[ $target == */* ]]; then classes+="${classes:+,}**/${target#*/}.java"; else goals+=(surefire:test); fi
+    if is_shortened "$target"; then goals+=(-Dupm.simulation.histories=300 -DexcludedGroups=mutants); fi
+  done
+  # shellcheck disable=SC2206 # one word each
+  if [[ -n $classes ]]; then goals+=(${IT_GOALS[$SUITE]:-failsafe:integration-test@default} "-Dupm.integration.tests=$classes"); fi
+  test_maven --projects "${JAVA_FOLDER[$SUITE]:-acceptance}" "-Dupm.reports=$reports" "-DtempDir=surefire-$SUITE" "${goals[@]}" 2>&1 |
+    tee "$LOGS/$SUITE.maven" || code=$?
+  # Maven leaves the colours of its last line without an end.
+  echo
+  for target; do
+    read_reports "$target" "$reports"
+    # Failsafe succeeds even if its JVM has crashed, which may have left a report with only the tests that had passed.
+    if ((code)) || { [[ $target == */* ]] && ! class_has_ended "$target"; }; then
+      count_failure "$target" "$target didn't run to its end, see $LOGS/test_$SUITE.log"
+    fi
+  done
+}
+
+test_maven() {
+  local long=() planes kubeconfig=$KUBECONFIG
+  if [[ $SUITE == runtime && $* == *failsafe* ]]; then
+    planes=$(all_control_planes kubeconfig 2>/dev/null | paste -sd :) || true
+    # An API server is enough for these tests, and no other test cuts off nodes there.
+    kubeconfig=${planes%%:*}
+  fi
+  if ((LONG)); then
+    long=(-Dupm.long=true -Dupm.simulation.histories=50000 -Dupm.faults.kills=200 -Dupm.walk.edits=500 -Dupm.fuzz.calls=9500 -Dupm.fuzz.connections=500
+      -Dupm.fuzz.zips=300 -Dupm.narrowing.pairs=60000 -Djqwik.tries.default=2000)
+  fi
+  use_go_cache
+  if [[ -e $LOGS/containers.env ]]; then
+    # shellcheck source=/dev/null
+    . "$LOGS/containers.env"
+  fi
+  export_image_version UPM_MYSQL_NEWEST mysql-9.7
+  export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
+  UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
+    maven "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
+    "-Dupm.control.planes=$CONTROL_PLANES" "${long[@]}" "$@"
+}
+
+# export_image_version VARIABLE IMAGE: if this run has that image.
+export_image_version() {
+  local reference
+  [[ -s $LOGS/$2.archive ]] || return 0
+  reference=$(image_reference "$(archive_of "$2")")
+  export "$1=${reference##*:}"
+}
+
+do_servers() {
+  lower_priority
+  "$REPO/hack/cluster/cluster" build registry
+  "$REPO/hack/cluster/cluster" build s3
+}
+
+do_containers() {
+  lower_priority
+  debian_packages "${TEST_PACKAGES[@]}"
+  "$REPO/images/podman-setup" up "${CONTAINER_IMAGES[@]}" >"$LOGS/containers.tmp"
+  mv "$LOGS/containers.tmp" "$LOGS/containers.env"
+}
+
+# More classes than this don't time out by chance.
+MAX_RETRIED_CLASSES=10
+
+# Runs each integration test that only timed out once more, alone. Unit tests, and tests that replay a seed, are never retried.
+do_again() {
+  local target again=()
+  for target in "${DUE[@]}"; do
+    if [[ $target == */* && ! $target =~ (KilledRuntime|RandomWalk)IT$ ]] && only_timed_out "$target"; then again+=("$target"); fi
+  done
+  if ((${#again[@]} > MAX_RETRIED_CLASSES)); then
+    echo "= ${#again[@]} classes timed out, which is too many to be chance, so none is retried"
+    return
+  fi
+  for target in "${again[@]}"; do retry "$target"; done
+  echo "= ${#again[@]} retried"
+}
+
+# retry TARGET: its second outcome replaces the first. If it passes, a line in UNSTEADY says how it had failed.
+retry() {
+  local target=$1 first_failure
+  SUITE=${target%/*}
+  echo "> ${target#*/}"
+  first_failure=$(sed -n '2s/^FAILED: *//p' "$(outcome "$target").failures")
+  rm -f "$(outcome "$target")".*
+  module_tests "$LOGS/reports-of-retries/$SUITE" "$target"
+  conclude "$target"
+  if has_passed "$target"; then echo "$(date +%F) ${target#*/}: $first_failure" | tee -a "$UNSTEADY" >>"$LOGS/unsteady"; fi
+}
+
+# Remembers the classes that had ended when their suite was stopped, so that the next run continues after them, and lost writes in any class.
+conclude_stopped_suites() {
+  local target
+  for target in "${DUE[@]}"; do
+    SUITE=${target%/*}
+    [[ $target == */* && ${STEP_STATE[test_$SUITE]:-} == stopped && ! -e $(outcome "$target").counts ]] || continue
+    read_reports "$target" "$LOGS/reports/$SUITE" >/dev/null
+    if class_has_ended "$target" || is_unsafe "$target"; then conclude "$target"; else rm -f "$(outcome "$target")".*; fi
+  done
+}
