@@ -151,7 +151,8 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
             return new ActionResult(
                 result.message() + ", as they have WAL that is not archived yet", result.values());
           }
-          if (wanted.epoch() != null && !Files.exists(former.resolve(StandbyStart.SIGNAL))) {
+          Path signal = former.resolve(layout.data().getFileName()).resolve(StandbyStart.SIGNAL);
+          if (wanted.epoch() != null && !Files.exists(signal)) {
             return new ActionResult(
                 result.message() + ", as it was promoted meanwhile", result.values());
           }

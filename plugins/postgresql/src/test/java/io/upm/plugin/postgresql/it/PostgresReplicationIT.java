@@ -210,6 +210,9 @@ class PostgresReplicationIT {
     loop.settle();
 
     assertThat(loop.journal()).contains("clone " + away.endpoint().name());
+    assertThat(loop.results().getLast().values())
+        .as("the previous data are deleted: %s", loop.results().getLast())
+        .doesNotContainKey("replaced");
     isWell("WAL gone");
   }
 
