@@ -98,6 +98,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   /** The fast shutdown: TERM would wait until the last client has left. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
+    new LogicalSenders(instance, context).terminateDuringShutdown();
     return new StopRequest(StopRequest.Signal.INT, budget);
   }
 
