@@ -96,8 +96,10 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
     try {
       PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
       Map<FigureQuery, List<Map<String, String>>> answers;
+      Map<String, String> found;
       try (var session = PostgresSession.open(login, PART)) {
         answers = FigureQuery.askAll(session);
+        found = new HashMap<>(ReplicationWarnings.find(instance, session));
       }
       List<String> databases =
           answers.getOrDefault(FigureQuery.DATABASES, List.of()).stream()
@@ -108,7 +110,8 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
               .sorted()
               .toList();
       bloat.keySet().retainAll(databases);
-      advice = Ailments.of(answers, bloat);
+      found.putAll(Ailments.of(answers, bloat));
+      advice = found;
       String database =
           databases.isEmpty() ? login.database() : databases.get(rounds++ % databases.size());
       try (var session = PostgresSession.open(login.in(database), PART)) {
