@@ -37,6 +37,7 @@ public final class FoundSettings {
         new TreeMap<>(
             forVolume(
                 instance.mode(), Files.getFileStore(instance.layout().data()).getTotalSpace()));
+    settings.putAll(QuorumFallback.settings(instance));
     boolean changed = false;
     Optional<CertificateFiles> files = CertificateFiles.of(instance);
     if (files.isPresent()) {
