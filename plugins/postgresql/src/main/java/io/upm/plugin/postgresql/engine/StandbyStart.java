@@ -64,6 +64,23 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
           + " < current_setting('wal_receiver_timeout')::interval * 0.75) IS NOT FALSE"
           + " OR status = 'streaming' AND current_setting('wal_receiver_timeout') = '0')";
 
+  /** Whether a standby's replay waits for a query to end. */
+  public static final String REPLAY_CONFLICT =
+      "EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'"
+          + " AND (wait_event_type IN ('Lock', 'BufferPin') OR starts_with(wait_event, 'RecoveryConflict')))";
+
+  /** Each column is a fact, unless it is empty. */
+  private static final String FACTS =
+      """
+      SELECT CASE WHEN standby AND current_setting('primary_conninfo') <> '' AND NOT %s THEN 'true' END AS deaf,
+        CASE WHEN standby AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver) AND %s THEN 'true' END AS blocked,
+        CASE WHEN NOT standby AND standing <> '' THEN format('synchronous_commit=%%s fsync=%%s standbys=%%s',
+          current_setting('synchronous_commit'), current_setting('fsync'), current_setting('synchronous_standby_names'))
+        END AS commits, standing
+      FROM (SELECT pg_is_in_recovery() AS standby, current_setting('%s', true) AS standing) server
+      """
+          .formatted(HEARS, REPLAY_CONFLICT, STANDING);
+
   /** All that is in the history file of a timeline that a promotion is to leave out. */
   public static final String SKIPPED = "# skipped: another server may have had this timeline";
 
@@ -106,11 +123,14 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     return layout.rewinding();
   }
 
-  /** What has the topology look at once. */
+  /** A change of any of these has the topology check the servers at once. */
   static Map<String, String> facts(PostgresSession session) throws SQLException {
-    String deaf =
-        "SELECT pg_is_in_recovery() AND current_setting('primary_conninfo') <> '' AND NOT " + HEARS;
-    return session.value(deaf).equals("t") ? Map.of(DEAF, "true") : Map.of();
+    Map<String, String> row = session.row(FACTS).orElseThrow();
+    var facts = new HashMap<String, String>();
+    Map.of("deaf", DEAF, "blocked", "replayBlocked", "commits", "commits", "standing", "standing")
+        .forEach((column, fact) -> facts.put(fact, row.getOrDefault(column, "")));
+    facts.values().removeIf(String::isEmpty);
+    return facts;
   }
 
   /** What a server waits for whose data can't be started. */
@@ -296,7 +316,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * A copy receives from its donor until the topology tells it better. If it was made during a
    * transaction with many subtransactions, it lets nobody in before it has seen that one end.
    *
-   * @param donor connection string, without a name that commits wait for
+   * @param donor connection string
    */
   public static void copied(Path data, String donor) {
     mark(data, COPY, List.of("primary_conninfo = " + Quoted.setting(donor)));

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.live;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.OwnRoles;
 import io.upm.plugin.postgresql.client.Passfile;
+import io.upm.plugin.postgresql.client.PendingPasswords;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -33,6 +34,7 @@ public final class RolePasswords implements LiveAccounts {
   @Override
   public Optional<String> change(Instance instance, Accounts wanted, Accounts former) {
     List<String> statements = OwnRoles.statements(instance, wanted);
+    PendingPasswords.write(instance, wanted);
     try (PostgresSession session = open(instance, wanted)) {
       if (!session.inRecovery()) {
         // A standby that would confirm it may be waiting for just this password.

@@ -13,7 +13,9 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.metric.ReplicationWarnings;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ActionContext;
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +46,12 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
   static final Duration LONGEST = Duration.ofDays(7);
 
   private static final Duration ASKING = Duration.ofMinutes(1);
+
+  private static final String HAS_FREE_SLOT =
+      "SELECT count(*) < current_setting('max_replication_slots')::int FROM pg_replication_slots";
+  private static final String USABLE_SLOT =
+      "SELECT slot_name FROM pg_replication_slots WHERE slot_name = ? AND slot_type = 'physical'"
+          + " AND NOT active AND wal_status IS DISTINCT FROM 'lost'";
 
   private final InstantSource clock;
 
@@ -99,15 +108,18 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
   }
 
   @Override
-  public void precheck(Wanted wanted, ActionContext context) {
+  public void precheck(Wanted wanted, ActionContext given) {
+    ActionContext context = DonorLogin.withAcceptedPasswords(given, donor(wanted, given));
     long bytes = check(wanted, context);
     if (!Former.REWIND.word().equals(wanted.former())) {
       PostgresLayout.of(context.instance()).exchange().checkRoom(bytes);
+      copyOptions(wanted, context);
     }
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Wanted wanted, ActionContext given) {
+    ActionContext context = DonorLogin.withAcceptedPasswords(given, donor(wanted, given));
     PostgresLayout layout = PostgresLayout.of(context.instance());
     layout.exchange().finish();
     long bytes = check(wanted, context);
@@ -115,7 +127,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
     Passfile.write(context.instance(), context.accounts());
     if (Former.REWIND.word().equals(wanted.former()) && !Files.exists(StandbyStart.torn(layout))) {
       try {
-        return new Rewind(context, donor, clock).run();
+        return new Rewind(context, donor, upstream(wanted, context), clock).run();
       } catch (PluginException e) {
         String why = "it can't be rewound: " + e.getMessage();
         context.log(why);
@@ -128,7 +140,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
 
   private ActionResult replace(Wanted wanted, ActionContext context, long bytes) {
     PostgresLayout layout = PostgresLayout.of(context.instance());
-    PostgresLogin donor = donor(wanted, context);
+    List<String> options = copyOptions(wanted, context);
     ReadyWal ready = ReadyWal.of(context.instance());
     if (Files.exists(StandbyStart.torn(layout))) {
       FileWork.run("pg_wal can't be tidied", ready::forget);
@@ -137,7 +149,11 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
     ActionResult result =
         layout
             .exchange()
-            .replace(DataExchange.REPLACED, bytes, clock, (made, _) -> copy(context, donor, made));
+            .replace(
+                DataExchange.REPLACED,
+                bytes,
+                clock,
+                (made, _) -> copy(wanted, context, options, made));
     String aside = result.values().get("replaced");
     return FileWork.get(
         "the volume can't be tidied",
@@ -186,9 +202,68 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
       }
       return Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
     } catch (SQLException e) {
-      throw PluginException.retryable(
-          "%s can't be asked: %s".formatted(wanted.donor(), PostgresFailure.sentence(e)), e);
+      throw unanswered(wanted, e);
     }
+  }
+
+  private static PluginException unanswered(Wanted wanted, SQLException failure) {
+    return PluginException.retryable(
+        "%s can't be asked: %s".formatted(wanted.donor(), PostgresFailure.sentence(failure)),
+        failure);
+  }
+
+  /**
+   * The options that pg_basebackup needs for this donor. It takes a temporary replication slot if
+   * one is free, and otherwise the unit's own, or none.
+   *
+   * @throws PluginException of kind USER if a tablespace prevents the copy
+   */
+  private static List<String> copyOptions(Wanted wanted, ActionContext context) {
+    try (var session = PostgresSession.open(donor(wanted, context), ASKING)) {
+      for (Map<String, String> tablespace : session.rows(ReplicationWarnings.TABLESPACES)) {
+        checkTablespace(wanted, tablespace);
+      }
+      if (session.value(HAS_FREE_SLOT).equals("t")) {
+        return List.of();
+      }
+      String own = PostgresSteps.slot(context.instance().identity().unit());
+      return isOfSameSet(wanted) && !session.rows(USABLE_SLOT, own).isEmpty()
+          ? List.of("--slot=" + own)
+          : List.of("--no-slot");
+    } catch (SQLException e) {
+      throw unanswered(wanted, e);
+    }
+  }
+
+  /** pg_basebackup writes a tablespace to the donor's path, where the unit's present one is. */
+  private static void checkTablespace(Wanted wanted, Map<String, String> tablespace) {
+    String location = tablespace.getOrDefault("location", "");
+    String[] files = Path.of(location).toFile().list();
+    if (files != null && files.length > 0) {
+      throw PluginException.user(
+          ("%1$s has tablespace %2$s in %3$s, which is in use on this unit too, so it can't be copied."
+                  + " On the primary, move its tables to pg_default, then run DROP TABLESPACE %2$s")
+              .formatted(
+                  wanted.donor(),
+                  Quoted.identifier(tablespace.getOrDefault("name", "")),
+                  location));
+    }
+  }
+
+  /** Another set may have a unit of the same name, whose slot and name this one must not use. */
+  private static boolean isOfSameSet(Wanted wanted) {
+    return wanted.epoch() != null || wanted.host() == null;
+  }
+
+  /**
+   * The {@code primary_conninfo} of the copy. It acknowledges commits at once: one with many
+   * subtransactions that waits for it would otherwise keep it from ever accepting connections. A
+   * failover doesn't count on it before it has caught up.
+   */
+  private static String upstream(Wanted wanted, ActionContext context) {
+    String name = PostgresSteps.slot(context.instance().identity().unit());
+    return streaming(context, donor(wanted, context))
+        + (isOfSameSet(wanted) ? " application_name=" + name : "");
   }
 
   private static PostgresLogin donor(Wanted wanted, ActionContext context) {
@@ -229,25 +304,25 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
         + Rewind.BOUNDS;
   }
 
-  private static ActionResult copy(ActionContext context, PostgresLogin donor, Path made)
-      throws IOException {
+  private static ActionResult copy(
+      Wanted wanted, ActionContext context, List<String> options, Path made) throws IOException {
+    PostgresLogin donor = donor(wanted, context);
     PostgresPrograms programs = PostgresPrograms.of(context.instance());
-    programs.run(
-        context.processes(),
-        "pg_basebackup",
-        List.of(
-            "--dbname=" + streaming(context, donor),
-            "--pgdata=" + made,
-            "--checkpoint=fast",
-            "--no-password",
-            "--no-sync"),
-        "",
-        LONGEST);
+    var arguments =
+        new ArrayList<>(
+            List.of(
+                "--dbname=" + streaming(context, donor),
+                "--pgdata=" + made,
+                "--checkpoint=fast",
+                "--no-password",
+                "--no-sync"));
+    arguments.addAll(options);
+    programs.run(context.processes(), "pg_basebackup", arguments, "", LONGEST);
     programs.run(
         context.processes(), "pg_verifybackup", List.of("--quiet", made.toString()), "", LONGEST);
     Files.delete(made.resolve("backup_manifest"));
     if (PostgresEngine.replicates(context.instance().mode()) || StandbyStart.epoch(made) > 0) {
-      StandbyStart.copied(made, streaming(context, donor));
+      StandbyStart.copied(made, upstream(wanted, context));
     }
     return new ActionResult("it has the data of " + donor.host(), Map.of());
   }

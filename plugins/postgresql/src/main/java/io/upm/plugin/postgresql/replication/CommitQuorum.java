@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.replication;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.WriteQuorum;
+import io.upm.plugin.postgresql.live.QuorumFallback;
 import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Remember;
@@ -57,6 +58,16 @@ record CommitQuorum(Set<String> group, int needed) {
     return needed == 0 || names.isEmpty() ? "" : "ANY %d (%s)".formatted(needed, names);
   }
 
+  /** The standbys that don't stream, if commits wait for lack of them; otherwise none. */
+  List<String> blockedBy(Seen primary) {
+    Set<String> standbys = of(primary.name()).confirmers();
+    List<String> missing =
+        standbys.stream()
+            .filter(name -> !primary.state().commits().lags().containsKey(PostgresSteps.slot(name)))
+            .toList();
+    return standbys.size() - missing.size() < needed ? missing : List.of();
+  }
+
   /** Of a group, as far as it is still in the spec. */
   static CommitQuorum wanted(PostgresSight sight, Collection<String> names, String primary) {
     var group = new TreeSet<>(names);
@@ -108,7 +119,8 @@ record CommitQuorum(Set<String> group, int needed) {
     }
     List<String> slots = group.stream().map(PostgresSteps::slot).toList();
     boolean ours =
-        commits.awaited().equals(NOBODY) || slots.containsAll(NamesFact.split(set.group(2)));
+        List.of(NOBODY, QuorumFallback.VALUE).contains(commits.awaited())
+            || slots.containsAll(NamesFact.split(set.group(2)));
     return ours ? Math.min(needed, Integer.parseInt(set.group(1))) : 0;
   }
 

@@ -51,6 +51,28 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       " FROM pg_replication_slots s WHERE current_setting('sync_replication_slots', true) = 'on'"
           + " AND to_jsonb(s) @> '{\"failover\": true, \"synced\": false}'";
 
+  /**
+   * Replay may wait for a query without limit (max_standby_streaming_delay). The server doesn't say
+   * for which one, so all sessions in a transaction are terminated, except UPM's short ones.
+   */
+  private static final String TERMINATE_CONFLICTING =
+      """
+      SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+      WHERE backend_type = 'client backend' AND state IS DISTINCT FROM 'idle' AND pid <> pg_backend_pid()
+        AND (application_name <> '%s' OR xact_start < now() - interval '2 s') AND %s
+      """
+          .formatted(PostgresSession.APPLICATION, StandbyStart.REPLAY_CONFLICT);
+
+  private static final String REPLAY_CAUGHT_UP =
+      """
+      SELECT NOT %s AND EXISTS (SELECT FROM pg_stat_activity
+        WHERE backend_type = 'walreceiver' OR wait_event = 'RecoveryRetrieveRetryInterval')
+      """
+          .formatted(StandbyStart.REPLAY_CONFLICT);
+
+  /** Moments between two checks for conflicting queries. */
+  private static final int CONFLICT_CHECK = 10;
+
   private final PostgresReplicationSpec spec;
   private final long epoch;
 
@@ -103,7 +125,27 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           alter((session, _) -> set(session, Map.of(StandbyStart.STANDING, whole())));
       case PostgresSteps.CLOSE -> close();
       case PostgresSteps.SLOTS -> alter(this::keepSlots);
+      case PostgresSteps.UNBLOCK -> alter(this::unblockReplay);
       default -> throw noSuchStep();
+    }
+  }
+
+  private void unblockReplay(PostgresSession session, PostgresState state) throws SQLException {
+    if (state.is(Flow.WRITES)) {
+      throw changed(step.node() + " is a primary");
+    }
+    session.run("SELECT pg_wal_replay_resume() WHERE pg_is_wal_replay_paused()");
+    awaitReplay(session, SHORT_WAIT, REPLAY_CAUGHT_UP);
+  }
+
+  /** Waits for a condition that needs replay, and terminates the queries that block it. */
+  private static void awaitReplay(PostgresSession session, int moments, String condition)
+      throws SQLException {
+    for (int moment = 0; moment < moments; moment += CONFLICT_CHECK) {
+      session.run(TERMINATE_CONFLICTING);
+      if (await(session, CONFLICT_CHECK, condition)) {
+        return;
+      }
     }
   }
 
@@ -169,7 +211,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
             state.wal().timeline() + 1,
             Integer.parseInt(step.argument(PostgresSteps.TIMELINE)));
         session.run("SELECT pg_promote(false)");
-        await(session, LONG_WAIT, "SELECT NOT pg_is_in_recovery()");
+        awaitReplay(session, LONG_WAIT, "SELECT NOT pg_is_in_recovery()");
       }
     });
   }
@@ -181,6 +223,10 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           if (followers.contains(node.name())) {
             try (PostgresSession session = connect(node)) {
               follow(session, read(session), node.name(), step.node());
+              // It connects to the new primary only once it has replayed what it has.
+              if (!step.argument(PostgresSteps.AWAITED).isEmpty()) {
+                session.run(TERMINATE_CONFLICTING);
+              }
             }
           }
           return true;
@@ -231,10 +277,14 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     }
   }
 
+  /** Does nothing if all slots are in use: that must not prevent a promotion. */
   private static void createSlot(PostgresSession session, PostgresState state, String slot)
       throws SQLException {
     if (!state.slots().containsKey(slot)) {
-      session.run("SELECT pg_create_physical_replication_slot(?, true)", slot);
+      session.run(
+          "SELECT pg_create_physical_replication_slot(?, true)"
+              + " WHERE (SELECT count(*) FROM pg_replication_slots) < current_setting('max_replication_slots')::int",
+          slot);
     }
   }
 

@@ -27,10 +27,11 @@ record PostgresDecide(PostgresSight sight) {
   Decision decide() {
     return sight
         .twins(
-            PostgresSteps.IDENTITY,
-            "they were started at the same instant",
+            PostgresSteps.PROCESS,
+            "they have the same start time, process id and cluster_name",
             "correct host or port in the spec")
         .or(this::catchUp)
+        .or(this::noteHighestTimeline)
         .orElseGet(this::onceSound);
   }
 
@@ -76,9 +77,23 @@ record PostgresDecide(PostgresSight sight) {
                         sight.withDataOf(one), "%s is at %s".formatted(one.name(), one.wal()))));
   }
 
+  /** A promotion by hand takes a timeline, of which no server knows once that one is re-cloned. */
+  private Optional<Decision> noteHighestTimeline() {
+    return sight
+        .first(one -> sight.isKin(one) && one.wal().newest() > sight.highestTimeline())
+        .filter(_ -> sight.memory().intent().isEmpty())
+        .map(one ->
+            new Remember(
+                sight
+                    .memory()
+                    .with(PostgresSight.HIGHEST_TIMELINE, Integer.toString(one.wal().newest())),
+                "%s knows of timeline %d, which no promotion will take again"
+                    .formatted(one.name(), one.wal().newest())));
+  }
+
   private Decision firstPrimary() {
     if (!sight.unknown().isEmpty()) {
-      return sight.awaitFirstSight("bring it back, or set its isolated to true");
+      return new PostgresWaits(sight).firstContact();
     }
     Seen wished = sight.known(sight.wished()).orElseThrow();
     List<Seen> filled =
@@ -141,16 +156,20 @@ record PostgresDecide(PostgresSight sight) {
                     new Remember(
                         sight.memory().withEpoch(sight.memory().epoch() + 1),
                         "the promotion is void: %s takes writes".formatted(primary.name()))))
-        .or(() -> standbys.slots(primary))
         .or(standbys::step)
         .or(() -> CommitQuorum.review(sight, primary))
+        .or(standbys::unblockReplay)
+        .or(new SlowShutdown(sight)::noteEnd)
         .or(() -> sight.lagging().note(sight.memory()))
         .or(() -> switchover(primary).filter(next -> !(next instanceof WaitFor)))
+        .or(standbys::slots)
         .or(() -> new StandbyCalls(standbys).next())
         .or(() -> lower(primary))
+        .or(() -> standbys.awaitFreeSlot(primary))
         .or(standbys::awaitUser)
         .or(() -> switchover(primary))
-        .or(sight::awaitUnknown)
+        .or(() -> new PostgresWaits(sight).unreachableStandby(primary))
+        .or(standbys::awaitFreeSlotOnStandbys)
         .orElseGet(Nothing::new);
   }
 

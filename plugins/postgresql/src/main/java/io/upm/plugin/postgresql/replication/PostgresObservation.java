@@ -10,9 +10,11 @@ import java.util.Set;
  *
  * @param managed those with an agent
  * @param torn those whose rewind was interrupted, so that they can't start
+ * @param refusals the errors of those that answered with one
  */
 record PostgresObservation(
     Instant at,
     Map<String, Reading<PostgresState>> servers,
     Set<String> managed,
-    Set<String> torn) {}
+    Set<String> torn,
+    Map<String, LoginRefusal> refusals) {}

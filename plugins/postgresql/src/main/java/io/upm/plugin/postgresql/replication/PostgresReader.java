@@ -7,6 +7,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.metric.ReplicationWarnings;
 import io.upm.plugin.postgresql.replication.PostgresState.Flow;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -46,6 +48,19 @@ final class PostgresReader {
   private static final FirstPassword<SQLException> LOGIN =
       new FirstPassword<>(SQLException.class, PostgresFailure::isWrongPassword);
 
+  /** The server-wide synchronous_commit: this session may have one of its role or database. */
+  private static final String DURABILITY =
+      """
+      SELECT CASE WHEN NOT current_setting('fsync')::bool THEN 'fsync' WHEN lower(coalesce(
+          (SELECT split_part(one, '=', 2) FROM pg_db_role_setting, unnest(setconfig) one
+            WHERE setdatabase = 0 AND setrole = 0 AND starts_with(one, 'synchronous_commit=')),
+          (SELECT setting FROM pg_settings WHERE name = 'synchronous_commit' AND source !~ 'user|database|global'),
+          (SELECT setting FROM pg_file_settings WHERE lower(name) = 'synchronous_commit' AND error IS NULL
+            ORDER BY seqno DESC LIMIT 1),
+          'on')) NOT IN %s THEN 'synchronous_commit' END
+      """
+          .formatted(ReplicationWarnings.WAITS_FOR_FLUSH);
+
   /** Before the positions: those are final only if there was no receiver any more. */
   private static final String ROLE =
       """
@@ -58,10 +73,17 @@ final class PostgresReader {
         current_setting('primary_conninfo') AS upstream, pg_read_file('%s', 0, 99, true) AS restore,
         current_setting('recovery_min_apply_delay') AS delay,
         current_setting('synchronous_standby_names') AS awaited,
-        current_setting('synchronous_commit') IN ('on', 'remote_apply') AS durable
+        current_setting('cluster_name') || '/' || split_part(pg_read_file('postmaster.pid', 0, 99, true), chr(10), 1) AS process,
+        current_setting('max_replication_slots')::int - (SELECT count(*) FROM pg_replication_slots) AS free,
+        extract(epoch FROM greatest(pg_last_xact_replay_timestamp(), (pg_control_checkpoint()).checkpoint_time))::bigint AS replayed_at,
+        %s AS conflict
       """
           .formatted(
-              StandbyStart.HEARS, StandbyStart.EPOCH, StandbyStart.STANDING, DatabaseLife.NOTE);
+              StandbyStart.HEARS,
+              StandbyStart.EPOCH,
+              StandbyStart.STANDING,
+              DatabaseLife.NOTE,
+              StandbyStart.REPLAY_CONFLICT);
 
   private static final String OF_PRIMARY =
       "SELECT pg_current_wal_flush_lsn() AS replayed, NULL AS received, 'f' AS paused";
@@ -79,7 +101,9 @@ final class PostgresReader {
 
   private static final String SENDERS =
       """
-      SELECT application_name, flush_lsn, coalesce(extract(epoch FROM replay_lag), 0)::bigint AS lag
+      SELECT application_name, flush_lsn, coalesce(extract(epoch FROM replay_lag), 0)::bigint AS lag, replay_lsn,
+        state = 'catchup' OR coalesce(replay_lag, '1 s') >= '1 s' OR backend_start > now() - interval '5 s' AS unsettled,
+        extract(epoch FROM backend_start)::bigint AS connected, extract(epoch FROM now())::bigint AS seen
       FROM pg_stat_replication WHERE state IN ('catchup', 'streaming') AND flush_lsn IS NOT NULL
       """;
 
@@ -100,6 +124,7 @@ final class PostgresReader {
     Credential credential = nodes.credential(PostgresReplicationSpec.MANAGEMENT);
     boolean missed =
         nodes.all().stream().anyMatch(node -> node.fact(StandbyStart.DEAF).isPresent());
+    var refusals = new ConcurrentHashMap<String, LoginRefusal>();
     var readings =
         nodes.readAll(
             LIMIT,
@@ -113,6 +138,7 @@ final class PostgresReader {
                 }
                 return read(session, true);
               } catch (SQLException e) {
+                LoginRefusal.of(e).ifPresent(refusal -> refusals.put(node.name(), refusal));
                 throw PluginException.retryable(PostgresFailure.sentence(e), null);
               }
             });
@@ -120,7 +146,8 @@ final class PostgresReader {
         nodes.now(),
         readings,
         names(nodes, Node::managed),
-        names(nodes, node -> node.fact(StandbyStart.TORN).isPresent()));
+        names(nodes, node -> node.fact(StandbyStart.TORN).isPresent()),
+        Map.copyOf(refusals));
   }
 
   private static void checkSeries(PostgresSession session) throws SQLException {
@@ -181,33 +208,48 @@ final class PostgresReader {
                 "0".repeat(8) + text(row, "oldest"),
                 Long.parseLong(text(row, "bytes_per_wal_segment"))),
             Integer.parseInt(text(row, "newest"), 16));
+    return new PostgresState(
+        text(row, "life"),
+        text(row, "process"),
+        text(row, "system_identifier"),
+        text(row, "restore"),
+        Long.parseLong("0" + text(row, "epoch")),
+        text(row, "standing"),
+        wal,
+        intake(row),
+        commits(session, row, patient && !is(row, "standby") ? wal.end() : 0),
+        slots(session),
+        Integer.parseInt(text(row, "free")),
+        capacity(session));
+  }
+
+  private static PostgresState.Intake intake(Map<String, String> row) {
     String held =
         is(row, "paused")
             ? "its replay is paused"
             : text(row, "delay").equals("0")
                 ? ""
                 : "it has a recovery_min_apply_delay, and delayed standbys are not supported";
+    return new PostgresState.Intake(
+        flow(row),
+        text(row, "upstream"),
+        held,
+        is(row, "paused") || is(row, "conflict"),
+        Long.parseLong(text(row, "replayed_at")));
+  }
+
+  private static Map<String, PostgresState.Slot> slots(PostgresSession session)
+      throws SQLException {
     var slots = new HashMap<String, PostgresState.Slot>();
-    session
-        .rows(SLOTS)
-        .forEach(slot ->
-            slots.put(
-                text(slot, "slot_name"),
-                new PostgresState.Slot(
-                    WalTrail.position(text(slot, "restart_lsn")),
-                    is(slot, "active"),
-                    is(slot, "spoilt"))));
-    return new PostgresState(
-        text(row, "life"),
-        text(row, "system_identifier"),
-        text(row, "restore"),
-        Long.parseLong("0" + text(row, "epoch")),
-        text(row, "standing"),
-        wal,
-        new PostgresState.Intake(flow(row), text(row, "upstream"), held),
-        commits(session, row, patient && !is(row, "standby") ? wal.end() : 0),
-        slots,
-        capacity(session));
+    for (Map<String, String> slot : session.rows(SLOTS)) {
+      slots.put(
+          text(slot, "slot_name"),
+          new PostgresState.Slot(
+              WalTrail.position(text(slot, "restart_lsn")),
+              is(slot, "active"),
+              is(slot, "spoilt")));
+    }
+    return slots;
   }
 
   /** A receiver is started only once the WAL on disk is replayed, so then its position counts. */
@@ -227,10 +269,13 @@ final class PostgresReader {
       PostgresSession session, Map<String, String> row, long written) throws SQLException {
     var lags = new HashMap<String, Long>();
     var current = new HashSet<String>();
+    var backlogs = new HashMap<String, PostgresState.Backlog>();
     for (int look = 0;
-        look == 0 || (look < CATCH_UP_LOOKS && current.size() < lags.size());
+        look == 0
+            || (look < CATCH_UP_LOOKS && (current.size() < lags.size() || !backlogs.isEmpty()));
         look++) {
       session.pause(look == 0 ? Duration.ZERO : CATCH_UP_PAUSE);
+      backlogs.clear();
       for (Map<String, String> sender : session.rows(SENDERS)) {
         String name = text(sender, "application_name");
         if (name.startsWith("upm_")) {
@@ -238,10 +283,18 @@ final class PostgresReader {
           if (WalTrail.position(text(sender, "flush_lsn")) >= written) {
             current.add(name);
           }
+          if (is(sender, "unsettled") && WalTrail.position(text(sender, "replay_lsn")) < written) {
+            backlogs.put(
+                name,
+                new PostgresState.Backlog(
+                    Long.parseLong(text(sender, "connected")),
+                    Long.parseLong(text(sender, "seen"))));
+          }
         }
       }
     }
-    return new PostgresState.Commits(text(row, "awaited"), is(row, "durable"), lags, current);
+    String weakened = is(row, "standby") ? "" : session.value(DURABILITY);
+    return new PostgresState.Commits(text(row, "awaited"), weakened, lags, current, backlogs);
   }
 
   private static PostgresState.Capacity capacity(PostgresSession session) throws SQLException {

@@ -44,7 +44,7 @@ record PostgresReport(PostgresSight sight) {
               && !server.name().equals(sight.source());
       return told(
           server,
-          "there is no primary",
+          withoutPrimary(server),
           OptionalLong.empty(),
           reads ? Optional.of(Route.READONLY) : Optional.empty());
     }
@@ -67,6 +67,19 @@ record PostgresReport(PostgresSight sight) {
         lagging.names().contains(server.name()) ? Optional.empty() : Optional.of(Route.READONLY));
   }
 
+  private String withoutPrimary(Seen server) {
+    boolean promoting =
+        sight.memory().intent().filter(one -> one.notes().containsKey(Takeover.CHOSEN)).isPresent();
+    if (promoting && server.name().equals(sight.source()) && !server.isPrimary()) {
+      return "it is being promoted, and replays its remaining WAL first";
+    }
+    return sight
+        .refusal(sight.source())
+        .filter(refusal -> !refusal.isStartingOrStopping())
+        .map(_ -> "its primary %s is running, but UPM can't log in there".formatted(sight.source()))
+        .orElse("there is no primary");
+  }
+
   private String unsafe(Seen primary) {
     if (!sight.wantsPromise()) {
       return "";
@@ -76,7 +89,8 @@ record PostgresReport(PostgresSight sight) {
         CommitQuorum.wanted(
             sight, sight.members().stream().map(Participant::name).toList(), primary.name());
     if (!primary.state().commits().durable()) {
-      return "its synchronous_commit is neither on nor remote_apply, so nobody can take over by itself";
+      return "its %s is not on, so acknowledged commits can be lost, and there is no automatic failover"
+          .formatted(primary.state().commits().weakened());
     }
     if (sight.where(one -> sight.streams(one, primary)).size() < known.needed()) {
       return "its commits wait for standbys that are away";

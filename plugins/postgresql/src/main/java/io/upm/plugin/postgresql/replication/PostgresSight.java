@@ -25,6 +25,9 @@ final class PostgresSight
   /** Fact: the highest timeline that was given out. */
   static final String TIMELINE = "timeline";
 
+  /** Fact: the highest timeline that a server was seen with, if UPM didn't give it out. */
+  static final String HIGHEST_TIMELINE = "highestTimeline";
+
   /** A server that answered. */
   record Seen(PostgresReplicationSpec.Standby member, PostgresState state)
       implements Respondent<PostgresReplicationSpec.Standby, PostgresState> {
@@ -90,6 +93,21 @@ final class PostgresSight
     return memory().fact(TIMELINE).map(Integer::valueOf).orElse(0);
   }
 
+  /** No promotion may take this timeline or a lower one: the WAL archive may have them. */
+  int highestTimeline() {
+    return Math.max(timeline(), memory().fact(HIGHEST_TIMELINE).map(Integer::valueOf).orElse(0));
+  }
+
+  /** The error with which an unknown server answered; empty if it didn't answer at all. */
+  Optional<LoginRefusal> refusal(String server) {
+    return Optional.ofNullable(seen.refusals().get(server)).filter(_ -> known(server).isEmpty());
+  }
+
+  /** The end of an advice that refers to a server's log. */
+  String logOf(String server) {
+    return "read its log" + (seen.managed().contains(server) ? ": upm logs " + server : "");
+  }
+
   /** The remembered primary, if it takes writes, and with the data that it is remembered for. */
   Optional<Seen> serving() {
     return known(source())
@@ -144,7 +162,7 @@ final class PostgresSight
           .with(TIMELINE, Integer.toString(Math.max(timeline(), server.wal().timeline())));
     }
     return new CommitQuorum(Set.of(server.name()), 0)
-        .into(memory())
+        .into(memory().without(HIGHEST_TIMELINE))
         .with(
             Map.of(
                 SYSTEM,
@@ -164,7 +182,20 @@ final class PostgresSight
     return Lagging.of(spec.service().maxLagSeconds(), lags, memory());
   }
 
+  /**
+   * Seconds that a standby is behind. The primary measures from when it sent the WAL, which is too
+   * little for WAL from before the standby connected. The age of the last replayed commit counts
+   * then.
+   */
   static long lag(Seen server, Seen primary) {
-    return primary.state().commits().lags().getOrDefault(PostgresSteps.slot(server.name()), 0L);
+    String name = PostgresSteps.slot(server.name());
+    long measured = primary.state().commits().lags().getOrDefault(name, 0L);
+    PostgresState.Backlog backlog = primary.state().commits().backlogs().get(name);
+    long replayedAt = server.state().intake().replayedAt();
+    return backlog != null
+            && server.wal().replayed() < primary.wal().end()
+            && replayedAt < backlog.connectedAt()
+        ? Math.max(measured, backlog.seenAt() - replayedAt)
+        : measured;
   }
 }

@@ -20,6 +20,11 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   static final ServerIdentity<PostgresState> IDENTITY =
       new ServerIdentity<>("life", PostgresState::life, "it was restarted");
 
+  /** Equal only if two names of the spec lead to one server. */
+  static final ServerIdentity<PostgresState> PROCESS =
+      new ServerIdentity<>(
+          "process", state -> state.life() + "/" + state.process(), "it was restarted");
+
   static final String FENCE = "stop-receiving";
   static final String PROMOTE = "promote";
   static final String FOLLOW = "follow";
@@ -27,6 +32,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   static final String VOUCH = "count-as-witness";
   static final String CLOSE = "close";
   static final String SLOTS = "keep-slots";
+  static final String UNBLOCK = "unblock-replay";
 
   static final String EPOCH = "epoch";
   static final String NAMES = "names";
@@ -86,6 +92,11 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
 
   Decision vouch(Seen server) {
     return step(VOUCH, server, Map.of(), "it has caught up with the primary");
+  }
+
+  Decision unblock(Seen server) {
+    return step(
+        UNBLOCK, server, Map.of(), "writes wait for its replay, which a query or a pause blocks");
   }
 
   Decision close(Seen server) {

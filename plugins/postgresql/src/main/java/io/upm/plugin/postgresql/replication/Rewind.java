@@ -32,8 +32,10 @@ import java.util.stream.Stream;
  * Turns a stopped server's data back to where they left those of the primary. The WAL after that is
  * kept first. Until the data are consistent again a note beside them keeps the server from
  * starting.
+ *
+ * @param upstream the {@code primary_conninfo} with which it starts afterwards
  */
-record Rewind(ActionContext context, PostgresLogin primary, InstantSource clock) {
+record Rewind(ActionContext context, PostgresLogin primary, String upstream, InstantSource clock) {
 
   /** Of a connection string: a program ends when its server is lost. */
   static final String BOUNDS =
@@ -145,7 +147,7 @@ record Rewind(ActionContext context, PostgresLogin primary, InstantSource clock)
       throw PluginException.user(
           "pg_rewind found nothing to do: " + PostgresPrograms.lastWords(said));
     }
-    StandbyStart.copied(layout.data(), CloneStandby.streaming(context, primary));
+    StandbyStart.copied(layout.data(), upstream);
     // The data are consistent at a position that the primary may not have flushed yet.
     checkpoint();
     // Nobody could tell it whom to follow before that, as it would take no connections.

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.replication;
 
+import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
@@ -8,8 +9,10 @@ import io.upm.spi.topology.Memory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -20,7 +23,7 @@ import java.util.Optional;
  */
 final class StandbyCalls {
 
-  /** Fact: since when some standby has needed data. */
+  /** Prefix of the facts that say since when a standby has needed data. */
   static final String SINCE = "fillingSince";
 
   /** Longer than the runtime's pause between two looks at a set that isn't well. */
@@ -39,14 +42,11 @@ final class StandbyCalls {
   Optional<Decision> next() {
     Memory memory = sight.memory();
     List<Call> calls = refills();
-    boolean noted = memory.fact(SINCE).isPresent();
-    if (!calls.isEmpty() && !noted) {
+    Memory noted = noteWhoNeedsData(calls);
+    if (!noted.equals(memory)) {
       return Optional.of(
-          new Remember(memory.with(SINCE, sight.at().toString()), "a standby needs data"));
-    }
-    // One that is being filled doesn't answer.
-    if (calls.isEmpty() && noted && sight.unknown().isEmpty()) {
-      return Optional.of(new Remember(memory.without(SINCE), "all standbys have data"));
+          new Remember(
+              noted, calls.isEmpty() ? "a standby has got its data" : "a standby needs data"));
     }
     // One at a time: commits may be waiting for the others.
     care.standbys().flatMap(one -> restart(one).stream()).findFirst().ifPresent(calls::add);
@@ -56,31 +56,59 @@ final class StandbyCalls {
             calls.get(Math.floorMod(sight.at().getEpochSecond() / TURN_SECONDS, calls.size())));
   }
 
+  static String sinceFact(String server) {
+    return SINCE + "." + server;
+  }
+
+  /** A failed clone restarts the server, so its need is over only when it streams. */
+  private Memory noteWhoNeedsData(List<Call> refills) {
+    List<String> unsettled =
+        sight.members().stream()
+            .filter(Participant::belongs)
+            .map(Participant::name)
+            .filter(name -> sight.known(name).filter(this::isSettled).isEmpty())
+            .map(StandbyCalls::sinceFact)
+            .toList();
+    var facts = new HashMap<>(sight.memory().facts());
+    facts.keySet().removeIf(fact -> fact.startsWith(SINCE) && !unsettled.contains(fact));
+    refills.forEach(call -> facts.putIfAbsent(sinceFact(call.node()), sight.at().toString()));
+    return sight.memory().withFacts(facts);
+  }
+
+  private boolean isSettled(Seen server) {
+    return server.equals(primary)
+        || (care.flaw(server).isEmpty() && sight.streams(server, primary));
+  }
+
   private List<Call> refills() {
     var calls = new ArrayList<Call>();
     for (Seen server : care.standbys().toList()) {
       care.flaw(server)
           .filter(flaw -> care.isMended(server, flaw))
-          .map(flaw -> refill(server.name(), server, flaw.former, flaw.words))
+          .map(flaw -> refill(server.name(), dataHash(server), flaw.former, flaw.words))
           .ifPresent(calls::add);
     }
     sight.unknown().stream()
         .filter(sight.seen().torn()::contains)
-        .map(name -> refill(name, primary, CloneStandby.Former.KEEP, "its rewind was interrupted"))
+        .map(name -> refill(name, 0, CloneStandby.Former.KEEP, "its rewind was interrupted"))
         .forEach(calls::add);
     return calls;
   }
 
+  /** Changes with a new volume or a new copy, but not with a restart. */
+  private static int dataHash(Seen server) {
+    return Objects.hash(server.state().system(), server.wal().oldest());
+  }
+
   /**
-   * @param living its life is in the purpose, so that one that needs data again gets them again
+   * @param data is in the purpose, so that a server that loses its new data gets them again at once
    */
-  private Call refill(String server, Seen living, CloneStandby.Former former, String reason) {
-    Instant since = sight.memory().fact(SINCE).map(Instant::parse).orElse(sight.at());
+  private Call refill(String server, int data, CloneStandby.Former former, String reason) {
+    Instant since = sight.memory().fact(sinceFact(server)).map(Instant::parse).orElse(sight.at());
     long minutes = Math.max(0, Duration.between(since, sight.at()).toMinutes());
     int attempt = Long.SIZE - Long.numberOfLeadingZeros(minutes);
-    return sight
-        .steps()
-        .refill(server, living.state().life() + "-" + attempt, primary, former, reason);
+    String occasion = "%x-%x-%d".formatted(since.getEpochSecond(), data, attempt);
+    return sight.steps().refill(server, occasion, primary, former, reason);
   }
 
   private Optional<Call> restart(Seen server) {

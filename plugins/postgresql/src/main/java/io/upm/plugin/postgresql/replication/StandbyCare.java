@@ -59,11 +59,39 @@ record StandbyCare(PostgresSight sight, Seen primary) {
   String problem(Seen server) {
     return flaw(server)
         .map(flaw ->
-            flaw.words + (isMended(server, flaw) ? "; it gets the data of " + primary.name() : ""))
+            describe(server, flaw)
+                + (isMended(server, flaw) ? "; it gets the data of " + primary.name() : ""))
         .orElseGet(() ->
             !sight.streams(server, primary)
                 ? "it does not receive from " + primary.name()
                 : !server.isWhole() ? "it is catching up" : server.state().intake().held());
+  }
+
+  private String describe(Seen server, Flaw flaw) {
+    return flaw == Flaw.OUTLIVED && isRestoredByUser(server)
+        ? "it was restored from a backup"
+        : flaw.words;
+  }
+
+  private boolean isRestoredByUser(Seen server) {
+    String restore = server.state().restore();
+    return server.isStranger() && !restore.isEmpty() && !restore.equals(primary.state().restore());
+  }
+
+  /**
+   * A standby connects to the primary only when it has replayed what it has. While commits wait for
+   * that, they go before its queries.
+   */
+  Optional<Decision> unblockReplay() {
+    List<String> awaited = CommitQuorum.in(sight.memory()).blockedBy(primary);
+    PostgresState.Capacity needed = primary.state().capacity();
+    return standbys()
+        .filter(one -> awaited.contains(one.name()) && one.state().intake().stalled())
+        // One that has paused for its settings would shut down: StandbyCalls restarts it.
+        .filter(one -> !needed.exceeds(one.state().capacity(), needed.values().keySet()))
+        .filter(one -> flaw(one).isEmpty())
+        .findFirst()
+        .map(sight.steps()::unblock);
   }
 
   Optional<Decision> step() {
@@ -91,7 +119,7 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     }
     return !server.isWhole() && sight.isCurrent(server, primary)
         ? Optional.of(sight.steps().vouch(server))
-        : slots(server);
+        : Optional.empty();
   }
 
   /** On an earlier timeline it may yet pass the fork, by what it receives or hasn't replayed. */
@@ -114,19 +142,34 @@ record StandbyCare(PostgresSight sight, Seen primary) {
    * Each server has a slot for each other one, so that whoever takes over has their WAL. On a
    * standby nobody reads from them: they are moved up to those of the primary.
    */
-  Optional<Decision> slots(Seen server) {
+  Optional<Decision> slots() {
+    Stream<Seen> following =
+        standbys()
+            .filter(one ->
+                sight.follows(one) && flaw(one).filter(flaw -> flaw != Flaw.LEFT_BEHIND).isEmpty());
+    return Stream.concat(Stream.of(primary), following)
+        .flatMap(one -> slots(one).stream())
+        .findFirst();
+  }
+
+  private Optional<Decision> slots(Seen server) {
     Map<String, PostgresState.Slot> slots = server.state().slots();
     var kept = new TreeMap<String, Long>();
     var wanted = new HashSet<String>();
+    int free = server.state().freeSlots();
     for (Participant other : sight.members()) {
       String name = PostgresSteps.slot(other.name());
       if (other.belongs() && !other.name().equals(server.name())) {
         wanted.add(name);
         PostgresState.Slot slot = slots.get(name);
         long needed = server.isPrimary() ? 0 : needed(name, server);
-        if (slot == null
-            ? sight.known(other.name()).isPresent()
-            : !slot.spoilt() && !slot.active() && needed - slot.kept() > SLACK) {
+        if (slot == null && sight.known(other.name()).isPresent() && free > 0) {
+          free--;
+          kept.put(name, needed);
+        } else if (slot != null
+            && !slot.spoilt()
+            && !slot.active()
+            && needed - slot.kept() > SLACK) {
           kept.put(name, needed);
         }
       }
@@ -142,6 +185,23 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     return kept.isEmpty() && dropped.isEmpty()
         ? Optional.empty()
         : Optional.of(sight.steps().slots(server, kept, dropped));
+  }
+
+  /** A standby needs its slots only when it takes over. */
+  Optional<Decision> awaitFreeSlotOnStandbys() {
+    return standbys().flatMap(one -> awaitFreeSlot(one).stream()).findFirst();
+  }
+
+  /** Waits for the user if a server lacks the slot of another one, and has none free. */
+  Optional<Decision> awaitFreeSlot(Seen server) {
+    return sight.others(server).stream()
+        .filter(one -> one.belongs() && server.state().freeSlots() <= 0)
+        .filter(one -> !server.state().slots().containsKey(PostgresSteps.slot(one.name())))
+        .findFirst()
+        .map(one ->
+            sight.waitFor(
+                "%s has a free replication slot for %s".formatted(server.name(), one.name()),
+                "All its slots are in use. Drop an unused one with pg_drop_replication_slot, or raise max_replication_slots"));
   }
 
   private long needed(String slot, Seen server) {
@@ -177,10 +237,22 @@ record StandbyCare(PostgresSight sight, Seen primary) {
                         : "if this lasts, its log says why")
                 : sight.waitFor(
                     "%s has the data of %s; %s".formatted(one.name(), primary.name(), problem(one)),
-                    sight.isManaged(one)
-                        ? "upm rebuild %s replaces its data; upm promote --to %<s --accept-data-loss has them replace all others"
-                            .formatted(one.name())
-                        : "fill it with pg_basebackup or pg_rewind, and start it with standby.signal"));
+                    rebuildAdvice(one)));
+  }
+
+  /** Only data that the user has restored are offered in place of the primary's. */
+  private String rebuildAdvice(Seen server) {
+    if (!sight.isManaged(server)) {
+      return "fill it with pg_basebackup or pg_rewind, and start it with standby.signal";
+    }
+    String rebuild =
+        "upm rebuild %s --from %s. That makes it a standby, and keeps its present data on its volume"
+            .formatted(server.name(), primary.name());
+    return isRestoredByUser(server)
+        ? rebuild
+            + ". Only if its backup is to replace the present data of all units, run: upm promote --to %s --accept-data-loss"
+                .formatted(server.name())
+        : rebuild;
   }
 
   /** Whether its data are replaced unasked: only those that UPM gave it, for this very set. */

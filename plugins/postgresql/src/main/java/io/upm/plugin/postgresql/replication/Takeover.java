@@ -46,8 +46,8 @@ record Takeover(PostgresSight sight) {
   /** For a primary whose successor would have too few standbys to acknowledge anything. */
   private static final Duration LAST_RESORT = Duration.ofSeconds(10);
 
-  /** Agents tell only once a second that a standby misses its primary, and other hosts never. */
-  private static final Duration AGAIN = Duration.ofMillis(300);
+  /** Most switchovers have ended by then, and need no note of the primary's shutdown. */
+  private static final Duration USUAL_SWITCHOVER = Duration.ofSeconds(3);
 
   Decision decide() {
     Optional<Intent> intent = sight.memory().intent();
@@ -97,20 +97,19 @@ record Takeover(PostgresSight sight) {
     }
     Optional<Seen> hearer = sight.first(this::hearsSource);
     if (hearer.isEmpty() && isProven(witnesses(), sight.spec().failover().automatic())) {
-      return begin(FAILOVER, "", Map.of(), "neither UPM nor a standby hears " + source);
+      String reason =
+          new SlowShutdown(sight).isOverdue()
+              ? source + " refuses all clients, and its shutdown does not end"
+              : "neither UPM nor a standby hears " + source;
+      return begin(FAILOVER, "", Map.of(), reason);
     }
     // A former primary is no witness before it has been closed, and has started as a standby.
     return PostgresDecide.closeOthers(sight, source)
-        .or(() -> hearer.map(this::awaitSilence))
+        .or(() -> hearer.flatMap(_ -> new SlowShutdown(sight).noteStart()))
+        .or(() -> hearer.map(new PostgresWaits(sight)::primaryStillStreams))
         .or(this::resume)
-        .orElseGet(this::awaitProof);
-  }
-
-  private Decision awaitSilence(Seen hearer) {
-    return new WaitFor(
-        "UPM reaches %s; %s still hears it".formatted(sight.source(), hearer.name()),
-        sight.at().plus(AGAIN),
-        "see to the network and the password");
+        .orElseGet(
+            () -> new PostgresWaits(sight).noFailover(witnesses(), isProven(witnesses(), true)));
   }
 
   /** Those that stopped receiving in vain: the primary may be waiting for them. */
@@ -121,22 +120,6 @@ record Takeover(PostgresSight sight) {
                 && !sight.follows(one)
                 && one.wal().timeline() == sight.timeline())
         .map(one -> sight.steps().follow(one, sight.source()));
-  }
-
-  private Decision awaitProof() {
-    WriteQuorum quorum = CommitQuorum.in(sight.memory()).of(sight.source());
-    Set<String> unheard = quorum.unheard(witnesses().stream().map(Seen::name).toList());
-    boolean provable = quorum.needed() > 0;
-    String why =
-        !provable
-            ? "it may have commits that no standby has"
-            : isProven(witnesses(), true)
-                ? "spec.failover.automatic is false"
-                : "only %s may have its last commits".formatted(String.join(", ", unheard));
-    return sight.waitFor(
-        "%s is back with its data; %s".formatted(sight.source(), why),
-        "bring it back, or choose another one: upm promote --to UNIT"
-            + (isProven(witnesses(), true) ? "" : " --accept-data-loss"));
   }
 
   private Decision begin(String kind, String target, Map<String, String> notes, String reason) {
@@ -185,7 +168,13 @@ record Takeover(PostgresSight sight) {
     }
     boolean byQuorum = !intent.kind().equals(RESTART) && !isEarly(intent);
     if (!isProven(witnesses(), byQuorum)) {
-      return await(intent, "%s is back, or enough standbys have lost it".formatted(sight.source()));
+      return new SlowShutdown(sight)
+          .noteStart()
+          .filter(_ -> sight.any(this::hearsSource))
+          .filter(_ -> sight.at().isAfter(intent.began().plus(USUAL_SWITCHOVER)))
+          .orElseGet(() ->
+              await(
+                  intent, "%s is back, or enough standbys have lost it".formatted(sight.source())));
     }
     boolean complete =
         target.filter(one -> witnesses().contains(one) && !fenced.contains(one)).isEmpty();
@@ -194,10 +183,19 @@ record Takeover(PostgresSight sight) {
       return choose(best.get(), intent, sight.withDataOf(best.get()));
     }
     return fence()
+        .or(this::unblockReplay)
         .orElseGet(() ->
             await(
                 intent,
                 "the standbys have stopped receiving, and the one with the most is not fenced"));
+  }
+
+  /** Only a standby's replay stops its receiver, or finds the end of its WAL after a restart. */
+  private Optional<Decision> unblockReplay() {
+    return witnesses().stream()
+        .filter(one -> one.state().intake().stalled() && !one.state().rests())
+        .findFirst()
+        .map(sight.steps()::unblock);
   }
 
   /** Whether the former primary still has time: to send its last WAL, or to come back. */
@@ -255,6 +253,9 @@ record Takeover(PostgresSight sight) {
     int timeline = Integer.parseInt(memory.fact(PostgresSight.TIMELINE).orElseThrow());
     for (Seen one : sight.where(one -> one.state().system().equals(server.state().system()))) {
       timeline = Math.max(timeline, one.wal().newest());
+    }
+    if (sight.isKin(server) && !server.isPrimary()) {
+      timeline = Math.max(timeline, sight.highestTimeline());
     }
     var notes = new HashMap<>(intent.notes());
     notes.put(CHOSEN, server.state().life());
@@ -362,7 +363,9 @@ record Takeover(PostgresSight sight) {
   }
 
   private boolean hearsSource(Seen server) {
-    return sight.follows(server) && server.state().is(Flow.HEARS);
+    return sight.follows(server)
+        && server.state().is(Flow.HEARS)
+        && !new SlowShutdown(sight).isOverdue();
   }
 
   private boolean isFenced(Seen server) {

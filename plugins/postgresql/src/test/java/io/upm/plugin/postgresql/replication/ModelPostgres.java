@@ -32,12 +32,15 @@ final class ModelPostgres {
   int newest;
   long epoch;
   long oldest;
+  int mostSlots = 10;
 
   // Gone with its process.
   int life;
+  String startTime = "";
   int replayed;
   boolean primary;
   boolean received;
+  boolean stalled;
   Instant heard = Instant.EPOCH;
 
   /** Positions of the commits whose clients wait. */
@@ -142,23 +145,26 @@ final class ModelPostgres {
             oldest,
             Math.max(timeline, newest));
     return new PostgresState(
-        name + life,
+        startTime.isEmpty() ? name + life : startTime,
+        name,
         system,
         restore,
         epoch,
         standing,
         wal,
         new PostgresState.Intake(
-            primary ? Flow.WRITES : hears ? Flow.HEARS : resting, upstream, ""),
+            primary ? Flow.WRITES : hears ? Flow.HEARS : resting, upstream, "", stalled, 0),
         new PostgresState.Commits(
             awaited,
-            true,
+            "",
             flushed.keySet().stream().collect(Collectors.toMap(slot -> slot, _ -> 0L)),
             flushed.keySet().stream()
                 .filter(slot -> requireNonNull(flushed.get(slot)) >= log.size())
-                .collect(Collectors.toSet())),
+                .collect(Collectors.toSet()),
+            Map.of()),
         slots.stream()
             .collect(Collectors.toMap(slot -> slot, _ -> new PostgresState.Slot(0, false, false))),
+        mostSlots - slots.size(),
         new PostgresState.Capacity(Map.of(), Set.of()));
   }
 }

@@ -150,7 +150,7 @@ final class ModelPostgresSet
   @Override
   public PostgresObservation observation(Map<String, Reading<PostgresState>> readings) {
     return new PostgresObservation(
-        world.clock(World.RUNTIME), readings, servers.keySet(), Set.of());
+        world.clock(World.RUNTIME), readings, servers.keySet(), Set.of(), Map.of());
   }
 
   @Override
@@ -317,7 +317,7 @@ final class ModelPostgresSet
   /** Where two volumes were lost or unproven, he happens to choose well. */
   @Override
   public void help(Decision.WaitFor awaited) {
-    if (awaited.unblock().startsWith("bring it back, or choose")) {
+    if (awaited.predicate().contains("is back with its data")) {
       world.count("promoted by hand");
       promotion =
           servers.values().stream()

@@ -78,7 +78,9 @@ class PostgresDecideTest {
             "a",
             "acknowledgers",
             "a",
-            StandbyCalls.SINCE,
+            PostgresSight.HIGHEST_TIMELINE,
+            "9",
+            StandbyCalls.sinceFact("b"),
             Instant.EPOCH.toString());
     return decide(new Memory(3, Optional.of("a"), Optional.empty(), facts));
   }
@@ -91,7 +93,8 @@ class PostgresDecideTest {
             Map.of(
                 "a", Reading.of(primary.state(now), now), "b", Reading.of(other.state(now), now)),
             Set.of("a", "b"),
-            Set.of());
+            Set.of(),
+            Map.of());
     return new PostgresReplication().decide(spec(), seen, memory);
   }
 
@@ -177,10 +180,10 @@ class PostgresDecideTest {
   void keepsNoWalForAFencedStandbyAndHasItReceiveNone() {
     isolated = true;
     other.upstream = "host=a";
-    assertThat(((Perform) decide()).step().arguments()).containsEntry(PostgresSteps.DROP, "upm_b");
-
-    primary.slots.clear();
     assertThat(((Perform) decide()).step().kind()).isEqualTo(PostgresSteps.FENCE);
+
+    other.upstream = "";
+    assertThat(((Perform) decide()).step().arguments()).containsEntry(PostgresSteps.DROP, "upm_b");
   }
 
   @Test

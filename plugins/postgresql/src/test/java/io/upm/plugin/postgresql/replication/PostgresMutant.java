@@ -51,7 +51,8 @@ enum PostgresMutant {
             .value()
             .map(state -> Reading.of(misread(name, state, memory), reading.at()))
             .orElse(reading));
-    var observed = new PostgresObservation(seen.at(), readings, seen.managed(), seen.torn());
+    var observed =
+        new PostgresObservation(seen.at(), readings, seen.managed(), seen.torn(), seen.refusals());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);
@@ -109,6 +110,7 @@ enum PostgresMutant {
     boolean level = this == IGNORES_POSITIONS && electing;
     return new PostgresState(
         state.life(),
+        state.process(),
         state.system(),
         state.restore(),
         unfenced ? memory.epoch() : state.epoch(),
@@ -121,10 +123,12 @@ enum PostgresMutant {
             this == OVERLOOKS_THAT_WAL_IS_GONE ? 0 : wal.oldest(),
             wal.newest()),
         unfenced || early
-            ? new PostgresState.Intake(Flow.DRAINED, unfenced ? "" : state.intake().upstream(), "")
+            ? new PostgresState.Intake(
+                Flow.DRAINED, unfenced ? "" : state.intake().upstream(), "", false, 0)
             : state.intake(),
         state.commits(),
         state.slots(),
+        state.freeSlots(),
         state.capacity());
   }
 

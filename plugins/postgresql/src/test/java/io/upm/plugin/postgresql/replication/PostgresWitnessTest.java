@@ -83,7 +83,8 @@ class PostgresWitnessTest {
             "c",
             Reading.of(behind.state(NOW), NOW)),
         Set.of("a", "b", "c"),
-        Set.of());
+        Set.of(),
+        Map.of());
   }
 
   private PostgresObservation seen() {
@@ -169,7 +170,7 @@ class PostgresWitnessTest {
       for (ModelPostgres one : List.of(primary, ahead, behind)) {
         servers.put(one.name, Reading.of(one.state(at), at));
       }
-      var seen = new PostgresObservation(at, servers, servers.keySet(), Set.of());
+      var seen = new PostgresObservation(at, servers, servers.keySet(), Set.of(), Map.of());
       Decision decision = new PostgresReplication().decide(SPEC, seen, memory);
       if (decision instanceof Decision.Call call) {
         calls.computeIfAbsent(call.node(), _ -> new HashSet<>()).add(call.purpose());

@@ -1,0 +1,79 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.postgresql.client.PendingPasswords;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.Password;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Optional;
+
+/**
+ * Finds the passwords that a clone's donor accepts.
+ *
+ * <p>A unit keeps its old passwords until it has replayed their change, which one that needs a
+ * clone never does. So its {@link PendingPasswords} are used where the donor refuses the old ones.
+ */
+final class DonorLogin {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+
+  private DonorLogin() {}
+
+  /** The same context, whose accounts have the passwords that the donor accepts. */
+  static ActionContext withAcceptedPasswords(ActionContext context, PostgresLogin donor) {
+    var accepted = new HashMap<String, Password>();
+    PendingPasswords.read(context.instance())
+        .forEach((user, password) -> {
+          Password own = PostgresLogin.password(context.accounts(), user);
+          if (!own.reveal().equals(password.reveal())
+              && refuses(new PostgresLogin(donor.host(), donor.port(), user, own))) {
+            accepted.put(user, password);
+          }
+        });
+    Accounts accounts =
+        user -> Optional.ofNullable(accepted.get(user)).or(() -> context.accounts().password(user));
+    return new WithAccounts(context, accounts);
+  }
+
+  private static boolean refuses(PostgresLogin login) {
+    try {
+      PostgresSession.open(login, LIMIT).close();
+      return false;
+    } catch (SQLException e) {
+      return PostgresFailure.isWrongPassword(e);
+    }
+  }
+
+  private record WithAccounts(ActionContext context, Accounts accounts) implements ActionContext {
+    @Override
+    public Instance instance() {
+      return context.instance();
+    }
+
+    @Override
+    public ProcessRunner processes() {
+      return context.processes();
+    }
+
+    @Override
+    public void progress(Progress progress) {
+      context.progress(progress);
+    }
+
+    @Override
+    public void log(String line) {
+      context.log(line);
+    }
+
+    @Override
+    public boolean cancelled() {
+      return context.cancelled();
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * The error with which a server answered UPM. Such a server runs, and may be serving its clients.
+ *
+ * @param sqlState the error code, as in appendix A of PostgreSQL's manual
+ * @param message the server's own text
+ */
+record LoginRefusal(String sqlState, String message) {
+
+  /** Empty if the connection failed without an answer from the server. */
+  static Optional<LoginRefusal> of(SQLException failure) {
+    return Optional.ofNullable(failure.getSQLState())
+        .filter(_ -> PostgresFailure.isAnswer(failure))
+        .map(state -> new LoginRefusal(state, PostgresFailure.sentence(failure)));
+  }
+
+  boolean isStartingOrStopping() {
+    return sqlState.startsWith("57P");
+  }
+
+  /** What the user can do about this error. */
+  String advice(String server, PostgresSight sight) {
+    PostgresReplicationSpec.Users secret = sight.spec().secret();
+    String log = sight.logOf(server);
+    if (isStartingOrStopping()) {
+      return "%s is starting or shutting down. If this lasts, %s".formatted(server, log);
+    }
+    return switch (sqlState) {
+      case "28P01" ->
+          "%1$s is running, but role %2$s has another password there than key %2$s of Secret %3$s. Put the role's password into the Secret, or set it back with ALTER ROLE"
+              .formatted(server, secret.postgres(), secret.name());
+      case "53300" ->
+          "%s is running, but has no free connection. Close sessions, above all those of superusers, or raise max_connections"
+              .formatted(server);
+      default ->
+          "%s is running. Undo the change that causes this error; for details, %s"
+              .formatted(server, log);
+    };
+  }
+}

@@ -1,0 +1,371 @@
+package io.upm.plugin.postgresql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.metric.PostgresMetrics;
+import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.spi.Password;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.NodeReport;
+import io.upm.testkit.DataSafety;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+
+/** One set of three in mode rpl_sync, and what its users do. Each test leaves it healthy. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PostgresInUseIT {
+  private static final String WAITING_COMMITS =
+      "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+  private static final String REPLAY_WAITS =
+      "SELECT wait_event_type FROM pg_stat_activity WHERE backend_type = 'startup'";
+  private static final String LONG_QUERY = "BEGIN; SELECT count(*) FROM public.t";
+  private static final String CONFLICTING = "DO 'BEGIN LOCK t; PERFORM pg_current_xact_id(); END'";
+
+  private List<PostgresUnit> units = List.of();
+  private PostgresLoop loop;
+  private int rows;
+
+  @BeforeAll
+  void start() {
+    String image = PostgresUnit.IMAGES.all().getLast();
+    units =
+        IntStream.range(0, 3)
+            .parallel()
+            .mapToObj(one -> new PostgresUnit(image, PostgresEngine.SYNC, one, 0))
+            .toList();
+    loop = new PostgresLoop(units);
+    var parameters =
+        Map.of(
+            "wal_level", "logical", "max_standby_streaming_delay", "-1", "wal_keep_size", "64MB");
+    units.forEach(unit -> unit.parameters().putAll(parameters));
+    units.parallelStream().forEach(PostgresUnit::start);
+    loop.settle();
+    loop.primary().sql("CREATE TABLE t (id int)");
+  }
+
+  @AfterEach
+  void hasAllRows() {
+    loop.settle();
+    loop.primary().sql(insert());
+    for (PostgresUnit unit : units) {
+      DataSafety.verify(
+          "%s has exactly the acknowledged rows".formatted(unit.endpoint().name()),
+          () -> awaitValue(unit, "SELECT count(*) FROM t", "" + rows));
+    }
+    loop.journal().clear();
+  }
+
+  @AfterAll
+  void close() {
+    units.parallelStream().forEach(PostgresUnit::close);
+  }
+
+  private String insert() {
+    return "INSERT INTO t VALUES (%d)".formatted(++rows);
+  }
+
+  private static ConditionFactory patiently() {
+    return await().atMost(PostgresUnit.PATIENCE).pollInSameThread();
+  }
+
+  private static void awaitValue(PostgresUnit unit, String query, String value) {
+    patiently()
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(unit.value(query)).as(unit::log).isEqualTo(value));
+  }
+
+  private static CompletableFuture<Void> inBackground(PostgresUnit unit, String statement) {
+    return CompletableFuture.runAsync(() -> unit.sql(statement), Thread::startVirtualThread);
+  }
+
+  private CloneStandby.Wanted copyOfPrimary() {
+    var at = loop.primary().endpoint();
+    return new CloneStandby.Wanted(
+        at.name(), "true", at.host(), "" + at.port(), "delete", "" + loop.memory().epoch());
+  }
+
+  private String adviceOfPrimary(String topic) {
+    PostgresUnit primary = loop.primary();
+    Health ready = new Health(true, true, "primary", "", Map.of(), Map.of());
+    try (var metrics = new PostgresMetrics(primary.agent(), _ -> Map.of())) {
+      return patiently()
+          .until(
+              () -> metrics.advise(primary.instance(), ready).facts().get(Health.ADVICE + topic),
+              Objects::nonNull);
+    }
+  }
+
+  private void follow(String advice, String statement) {
+    loop.primary().sql(advice.substring(advice.lastIndexOf(statement)));
+  }
+
+  @Test
+  void commitsWaitAfterAResetOfAllSettings() {
+    PostgresUnit primary = loop.primary();
+    Map<String, String> facts = primary.probe().facts();
+    primary.sql("ALTER SYSTEM RESET ALL", "SELECT pg_reload_conf()");
+    awaitValue(primary, "SELECT coalesce(current_setting('upm.standing', true), '')", "");
+
+    var commit = inBackground(primary, insert());
+    patiently().until(() -> commit.isDone() || primary.value(WAITING_COMMITS).equals("1"));
+
+    DataSafety.verify("no commit is acknowledged alone", () -> assertThat(commit).isNotDone());
+    assertThat(primary.probe().facts()).as("the topology is notified").isNotEqualTo(facts);
+    loop.settle();
+    assertThat(commit).succeedsWithin(PostgresUnit.PATIENCE);
+  }
+
+  @Test
+  void warnsOfASubscriptionThatDoesNotWaitForStandbys() {
+    PostgresUnit primary = loop.primary();
+    primary.sql(
+        "CREATE SUBSCRIPTION \"Feed\" CONNECTION 'host=127.0.0.1 port=%d' PUBLICATION p WITH (connect = false)"
+            .formatted(primary.endpoint().port()),
+        "ALTER SUBSCRIPTION \"Feed\" ENABLE");
+
+    follow(adviceOfPrimary("subscription"), "ALTER SUBSCRIPTION");
+
+    assertThat(primary.value("SELECT subsynccommit FROM pg_subscription")).isEqualTo("on");
+    primary.sql(
+        "ALTER SUBSCRIPTION \"Feed\" DISABLE",
+        "ALTER SUBSCRIPTION \"Feed\" SET (slot_name = NONE)",
+        "DROP SUBSCRIPTION \"Feed\"");
+  }
+
+  @Test
+  void warnsOfARoleOrDatabaseThatDoesNotWaitAndKeepsAutomaticFailover() {
+    for (String target :
+        List.of("ROLE postgres", "DATABASE postgres", "ROLE postgres IN DATABASE postgres")) {
+      loop.primary().sql("ALTER %s SET synchronous_commit = local".formatted(target));
+      assertThat(loop.turn()).isInstanceOf(Decision.Nothing.class);
+
+      follow(adviceOfPrimary("synchronousCommit"), "ALTER ");
+
+      assertThat(loop.primary().value("SHOW synchronous_commit")).isEqualTo("on");
+    }
+  }
+
+  @Test
+  void endsAutomaticFailoverWhileTheWholeServerIsNotDurable() {
+    loop.primary().sql("ALTER ROLE postgres SET synchronous_commit = on");
+    for (String setting : List.of("fsync", "synchronous_commit")) {
+      loop.primary().sql("ALTER SYSTEM SET %s = off".formatted(setting), "SELECT pg_reload_conf()");
+      loop.until(_ -> loop.memory().fact("promise").equals(Optional.of("0")));
+      assertThat(loop.report(loop.primary().endpoint().name()).problem()).contains(setting);
+
+      loop.primary().sql("ALTER SYSTEM RESET " + setting, "SELECT pg_reload_conf()");
+      loop.settle();
+    }
+    loop.primary().sql("ALTER ROLE postgres RESET synchronous_commit");
+  }
+
+  @Test
+  void quotesTheErrorOfServersThatRefuseLogins() throws SQLException {
+    try (var session = loop.primary().session("postgres")) {
+      session.run("ALTER ROLE postgres SET session_preload_libraries = 'no_such_library'");
+
+      var wait = loop.settleWaiting("no_such_library");
+
+      session.run("ALTER ROLE postgres RESET session_preload_libraries");
+      assertThat(wait.unblock()).doesNotContain("promote");
+    }
+  }
+
+  @Test
+  void switchesOverWhileALogicalReaderConfirmsNothing() throws SQLException {
+    PostgresUnit old = loop.primary();
+    old.sql("SELECT pg_create_logical_replication_slot('feed', 'test_decoding')", insert());
+    try (Connection reader = replicationConnection(old)) {
+      reader
+          .unwrap(PGConnection.class)
+          .getReplicationAPI()
+          .replicationStream()
+          .logical()
+          .withSlotName("feed")
+          .start();
+
+      loop.follow(PostgresLoop.set(units).withRestarting(old.endpoint().name()));
+      loop.settle();
+      loop.follow(PostgresLoop.set(units));
+    }
+
+    assertThat(loop.primary()).isNotSameAs(old);
+    assertThat(loop.journal()).noneMatch(step -> step.startsWith("clone"));
+    old.sql("SELECT pg_drop_replication_slot('feed')");
+  }
+
+  /** Without a timeout it stands for a client that answers keepalives. */
+  private static Connection replicationConnection(PostgresUnit unit) throws SQLException {
+    var properties = new Properties();
+    properties.putAll(
+        Map.of(
+            "user", "postgres",
+            "password", unit.passwords().get("postgres"),
+            "replication", "database",
+            "assumeMinServerVersion", "15",
+            "preferQueryMode", "simple",
+            "options", "-c wal_sender_timeout=0"));
+    var at = unit.endpoint();
+    return new Driver()
+        .connect("jdbc:postgresql://%s:%d/postgres".formatted(at.host(), at.port()), properties);
+  }
+
+  @Test
+  void failsOverWhileAQueryBlocksReplayOnEachStandby() throws SQLException {
+    PostgresUnit old = loop.primary();
+    try (var first = loop.standbys().getFirst().session("postgres");
+        var second = loop.standbys().getLast().session("postgres")) {
+      first.run(LONG_QUERY);
+      second.run(LONG_QUERY);
+      old.sql(CONFLICTING, insert());
+      loop.standbys().forEach(standby -> awaitValue(standby, REPLAY_WAITS, "Lock"));
+      old.kill();
+
+      loop.until(_ -> !loop.primary().equals(old) && loop.memory().intent().isEmpty());
+      var commit = inBackground(loop.primary(), insert());
+      loop.until(_ -> commit.isDone());
+
+      assertThat(commit).isCompleted();
+    }
+    old.start();
+  }
+
+  @Test
+  void resumesThePausedReplayOfTheOnlyStandbyThatCanAcknowledge() {
+    PostgresUnit paused = loop.standbys().getFirst();
+    PostgresUnit stopped = loop.standbys().getLast();
+    stopped.stop();
+    paused.sql("SELECT pg_wal_replay_pause()");
+    loop.primary().sql(insert(), insert());
+    awaitValue(paused, "SELECT pg_get_wal_replay_pause_state()", "paused");
+    loop.primary().sql("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_replication");
+
+    var commit = inBackground(loop.primary(), insert());
+    loop.until(_ -> commit.isDone());
+
+    assertThat(commit).isCompleted();
+    stopped.start();
+  }
+
+  @Test
+  void reportsTheLagFromBeforeAStandbyReconnected() throws SQLException {
+    PostgresUnit standby = loop.standbys().getFirst();
+    standby.sql("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()");
+    awaitValue(standby, "SELECT count(*) FROM pg_stat_wal_receiver", "0");
+    loop.primary().sql(CONFLICTING, insert());
+    try (var session = standby.session("postgres")) {
+      session.run(LONG_QUERY);
+      awaitValue(standby, "SELECT now() - pg_last_xact_replay_timestamp() > '7 s'", "t");
+
+      loop.until(_ -> lastReportOf(standby).lagSeconds().isPresent());
+
+      assertThat(lastReportOf(standby).lagSeconds().orElseThrow()).isGreaterThanOrEqualTo(6);
+    }
+  }
+
+  private NodeReport lastReportOf(PostgresUnit unit) {
+    return loop.lastReport().nodes().stream()
+        .filter(node -> node.name().equals(unit.endpoint().name()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aNewCopyAcknowledgesACommitWithManySubtransactions() {
+    PostgresUnit primary = loop.primary();
+    PostgresUnit copy = loop.standbys().getFirst();
+    loop.standbys().parallelStream().forEach(PostgresUnit::stop);
+    rows += 70;
+    var commit =
+        inBackground(
+            primary, "BEGIN;" + "SAVEPOINT s; INSERT INTO t VALUES (0);".repeat(70) + "COMMIT");
+    awaitValue(primary, WAITING_COMMITS, "1");
+
+    assertThat(copy.run("clone", copyOfPrimary()).values())
+        .as("its previous data are deleted")
+        .doesNotContainKey("replaced");
+    copy.launch();
+
+    assertThat(commit).succeedsWithin(PostgresUnit.PATIENCE);
+    primary.sql("CHECKPOINT");
+    loop.standbys().getLast().start();
+  }
+
+  @Test
+  void clonesWhileAllReplicationSlotsAreInUse() {
+    PostgresUnit standby = loop.standbys().getFirst();
+    standby.stop();
+    loop.primary()
+        .sql("SELECT pg_create_physical_replication_slot('s' || i) FROM generate_series(1, 8) i");
+
+    assertThat(standby.run("clone", copyOfPrimary()).message()).contains("it has the data of");
+
+    loop.primary().sql("SELECT pg_drop_replication_slot('s' || i) FROM generate_series(1, 8) i");
+    standby.start();
+  }
+
+  @Test
+  void warnsOfATablespaceAndRefusesACloneBeforeItStopsTheServer() {
+    // The action runs outside the containers, where it sees the primary's directory as its own.
+    String directory = loop.primary().box().root().resolve("fast").toString();
+    units.forEach(unit -> unit.box().exec("999:999", List.of("mkdir", "-p", directory)));
+    loop.primary().sql("CREATE TABLESPACE fast LOCATION '%s'".formatted(directory));
+    PostgresUnit standby = loop.standbys().getFirst();
+
+    assertThatThrownBy(() -> standby.run("clone", copyOfPrimary()))
+        .hasMessageContaining("DROP TABLESPACE \"fast\"");
+    assertThat(standby.box().isRunning()).isTrue();
+    follow(adviceOfPrimary("tablespace"), "DROP TABLESPACE");
+  }
+
+  @Test
+  void clonesAUnitThatMissedAChangeOfPasswords() {
+    PostgresUnit missed = loop.standbys().getFirst();
+    assertThat(changePasswords(missed)).as("it waits for its primary").isPresent();
+    missed.stop();
+    assertThat(changePasswords(loop.primary())).isEmpty();
+
+    missed.run("clone", copyOfPrimary());
+
+    missed.launch();
+    for (PostgresUnit standby : loop.standbys()) {
+      patiently().ignoreExceptions().until(() -> changePasswords(standby).isEmpty());
+    }
+  }
+
+  /** As the agent does: the new ones are the unit's once nothing is awaited. */
+  private static Optional<String> changePasswords(PostgresUnit unit) {
+    Optional<String> awaited =
+        unit.lifecycle()
+            .liveAccounts()
+            .orElseThrow()
+            .change(
+                unit.instance(),
+                user -> Optional.of(Password.of("new: " + user)),
+                _ -> Optional.empty());
+    unit.box().own();
+    if (awaited.isEmpty()) {
+      unit.passwords().replaceAll((user, _) -> "new: " + user);
+    }
+    return awaited;
+  }
+}

@@ -1,0 +1,258 @@
+package io.upm.plugin.postgresql.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Decision.Call;
+import io.upm.spi.topology.Decision.Nothing;
+import io.upm.spi.topology.Decision.Perform;
+import io.upm.spi.topology.Decision.Remember;
+import io.upm.spi.topology.Decision.WaitFor;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.Step;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Decisions and advice for a healthy set of three in which one thing goes wrong. */
+class PostgresOutageTest {
+  private final ModelPostgres a = new ModelPostgres("a");
+  private final ModelPostgres b = new ModelPostgres("b");
+  private final ModelPostgres c = new ModelPostgres("c");
+  private final List<ModelPostgres> servers = List.of(a, b, c);
+  private final Set<String> unreachable = new HashSet<>();
+  private final Map<String, LoginRefusal> refusals = new HashMap<>();
+  private String preferred = "a";
+  private Instant now = Instant.EPOCH.plusSeconds(1000);
+  private Memory memory = Memory.EMPTY;
+
+  @BeforeEach
+  void replicate() {
+    a.log.add(1);
+    a.promote(2);
+    a.awaited = "ANY 1 (upm_b,upm_c)";
+    for (ModelPostgres standby : List.of(b, c)) {
+      standby.copy(a);
+      standby.replayed = 1;
+      standby.received = true;
+      standby.upstream =
+          new PostgresSteps(spec(), 0).upstream(standby.name, spec().members().getFirst());
+      a.flushed.put("upm_" + standby.name, 1);
+    }
+    for (ModelPostgres server : servers) {
+      server.standing = StandbyStart.whole(server.name);
+      server.slots.addAll(List.of("upm_a", "upm_b", "upm_c"));
+      server.slots.remove("upm_" + server.name);
+    }
+    var facts =
+        Map.of(
+            "system", a.system,
+            "timeline", "2",
+            "wish", "a",
+            "acknowledgers", "a,b,c",
+            "promise", "1");
+    memory = new Memory(3, Optional.of("a"), Optional.empty(), facts);
+    assertThat(decide()).isInstanceOf(Nothing.class);
+  }
+
+  private PostgresReplicationSpec spec() {
+    return new PostgresReplicationSpec(
+        PostgresEngine.SYNC,
+        new PostgresReplicationSpec.Users("shop-secret", "postgres", "replication"),
+        Optional.empty(),
+        new ListedServer(preferred, preferred, 1),
+        Stream.of("a", "b", "c")
+            .filter(name -> !name.equals(preferred))
+            .map(name -> new Standby(name, name, 1, false))
+            .toList(),
+        new PostgresReplicationSpec.Service("ClusterIP", 30),
+        PostgresReplicationSpec.Failover.USUAL,
+        Optional.empty());
+  }
+
+  /** The first decision after all that is to be remembered. */
+  private Decision decide() {
+    var readings = new HashMap<String, Reading<PostgresState>>();
+    for (ModelPostgres one : servers) {
+      boolean unknown = unreachable.contains(one.name) || refusals.containsKey(one.name);
+      readings.put(
+          one.name, unknown ? Reading.unknown(now, "lost") : Reading.of(one.state(now), now));
+    }
+    var seen = new PostgresObservation(now, readings, readings.keySet(), Set.of(), refusals);
+    Decision next = new PostgresReplication().decide(spec(), seen, memory);
+    if (next instanceof Remember remember) {
+      memory = remember.memory();
+      return decide();
+    }
+    return next;
+  }
+
+  private Step step() {
+    return ((Perform) decide()).step();
+  }
+
+  private String advice() {
+    return ((WaitFor) decide()).unblock();
+  }
+
+  private void standbysStillStream() {
+    b.heard = now;
+    c.heard = now;
+  }
+
+  private void fenceStandbys() {
+    assertThat(step().kind()).isEqualTo(PostgresSteps.FENCE);
+    for (ModelPostgres standby : List.of(b, c)) {
+      standby.upstream = "";
+      standby.epoch = memory.epoch();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "28P01, Secret shop-secret",
+    "53300, max_connections",
+    "58P01, upm logs a",
+    "57P03, upm logs a"
+  })
+  void advisesByTheErrorOfAServerThatAnswersAndOffersNoPromotion(String state, String words) {
+    refusals.put("a", new LoginRefusal(state, "its own words"));
+    standbysStillStream();
+    assertThat(advice()).contains(words).doesNotContain("promote");
+
+    refusals.put("b", refusals.get("a"));
+    refusals.put("c", refusals.get("a"));
+    assertThat(advice()).contains(words).doesNotContain("promote");
+    assertThat(((WaitFor) decide()).predicate()).contains("its own words");
+
+    memory = Memory.EMPTY;
+    assertThat(advice()).contains(words);
+  }
+
+  @Test
+  void offersToPromoteOnlyAServerThatHasTheData() {
+    unreachable.addAll(List.of("a", "b"));
+    assertThat(advice()).endsWith("upm promote --to c --accept-data-loss");
+
+    c.life++;
+    c.initialize();
+    assertThat(advice()).doesNotContain("promote");
+  }
+
+  @Test
+  void advisesToFenceOnlyWhileCommitsWait() {
+    unreachable.add("b");
+    a.flushed.remove("upm_b");
+    assertThat(advice()).doesNotContain("upm fence");
+
+    unreachable.add("c");
+    a.flushed.remove("upm_c");
+    assertThat(advice()).endsWith("upm fence b; upm fence c");
+  }
+
+  @Test
+  void neverOffersAnIndependentServerInPlaceOfThePrimary() {
+    c.initialize();
+    c.standing = "";
+    c.primary = true;
+    assertThat(advice()).startsWith("upm rebuild c --from a. ").doesNotContain("promote");
+
+    c.restore = "5e1f0a77";
+    assertThat(advice()).endsWith("upm promote --to c --accept-data-loss");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a", "b"})
+  void takesOverFromAPrimaryWhoseShutdownDoesNotEnd(String wanted) {
+    preferred = wanted;
+    decide();
+    refusals.put("a", new LoginRefusal("57P03", "the database system is shutting down"));
+    for (int seconds : List.of(4, 9)) {
+      now = now.plusSeconds(seconds);
+      standbysStillStream();
+      assertThat(decide()).isInstanceOf(WaitFor.class);
+    }
+
+    now = now.plusSeconds(1);
+    standbysStillStream();
+    assertThat(step().kind()).isEqualTo(PostgresSteps.FENCE);
+  }
+
+  @Test
+  void unblocksReplayOnlyWhileCommitsWaitForIt() {
+    b.stalled = true;
+    a.flushed.remove("upm_b");
+    assertThat(decide()).isInstanceOf(WaitFor.class);
+
+    a.flushed.remove("upm_c");
+    assertThat(List.of(step().kind(), step().node())).containsExactly(PostgresSteps.UNBLOCK, "b");
+  }
+
+  @Test
+  void unblocksAStandbyThatCannotFindTheEndOfItsWalInAFailover() {
+    unreachable.add("a");
+    c.restart();
+    c.stalled = true;
+    fenceStandbys();
+
+    assertThat(List.of(step().kind(), step().node())).containsExactly(PostgresSteps.UNBLOCK, "c");
+  }
+
+  @Test
+  void namesUsedUpSlotsAndSwitchesOverInSpiteOfThem() {
+    a.slots.remove("upm_c");
+    a.flushed.remove("upm_c");
+    a.mostSlots = 1;
+    assertThat(advice()).contains("max_replication_slots");
+
+    preferred = "b";
+    assertThat(((Call) decide()).action()).isEqualTo(RestartAsStandby.NAME);
+  }
+
+  @Test
+  void pausesBetweenClonesThoughEachFailureRestartsTheServer() {
+    c.initialize();
+    var purposes = new HashSet<String>();
+    for (int seconds = 0; seconds < 200; seconds += 10) {
+      now = now.plusSeconds(10);
+      purposes.add(((Call) decide()).purpose());
+      c.restart();
+    }
+
+    assertThat(purposes).as("at once, after one minute, and after two").hasSize(3);
+  }
+
+  @Test
+  void neverReusesTheTimelineOfAStandbyThatWasPromotedByHand() {
+    c.promote(3);
+    decide();
+    c.copy(a);
+    c.standing = StandbyStart.whole("c");
+    c.replayed = 1;
+    unreachable.add("a");
+    fenceStandbys();
+
+    assertThat(step().arguments()).containsEntry(PostgresSteps.TIMELINE, "4");
+  }
+
+  @Test
+  void tellsServersApartThatStartedAtTheSameInstant() {
+    servers.forEach(one -> one.startTime = "1700000000");
+
+    assertThat(decide()).isInstanceOf(Nothing.class);
+  }
+}
