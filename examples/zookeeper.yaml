@@ -21,7 +21,8 @@ spec:
   units: 3
   resources:
     requests: {cpu: 100m, memory: 512Mi}
-    limits: {memory: 512Mi}
+    # Enough for repeated writes of znodes near 1 MB. With znodes below 170 KB, 512Mi is enough.
+    limits: {memory: 3Gi}
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
   secret: {name: locks-secret, mountPath: /SECRET_MOUNT}

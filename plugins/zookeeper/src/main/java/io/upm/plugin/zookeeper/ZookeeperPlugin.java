@@ -61,7 +61,7 @@ public final class ZookeeperPlugin implements EnginePlugin {
     return List.of(
         new AdminCommand(),
         new JoinEnsemble(context.clock()),
-        new RecoverEnsemble(),
+        new RecoverEnsemble(context.clock()),
         new SnapshotBackup(context.clock()),
         new SnapshotRestore(context.clock()),
         new VerifyBackup(ZookeeperEngine.DESCRIPTOR),

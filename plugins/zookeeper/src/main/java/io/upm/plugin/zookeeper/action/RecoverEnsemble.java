@@ -3,20 +3,34 @@ package io.upm.plugin.zookeeper.action;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.zookeeper.config.ZookeeperConfig;
+import io.upm.plugin.zookeeper.engine.HistoryCheck;
 import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.SnapshotLoader;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A user's word that the ensemble is to be founded anew, from what this unit has. */
-public final class RecoverEnsemble implements AgentAction<RecoverEnsemble.Consent> {
+/**
+ * Marks this unit's data as those that a new ensemble starts from. All other members then move
+ * their data aside, so these are checked first.
+ */
+public record RecoverEnsemble(InstantSource clock) implements AgentAction<RecoverEnsemble.Consent> {
+  private static final String UNREADABLE = "the data volume can't be read";
+
   /** Parameters of the action. */
   public record Consent(
       @JsonPropertyDescription(
@@ -26,11 +40,21 @@ public final class RecoverEnsemble implements AgentAction<RecoverEnsemble.Consen
           String acceptDataLoss,
       @JsonPropertyDescription("true: if this unit has no data, an empty ensemble is meant.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
-          @Nullable String allowEmpty) {}
+          @Nullable String allowEmpty,
+      @JsonPropertyDescription(
+              "true: if this unit's files are damaged, the transactions before the damage are used.")
+          @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @Nullable String discardDamaged,
+      @JsonPropertyDescription(
+              "A folder replaced-TIME on this unit's volume, whose data are used instead of the current ones.")
+          @Pattern(
+              regexp = DataExchange.REPLACED + "[0-9TZ]+",
+              message = "the name of a folder such as replaced-20260131T120000Z")
+          @Nullable String from) {}
 
   @Override
   public String description() {
-    return "Founds the ensemble anew from this unit's data, when a majority has lost theirs.";
+    return "Checks this unit's data and starts a new ensemble from them, when a majority has lost theirs.";
   }
 
   @Override
@@ -39,30 +63,99 @@ public final class RecoverEnsemble implements AgentAction<RecoverEnsemble.Consen
         "recover", Consent.class, true, ActionDescriptor.Engine.STOPPED, false);
   }
 
+  /** The files of a server that may be running are checked once it is stopped. */
   @Override
   public void precheck(Consent wanted, ActionContext context) {
-    data(wanted, MemberFolder.of(context.instance()));
+    MemberFolder folder = MemberFolder.of(context.instance());
+    if (wanted.from() != null || !FileWork.get(UNREADABLE, folder::hasSnapshot)) {
+      checkFiles(wanted, folder);
+    }
   }
 
   @Override
   public ActionResult run(Consent wanted, ActionContext context) {
     MemberFolder folder = MemberFolder.of(context.instance());
     folder.exchange().finish();
-    String data = data(wanted, folder);
-    FileWork.run(
-        "the data volume can't be written",
-        () -> folder.write(VolumeNote.fresh(VolumeNote.Standing.CHOSEN)));
-    return new ActionResult("the ensemble is founded anew " + data, Map.of());
+    context.progress(new ActionContext.Progress(0, 0, "checks the data"));
+    HistoryCheck data = checkFiles(wanted, folder);
+    checkLoadable(data, context);
+    ActionResult result =
+        data.snapshot().isEmpty()
+            ? new ActionResult(
+                "a new ensemble starts without data, as this unit has none", Map.of())
+            : new ActionResult(
+                "a new ensemble starts with this unit's data, up to zxid " + data.position(),
+                Map.of("zxid", data.position()));
+    VolumeNote chosen = VolumeNote.fresh(VolumeNote.Standing.CHOSEN);
+    if (wanted.from() == null && data.damage().isEmpty()) {
+      FileWork.run("the data volume can't be written", () -> folder.write(chosen));
+      return result;
+    }
+    return folder
+        .exchange()
+        .replace(
+            DataExchange.REPLACED,
+            data.logs().values().stream().mapToLong(Long::longValue).sum(),
+            clock,
+            (made, _) -> {
+              var copy = new MemberFolder(made);
+              data.copyIntactPart(Files.createDirectories(copy.history()));
+              copy.write(chosen);
+              return result;
+            });
   }
 
-  private static String data(Consent wanted, MemberFolder folder) {
-    if (FileWork.get("the data volume can't be read", folder::hasSnapshot)) {
-      return "with this unit's data";
+  private static HistoryCheck checkFiles(Consent wanted, MemberFolder current) {
+    List<String> replaced = FileWork.get(UNREADABLE, current::replacedWithData);
+    String from = wanted.from();
+    if (from != null && !replaced.contains(from)) {
+      String allowed =
+          replaced.isEmpty()
+              ? "none, as no data were moved aside on this unit"
+              : String.join(", ", replaced);
+      throw PluginException.user(new Problem("spec.parameters.from", from, allowed).sentence());
     }
-    if (!"true".equals(wanted.allowEmpty())) {
+    MemberFolder source = from == null ? current : current.replaced(from);
+    HistoryCheck data = FileWork.get(UNREADABLE, () -> HistoryCheck.of(source.history()));
+    Optional<String> refusal = refusal(wanted, data);
+    if (refusal.isPresent()) {
       throw PluginException.user(
+          replaced.isEmpty() || from != null
+              ? refusal.get()
+              : "%s. Earlier data of this unit were moved aside: to use them, set the parameter from to %s"
+                  .formatted(refusal.get(), String.join(" or ", replaced.reversed())));
+    }
+    return data;
+  }
+
+  private static Optional<String> refusal(Consent wanted, HistoryCheck data) {
+    if (data.damage().isPresent() && !"true".equals(wanted.discardDamaged())) {
+      String lastResort =
+          data.snapshot().isPresent()
+              ? "keep the transactions up to zxid " + data.position()
+              : "discard all of this unit's data";
+      return Optional.of(
+          ("this unit's data can't be loaded, as %s: run recover on another unit, or restore a"
+                  + " backup. If neither is possible, set the parameter discardDamaged to \"true\" to %s")
+              .formatted(data.damage().get(), lastResort));
+    }
+    if (data.snapshot().isEmpty() && !"true".equals(wanted.allowEmpty())) {
+      return Optional.of(
           "this unit has no data: run recover on one that has, or set the parameter allowEmpty to \"true\" for an empty ensemble");
     }
-    return "without data, as this unit has none";
+    return Optional.empty();
+  }
+
+  private static void checkLoadable(HistoryCheck data, ActionContext context) {
+    if (data.snapshot().isEmpty()) {
+      return;
+    }
+    ZookeeperConfig.requireBuffer(context.instance(), data.largestTransaction(), "this unit");
+    Optional<String> error = SnapshotLoader.errorOf(data.snapshot().get(), context);
+    if (error.isPresent()) {
+      throw PluginException.user(
+          "this unit's data can't be loaded with its memory limit and jute_maxbuffer: "
+              + error.get());
+    }
   }
 }

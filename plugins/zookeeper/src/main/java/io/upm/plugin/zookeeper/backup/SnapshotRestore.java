@@ -5,7 +5,9 @@ import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
+import io.upm.plugin.zookeeper.engine.HistoryCheck;
 import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.SnapshotLoader;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
 import io.upm.spi.PluginException;
@@ -13,12 +15,11 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
-import io.upm.spi.instance.ProcessRunner;
-import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * Puts a backup on a unit's volume, as data that an ensemble is founded with. The server doesn't
@@ -26,7 +27,6 @@ import java.time.InstantSource;
  */
 public record SnapshotRestore(InstantSource clock) implements AgentAction<RestoreParameters> {
   private static final String NAME = "restore";
-  private static final Duration CHECK = Duration.ofHours(1);
 
   @Override
   public String description() {
@@ -56,13 +56,7 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
     FoundBackup backup = FoundBackup.find(wanted.from(), ZookeeperEngine.DESCRIPTOR, context);
     long largest =
         Long.parseLong(backup.manifest().position().getOrDefault(SnapshotBackup.LARGEST, "0"));
-    long buffer = ZookeeperConfig.maxBuffer(context.instance());
-    // A server reads twice as much as it takes from clients (jute.maxbuffer.extrasize).
-    if (largest > 2 * buffer) {
-      throw PluginException.user(
-          "the set's parameter jute_maxbuffer is %s, and the backup has a larger transaction: raise it to at least %s"
-              .formatted(buffer, largest));
-    }
+    ZookeeperConfig.requireBuffer(context.instance(), largest, "the backup");
     return backup;
   }
 
@@ -91,7 +85,8 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
         });
   }
 
-  private static void load(FoundBackup backup, Path history, ActionContext context) {
+  private static void load(FoundBackup backup, Path history, ActionContext context)
+      throws IOException {
     long zxid =
         Long.decode(backup.manifest().position().getOrDefault(SnapshotBackup.SNAPSHOT_ZXID, ""));
     Path snapshot = history.resolve("snapshot." + Long.toHexString(zxid));
@@ -102,23 +97,15 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
     backup.getFile(
         SnapshotBackup.LOG, history.resolve("log." + Long.toHexString(zxid + 1)), _ -> {});
     context.progress(new ActionContext.Progress(0, 0, "checks"));
-    ProcessSpec reader =
-        ZookeeperConfig.java(
-            context.instance(),
-            "org.apache.zookeeper.server.SnapshotFormatter",
-            snapshot.toString());
-    ProcessRunner.Result result = context.processes().run(reader, new byte[0], CHECK);
-    if (!result.succeeded()) {
-      // The other lines name znodes.
-      String why =
-          result
-              .output()
-              .lines()
-              .filter(line -> line.matches("(Exception in|Terminating).*"))
-              .findFirst()
-              .orElse("");
+    Optional<String> damage = HistoryCheck.of(history).damage();
+    if (damage.isPresent()) {
       throw PluginException.user(
-          "the backup can't be read with this unit's memory and jute_maxbuffer: " + why);
+          "the backup can't be loaded, as %s: restore another one".formatted(damage.get()));
+    }
+    Optional<String> error = SnapshotLoader.errorOf(snapshot, context);
+    if (error.isPresent()) {
+      throw PluginException.user(
+          "the backup can't be read with this unit's memory and jute_maxbuffer: " + error.get());
     }
   }
 }

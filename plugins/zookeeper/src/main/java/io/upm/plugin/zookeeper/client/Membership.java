@@ -1,6 +1,7 @@
 package io.upm.plugin.zookeeper.client;
 
 import io.upm.plugin.zookeeper.ZookeeperEngine;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,6 +60,11 @@ public record Membership(SortedMap<Integer, String> servers, long version) {
 
   public boolean votes(int id) {
     return servers.getOrDefault(id, "").contains(":" + VOTER);
+  }
+
+  /** Ids of the members that vote. */
+  public List<Integer> voters() {
+    return servers.keySet().stream().filter(this::votes).toList();
   }
 
   public String text(String between) {

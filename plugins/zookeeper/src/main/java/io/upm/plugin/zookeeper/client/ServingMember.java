@@ -14,10 +14,17 @@ import java.util.function.Function;
  * @param mode {@code leader}, {@code follower} or {@code observer}; a follower may have no vote
  * @param zxid the last transaction that it has applied
  * @param members as it knows them
+ * @param largestWrite bytes of the largest transaction since it was elected; 0 unless it leads
  */
-public record ServingMember(int id, String ensemble, String mode, long zxid, Membership members) {
+public record ServingMember(
+    int id, String ensemble, String mode, long zxid, Membership members, long largestWrite) {
   /** How the name of the link to a server's folder begins; the ensemble's follows. */
   public static final String LINK = "ensemble-";
+
+  /** One that has proposed no transaction. */
+  public ServingMember(int id, String ensemble, String mode, long zxid, Membership members) {
+    this(id, ensemble, mode, zxid, members, 0);
+  }
 
   /**
    * From the answers to {@code srvr} and {@code conf}; empty unless both are of one that serves.
@@ -35,7 +42,13 @@ public record ServingMember(int id, String ensemble, String mode, long zxid, Mem
             value.apply("dataDir").replaceFirst(".*/" + LINK + "(\\w+)/.*", "$1"),
             value.apply("Mode"),
             Long.parseUnsignedLong(value.apply("Zxid").substring("0x".length()), 16),
-            Membership.parse(conf, Long.parseLong(value.apply("version"), 16))));
+            Membership.parse(conf, Long.parseLong(value.apply("version"), 16)),
+            largest(value.apply("Proposal sizes last/min/max"))));
+  }
+
+  private static long largest(String sizes) {
+    String last = sizes.substring(sizes.lastIndexOf('/') + 1);
+    return last.matches("[0-9]+") ? Long.parseLong(last) : 0;
   }
 
   public boolean leads() {

@@ -4,6 +4,7 @@ import static io.upm.plugin.zookeeper.cluster.EnsembleSpec.idOf;
 
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.zookeeper.client.ServingMember;
+import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.spi.topology.Reading;
 import java.util.Map;
@@ -15,12 +16,26 @@ import java.util.function.Function;
  *
  * @param volumes what agents said before the servers were asked
  * @param servers empty for one that answers and doesn't serve
+ * @param storedData what agents said about the data of servers that don't serve
  */
 public record EnsembleLook(
-    Map<String, VolumeNote> volumes, Map<String, Reading<Optional<ServingMember>>> servers) {
+    Map<String, VolumeNote> volumes,
+    Map<String, Reading<Optional<ServingMember>>> servers,
+    Map<String, StoredData> storedData) {
   public EnsembleLook {
     volumes = Map.copyOf(volumes);
     servers = Map.copyOf(servers);
+    storedData = Map.copyOf(storedData);
+  }
+
+  /** One in which no agent reports stored data. */
+  public EnsembleLook(
+      Map<String, VolumeNote> volumes, Map<String, Reading<Optional<ServingMember>>> servers) {
+    this(volumes, servers, Map.of());
+  }
+
+  StoredData stored(ListedServer server) {
+    return storedData.getOrDefault(server.name(), StoredData.UNKNOWN);
   }
 
   Optional<VolumeNote> volume(ListedServer server) {

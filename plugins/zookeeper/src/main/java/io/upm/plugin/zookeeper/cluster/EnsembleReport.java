@@ -2,6 +2,7 @@ package io.upm.plugin.zookeeper.cluster;
 
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.zookeeper.client.ServingMember;
+import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.TopologyReport;
@@ -17,6 +18,10 @@ import java.util.OptionalLong;
  */
 record EnsembleReport(EnsembleScene scene) {
   static final List<String> ROLES = List.of("Leader", "Follower", "Observer", "None");
+
+  /** Safe only while there is a leader, which has every acknowledged write. */
+  private static final String RESEED =
+      ". To reseed it from the leader, delete its PVC and then its Pod";
 
   TopologyReport report() {
     List<NodeReport> nodes = scene.spec().all().stream().map(this::node).toList();
@@ -63,7 +68,7 @@ record EnsembleReport(EnsembleScene scene) {
         problem.isEmpty(),
         problem,
         OptionalLong.empty(),
-        state.map(ServingMember::position).orElse(""),
+        state.map(ServingMember::position).or(scene.look().stored(server)::position).orElse(""),
         Optional.of(NodeReport.Route.READWRITE).filter(_ -> votes),
         Map.of());
   }
@@ -78,6 +83,10 @@ record EnsembleReport(EnsembleScene scene) {
     }
     if (scene.isStranger(server) && !scene.known().ensemble().isEmpty()) {
       return "its data are not this ensemble's";
+    }
+    StoredData stored = scene.look().stored(server);
+    if (stored.startFailure().isPresent()) {
+      return stored.startFailure().get() + (scene.lead().isPresent() ? RESEED : "");
     }
     return Optional.ofNullable(scene.look().servers().get(server.name()))
         .filter(reading -> !reading.known())

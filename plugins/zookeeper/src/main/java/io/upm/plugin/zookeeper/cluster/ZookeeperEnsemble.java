@@ -8,6 +8,7 @@ import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.AdminSession;
 import io.upm.plugin.zookeeper.client.FourLetters;
 import io.upm.plugin.zookeeper.client.ServingMember;
+import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -67,12 +68,14 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
   @Override
   public EnsembleLook observe(EnsembleSpec spec, Nodes nodes) {
     var volumes = new HashMap<String, VolumeNote>();
+    var stored = new HashMap<String, StoredData>();
     for (Node node : nodes.all()) {
+      node.health().ifPresent(health -> stored.put(node.name(), StoredData.parse(health.facts())));
       node.fact(VolumeNote.FACT)
           .ifPresent(text -> volumes.put(node.name(), VolumeNote.parse(text)));
     }
     var servers = nodes.readAll(READ, node -> ask(node, READ, FourLetters::read));
-    return new EnsembleLook(volumes, servers);
+    return new EnsembleLook(volumes, servers, stored);
   }
 
   @Override
@@ -81,10 +84,7 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
     return new EnsembleFounding(scene)
         .next()
         .or(() -> scene.lead().map(lead -> new EnsembleChanges(scene, lead).next()))
-        .orElseGet(() ->
-            Decision.WaitFor.forUser(
-                "a leader, whom a majority of the members elects",
-                "see to the units that are not ready. If a majority has lost its data for good, restore a backup, or run the action recover on a unit that has them"));
+        .orElseGet(() -> new MissingLeader(scene).advise());
   }
 
   @Override

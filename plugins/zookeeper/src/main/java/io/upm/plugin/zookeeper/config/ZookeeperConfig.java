@@ -6,6 +6,7 @@ import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.ConfigTemplates;
 import io.upm.plugin.kit.config.NormalValues;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
+import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -65,8 +66,29 @@ public final class ZookeeperConfig implements ConfigRenderer {
     return new ProcessSpec(command, Map.of(), layout.run());
   }
 
+  /** Half of the memory limit. */
+  public static long heapMiB(Instance instance) {
+    long memory = instance.limits().memoryMiB();
+    return memory == 0 ? HEAP_WITHOUT_LIMIT_MIB : memory / 2;
+  }
+
+  /**
+   * Refuses data with a transaction that the server couldn't read.
+   *
+   * @param holder what has the transaction, for the message
+   */
+  public static void requireBuffer(Instance instance, long transactionBytes, String holder) {
+    long buffer = maxBuffer(instance);
+    // A server reads twice as much as it takes from clients (jute.maxbuffer.extrasize).
+    if (transactionBytes > 2 * buffer) {
+      throw PluginException.user(
+          "the set's parameter jute_maxbuffer is %s, and %s has a larger transaction: raise it to at least %s"
+              .formatted(buffer, holder, transactionBytes));
+    }
+  }
+
   /** The {@code jute_maxbuffer} that the server starts with next. */
-  public static long maxBuffer(Instance instance) {
+  private static long maxBuffer(Instance instance) {
     String option = "-Djute.maxbuffer=";
     return FileWork.get(
             "the configuration can't be read",
@@ -142,9 +164,11 @@ public final class ZookeeperConfig implements ConfigRenderer {
   @Override
   public List<ConfigFile> render(ConfigInput input) {
     Instance instance = input.instance();
-    long memory = instance.limits().memoryMiB();
+    long heap = heapMiB(instance);
     Map<String, Object> values = values(input);
-    values.put("heap", String.valueOf(memory == 0 ? HEAP_WITHOUT_LIMIT_MIB : memory / 2));
+    values.put("heap", String.valueOf(heap));
+    // A snapshot is as large as the data, so a larger heap gets more log between two of them.
+    values.put("log_kib", String.valueOf(Math.clamp(heap / 4, 256, 4096) * 1024L));
     values.put("given", new TreeMap<>(NormalValues.normalize(PARAMETERS, input.parameters())));
     values.put("admin", instance.user(ZookeeperEngine.ADMIN));
     values.put("config", instance.layout().config().toString());

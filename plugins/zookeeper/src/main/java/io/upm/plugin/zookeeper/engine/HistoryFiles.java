@@ -13,12 +13,15 @@ import java.io.StreamCorruptedException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -43,10 +46,13 @@ public record HistoryFiles(Path folder) {
   private static final String HEADER = "ZKLG\0\0\0\2" + "\0".repeat(8);
 
   /** In a transaction, after session and request. */
-  private static final int ZXID_AT = 12;
+  static final int ZXID_AT = 12;
 
   /** After zxid and time; the end of what all transactions have. */
   private static final int TYPE_AT = 28;
+
+  /** As many as ZooKeeper's own purge keeps at least. */
+  private static final int MINIMUM_SNAPSHOTS = 3;
 
   private static final int OPEN_SESSION = -10;
   private static final int CLOSE_SESSION = -11;
@@ -64,20 +70,66 @@ public record HistoryFiles(Path folder) {
     Map.Entry<Long, Path> snapshot =
         wholeSnapshot().orElseThrow(() -> new IOException("there is no whole snapshot"));
     Files.createLink(link, snapshot.getValue());
+    if (!hasCorrectChecksum(link)) {
+      throw new IOException(wrongChecksum(snapshot.getValue()));
+    }
     return snapshot.getKey();
   }
 
   private Optional<Map.Entry<Long, Path>> wholeSnapshot() throws IOException {
-    for (Map.Entry<Long, Path> snapshot : named("snapshot.").reversed().entrySet()) {
+    return Optional.ofNullable(completeSnapshots().lastEntry());
+  }
+
+  /** The snapshots that were written to their end, by zxid. */
+  NavigableMap<Long, Path> completeSnapshots() throws IOException {
+    var complete = new TreeMap<Long, Path>();
+    for (Map.Entry<Long, Path> snapshot : named("snapshot.").entrySet()) {
       try (FileChannel file = FileChannel.open(snapshot.getValue())) {
         ByteBuffer end = ByteBuffer.allocate(SEAL.length());
         file.read(end, Math.max(0, file.size() - SEAL.length()));
         if (new String(end.array(), UTF_8).equals(SEAL)) {
-          return Optional.of(snapshot);
+          complete.put(snapshot.getKey(), snapshot.getValue());
         }
+      } catch (NoSuchFileException ignored) {
+        // The server has just purged it.
       }
     }
-    return Optional.empty();
+    return complete;
+  }
+
+  /** A complete snapshot has the checksum of all its content just before the seal. */
+  static boolean hasCorrectChecksum(Path snapshot) throws IOException {
+    long content = Files.size(snapshot) - Long.BYTES - SEAL.length();
+    try (DataInputStream in = open(snapshot)) {
+      var sum = new Adler32();
+      var buffer = new byte[1 << 16];
+      for (long left = content; left > 0; left -= buffer.length) {
+        int length = (int) Math.min(left, buffer.length);
+        in.readFully(buffer, 0, length);
+        sum.update(buffer, 0, length);
+      }
+      return content > 0 && in.readLong() == sum.getValue();
+    }
+  }
+
+  static String wrongChecksum(Path snapshot) {
+    return snapshot.getFileName() + " has a wrong checksum";
+  }
+
+  /** Deletes what is older than the three latest intact snapshots. The server must be stopped. */
+  void purge() throws IOException {
+    int intact = 0;
+    for (Map.Entry<Long, Path> snapshot : completeSnapshots().reversed().entrySet()) {
+      if (hasCorrectChecksum(snapshot.getValue()) && ++intact == MINIMUM_SNAPSHOTS) {
+        var obsolete = new ArrayList<>(named("log.").values());
+        obsolete.removeAll(logsAfter(snapshot.getKey()));
+        obsolete.addAll(0, named("snapshot.").headMap(snapshot.getKey()).values());
+        for (Path file : obsolete) {
+          Files.delete(file);
+        }
+        return;
+      }
+    }
   }
 
   /**
@@ -229,7 +281,7 @@ public record HistoryFiles(Path folder) {
     return sum.getValue();
   }
 
-  private static DataInputStream open(Path file) throws IOException {
+  static DataInputStream open(Path file) throws IOException {
     return new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
   }
 
@@ -239,7 +291,7 @@ public record HistoryFiles(Path folder) {
     return out;
   }
 
-  private List<Path> logsAfter(long zxid) throws IOException {
+  List<Path> logsAfter(long zxid) throws IOException {
     TreeMap<Long, Path> logs = named("log.");
     return List.copyOf(
         logs.tailMap(Objects.requireNonNullElse(logs.floorKey(zxid), zxid)).values());

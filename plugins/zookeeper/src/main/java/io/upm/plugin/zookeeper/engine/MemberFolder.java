@@ -6,10 +6,14 @@ import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +29,8 @@ public record MemberFolder(Path path) {
 
   /** Has the name of the host whose server was started on it last. */
   private static final String HOST = "host";
+
+  private static final long NEARLY_FULL_BYTES = 256L << 20;
 
   public static MemberFolder of(Instance instance) {
     return new MemberFolder(instance.layout().data().resolve("zookeeper"));
@@ -62,11 +68,47 @@ public record MemberFolder(Path path) {
     Directories.flush(path.resolveSibling(""));
   }
 
-  /** Makes it the first member's of an ensemble that is named after its token. */
-  public void found(VolumeNote note, Membership alone, Instant now) throws IOException {
-    if (note.standing() != VolumeNote.Standing.EMPTY) {
-      new HistoryFiles(Files.createDirectories(history())).beginEpoch(now);
+  Instant noteChanged() throws IOException {
+    return Files.getLastModifiedTime(path.resolve(NOTE)).toInstant();
+  }
+
+  /** The data that were moved aside into the folder with this name. */
+  public MemberFolder replaced(String name) {
+    return new MemberFolder(path.resolveSibling(name).resolve(path.getFileName()));
+  }
+
+  /** Names of the folders with data that were moved aside, the oldest first. */
+  public List<String> replacedWithData() throws IOException {
+    var names = new TreeSet<String>();
+    try (DirectoryStream<Path> folders =
+        Files.newDirectoryStream(path.resolveSibling(""), DataExchange.REPLACED + "*")) {
+      for (Path folder : folders) {
+        String name = folder.getFileName().toString();
+        if (replaced(name).hasSnapshot()) {
+          names.add(name);
+        }
+      }
     }
+    return List.copyOf(names);
+  }
+
+  /** A server purges when it starts, but it can't be started on a full volume. */
+  void purgeIfNearlyFull() throws IOException {
+    if (Files.isDirectory(history())) {
+      FileStore volume = Files.getFileStore(path);
+      if (volume.getUsableSpace() < Math.min(NEARLY_FULL_BYTES, volume.getTotalSpace() / 20)) {
+        new HistoryFiles(history()).purge();
+      }
+    }
+  }
+
+  /**
+   * Makes it the first member's of an ensemble that is named after its token. An empty one begins a
+   * new epoch too: a server refuses clients that have seen a later zxid, as those of a deleted set
+   * have.
+   */
+  public void found(VolumeNote note, Membership alone, Instant now) throws IOException {
+    new HistoryFiles(Files.createDirectories(history())).beginEpoch(now);
     enter(note.token(), alone);
   }
 

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -41,6 +42,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   private final SaslLogins logins;
   private final CertificateRenewal renewal;
   private final InstantSource clock;
+  private final BackgroundCheck files = new BackgroundCheck();
   private volatile boolean leftOut;
 
   public ZookeeperLifecycle(AgentContext context) {
@@ -71,7 +73,19 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     // It is asked before the volume is initialised, too, and the topology needs the note.
     return obstacle(instance)
         .filter(_ -> isAlone(instance) || MemberFolder.of(instance).note().isPresent())
-        .map(why -> withNote(Health.down(why), instance));
+        .or(() ->
+            LoadFailure.read(instance)
+                .filter(failure -> failure.isRecent(clock.instant()))
+                .map(failure -> withRemedy(failure, instance)))
+        .map(why -> withNote(withStoredData(Health.down(why), instance), instance));
+  }
+
+  /** In an ensemble the remedy depends on the other members, so the topology gives it. */
+  private static String withRemedy(LoadFailure failure, Instance instance) {
+    return isAlone(instance)
+        ? failure.message()
+            + ". If its files are damaged, restore a backup or run the action recover"
+        : failure.message();
   }
 
   private static Optional<String> obstacle(Instance instance) {
@@ -109,6 +123,9 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     int port = ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT);
     VolumeNote note = folder.note().orElseGet(() -> VolumeNote.fresh(Standing.EMPTY));
     String ensemble = note.standing() == Standing.MEMBER ? note.ensemble() : note.token();
+    if (!rendered(instance).contains("\nautopurge.purgeInterval=0\n")) {
+      folder.purgeIfNearlyFull();
+    }
     if (note.standing() != Standing.MEMBER) {
       folder.found(note, Membership.of(id, host, port), clock.instant());
     }
@@ -117,6 +134,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     Membership members = known.lists(id) ? known : known.withObserver(id, host, port);
 
     Path copy = configure(instance, ensemble, members);
+    LoadFailure.trim(instance);
     return ZookeeperConfig.java(
         instance,
         "-Djava.security.auth.login.config=" + logins.forStart(instance, ensemble),
@@ -143,11 +161,15 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, data);
     Files.writeString(data.resolve("myid"), ZookeeperEngine.id(instance) + "\n");
-    Path rendered = instance.layout().config().resolve(ZookeeperConfig.MAIN);
-    String main = Files.exists(rendered) ? Files.readString(rendered) : "";
+    String main = rendered(instance);
     String own = "dataDir=%s\ndynamicConfigFile=%s\n".formatted(link, dynamic);
     return Files.writeString(
         data.resolve(ZookeeperConfig.MAIN), main + own + TlsSettings.settings(instance, main));
+  }
+
+  private static String rendered(Instance instance) throws IOException {
+    Path file = instance.layout().config().resolve(ZookeeperConfig.MAIN);
+    return Files.exists(file) ? Files.readString(file) : "";
   }
 
   @Override
@@ -167,32 +189,81 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     return note.isEmpty() ? health : health.withFact(VolumeNote.FACT, note.get().text());
   }
 
-  /** Ready only with a vote: drains and restarts count on those that are ready for the majority. */
-  private Health ask(Instance instance) {
-    try {
-      Optional<ServingMember> state = FourLetters.beside(instance, PROBE).read();
-      leftOut = state.isEmpty();
-      return state
-          .map(server ->
-              new Health(
-                  true,
-                  server.votes(),
-                  server.mode(),
-                  server.votes() ? "" : "it has the data, and no vote",
-                  Map.of("members", Long.toHexString(server.members().version())),
-                  Map.of("zxid", server.position())))
-          .orElseGet(() -> Health.notReady(withoutLeader(instance)));
-    } catch (IOException e) {
-      return Health.down(FourLetters.why(e));
+  /** Adds what only the volume can tell while the server doesn't serve. */
+  private Health withStoredData(Health health, Instance instance) {
+    MemberFolder folder = MemberFolder.of(instance);
+    Optional<HistoryCheck> check = files.resultFor(folder.history());
+    Optional<Membership> members = storedMembers(folder);
+    var stored =
+        new StoredData(
+            check.filter(data -> data.snapshot().isPresent()).map(HistoryCheck::lastZxid),
+            check.flatMap(HistoryCheck::damage),
+            startFailure(instance),
+            members.map(Membership::voters).orElse(List.of()),
+            members.map(Membership::version).orElse(0L));
+    Health result = health;
+    for (Map.Entry<String, String> fact : stored.facts().entrySet()) {
+      result = result.withFact(fact.getKey(), fact.getValue());
     }
+    return result;
+  }
+
+  private static Optional<String> startFailure(Instance instance) {
+    return MemberFolder.of(instance)
+        .ownerOtherThan(instance.identity().host())
+        .map("its volume is that of %s"::formatted)
+        .or(() -> LoadFailure.read(instance).map(LoadFailure::message));
+  }
+
+  private static Optional<Membership> storedMembers(MemberFolder folder) {
+    try {
+      return Optional.of(folder.membership());
+    } catch (IOException | IllegalArgumentException e) {
+      // It has never been a member, or its next start reports what is wrong with the file.
+      return Optional.empty();
+    }
+  }
+
+  private Health ask(Instance instance) {
+    Optional<ServingMember> state;
+    try {
+      state = FourLetters.beside(instance, PROBE).read();
+    } catch (IOException e) {
+      String why =
+          LoadFailure.read(instance)
+              .map(failure -> withRemedy(failure, instance))
+              .orElseGet(() -> FourLetters.why(e));
+      return withStoredData(Health.down(why), instance);
+    }
+    leftOut = state.isEmpty();
+    FileWork.run("the run directory can't be written", () -> LoadFailure.clear(instance));
+    return state
+        .map(server -> serving(server, instance))
+        .orElseGet(() -> withStoredData(Health.notReady(withoutLeader(instance)), instance));
+  }
+
+  /** Ready only with a vote: drains and restarts count on those that are ready for the majority. */
+  private static Health serving(ServingMember server, Instance instance) {
+    var health =
+        new Health(
+            true,
+            server.votes(),
+            server.mode(),
+            server.votes() ? "" : "it has the data, and no vote",
+            Map.of("members", Long.toHexString(server.members().version())),
+            Map.of("zxid", server.position()));
+    return HeapAdvice.forLargestWrite(server.largestWrite(), ZookeeperConfig.heapMiB(instance))
+        .map(advice -> health.withFact(Health.ADVICE + "heap", advice))
+        .orElse(health);
   }
 
   /** Without a topology nobody takes the vote from members whose units are gone. */
   static String withoutLeader(Instance instance) {
     if (isAlone(instance)) {
       Membership members = FileWork.get(UNWRITABLE, () -> MemberFolder.of(instance).membership());
-      if (members.servers().keySet().stream().filter(members::votes).count() > 1) {
-        return "it looks for the other members of its ensemble: set spec.topology and spec.units as they were, or run the action recover";
+      if (members.voters().size() > 1) {
+        return "it looks for the other members of its ensemble: set spec.topology.mode to ensemble and spec.units to %d. Run the action recover only if their volumes are lost"
+            .formatted(members.voters().getLast());
       }
     }
     return "it looks for a leader, or gets the data from it";
@@ -206,6 +277,11 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   @Override
   public Optional<EngineMetrics> metrics() {
     return Optional.of(new ZookeeperMetrics());
+  }
+
+  @Override
+  public void close() {
+    files.close();
   }
 
   private static boolean isAlone(Instance instance) {

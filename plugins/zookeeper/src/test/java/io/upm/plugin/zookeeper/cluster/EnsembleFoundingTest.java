@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.client.ServingMember;
+import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.SetView;
 import java.time.Instant;
@@ -25,6 +27,7 @@ class EnsembleFoundingTest {
   private final ZookeeperEnsemble manager = new ZookeeperEnsemble();
   private final Map<String, VolumeNote> volumes = new HashMap<>();
   private final Map<String, Reading<Optional<ServingMember>>> servers = new HashMap<>();
+  private final Map<String, StoredData> stored = new HashMap<>();
   private EnsembleSpec spec = manager.specFor(set(3), Optional.empty()).orElseThrow();
   private Memory memory = Memory.EMPTY;
 
@@ -101,6 +104,46 @@ class EnsembleFoundingTest {
     assertThat(awaited().unblock()).doesNotContain("fewer units");
   }
 
+  @Test
+  void advisesThePreviousNumberOfUnitsForASetThatWasRecreatedWithFewer() {
+    spec = manager.specFor(set(1), Optional.empty()).orElseThrow();
+    member("zk-0", 9, Map.of());
+
+    assertThat(awaited().unblock()).startsWith("set spec.units to 3").doesNotContain("recover");
+  }
+
+  @Test
+  void advisesNoDataLossDuringTheFirstStart() {
+    memory = Memory.EMPTY.withFacts(new EnsembleMemory("old", -1, List.of(), List.of()).facts());
+    volumes.put("zk-1", VolumeNote.fresh(Standing.EMPTY));
+    volumes.put("zk-2", VolumeNote.fresh(Standing.EMPTY));
+    assertThat(awaited().unblock()).doesNotContain("recover");
+
+    member("zk-0", 0, Map.of("stored.voters", "1"));
+    assertThat(awaited().unblock()).doesNotContain("recover");
+  }
+
+  @Test
+  void advisesRecoverOnTheLatestIntactDataOnlyWhenAMajorityHasLostTheirs() {
+    member("zk-0", 8, Map.of("stored.startFailure", "wrong epoch"));
+    member("zk-2", 7, Map.of());
+    assertThat(awaited().unblock()).as("zk-1 may come back").doesNotContain("recover");
+
+    member("zk-1", 9, Map.of("stored.startFailure", "CRC", "stored.damage", "log.1"));
+    assertThat(awaited().unblock()).contains("recover on zk-0", "0x8");
+    assertThat(manager.report(spec, look(), memory).nodes())
+        .extracting(NodeReport::position)
+        .containsExactly("0x8", "0x9", "0x7");
+    assertThat(manager.report(spec, look(), memory).message()).doesNotContain("PVC");
+  }
+
+  private void member(String unit, int zxid, Map<String, String> more) {
+    var facts = new HashMap<>(Map.of("stored.zxid", "0x" + zxid, "stored.voters", "1,2,3"));
+    facts.putAll(more);
+    volumes.put(unit, VolumeNote.member("old"));
+    stored.put(unit, StoredData.parse(facts));
+  }
+
   private VolumeNote choose(String unit) {
     List<String> all = List.of("zk-0", "zk-1", "zk-2");
     all.forEach(name -> volumes.put(name, VolumeNote.member("old")));
@@ -123,7 +166,7 @@ class EnsembleFoundingTest {
   }
 
   private EnsembleLook look() {
-    return new EnsembleLook(volumes, servers);
+    return new EnsembleLook(volumes, servers, stored);
   }
 
   private static SetView set(int units) {

@@ -28,7 +28,9 @@ import io.upm.testkit.engine.BenchContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,9 +134,9 @@ class BesideServerTest {
     assertThat(lifecycle.awaits(clone).orElseThrow().reason()).contains("that of host", "recover");
     assertThatThrownBy(() -> lifecycle.start(clone)).hasMessageContaining("that of host");
 
-    new RecoverEnsemble()
+    new RecoverEnsemble(Clock.systemUTC())
         .run(
-            new RecoverEnsemble.Consent("true", "true"),
+            new RecoverEnsemble.Consent("true", "true", null, null),
             new BenchContext(clone, secret, (_, _, _) -> new ProcessRunner.Result(1, "")));
     lifecycle.start(clone);
     assertThat(lifecycle.awaits(clone)).isEmpty();
@@ -167,16 +169,62 @@ class BesideServerTest {
     MemberFolder folder = MemberFolder.of(instance);
     Files.writeString(Files.createDirectories(folder.history()).resolve("currentEpoch"), "0");
     var context = new BenchContext(instance, secret, (_, _, _) -> new ProcessRunner.Result(1, ""));
-    var recover = new RecoverEnsemble();
-    var plain = new RecoverEnsemble.Consent("true", null);
+    var recover = new RecoverEnsemble(Clock.systemUTC());
+    var plain = new RecoverEnsemble.Consent("true", null, null, null);
 
     assertThatThrownBy(() -> recover.precheck(plain, context)).hasMessageContaining("allowEmpty");
     assertThatThrownBy(() -> recover.run(plain, context)).hasMessageContaining("allowEmpty");
     assertThat(folder.note()).isEmpty();
-    assertThat(recover.run(new RecoverEnsemble.Consent("true", "true"), context).message())
+    assertThat(
+            recover.run(new RecoverEnsemble.Consent("true", "true", null, null), context).message())
         .contains("without data");
     Files.writeString(folder.history().resolve("snapshot.0"), "");
-    assertThat(recover.run(plain, context).message()).contains("with this unit's data");
+    assertThatThrownBy(() -> recover.run(plain, context)).hasMessageContaining("has no data");
+  }
+
+  @Test
+  void reportsALoadFailureUntilTheNextAttemptOrUntilTheDataAreReplaced() throws IOException {
+    Instance instance = instance("", 0);
+    lifecycle.start(instance);
+    Path errors = root.resolve("run/errors.log");
+    Files.writeString(errors, "Unable to load database on disk: Unreasonable length = 9\n");
+
+    assertThat(lifecycle.awaits(instance).orElseThrow().reason())
+        .contains("Unreasonable length = 9", "jute_maxbuffer", "restore a backup");
+
+    Instant earlier = Instant.now().minus(LoadFailure.RETRY_AFTER);
+    Files.setLastModifiedTime(errors, FileTime.from(earlier));
+    assertThat(LoadFailure.read(instance)).as("the volume's note is newer").isEmpty();
+    Files.setLastModifiedTime(root.resolve("zookeeper/standing"), FileTime.fromMillis(0));
+    assertThat(LoadFailure.read(instance)).isPresent();
+    assertThat(lifecycle.awaits(instance)).isEmpty();
+  }
+
+  @Test
+  void givesANewLeaderThreeSecondsToOpenItsPort() {
+    String options =
+        new ZookeeperConfig().render(new ConfigInput(instance("", 0), Map.of())).get(1).content();
+
+    assertThat(options.lines())
+        .contains(
+            "-Dzookeeper.leaderConnectDelayDuringRetryMs=750",
+            "-Dzookeeper.leader.maxTimeToWaitForEpoch=2000");
+  }
+
+  @Test
+  void boundsSnapshotsAndLogsByDefault() {
+    var files = new ZookeeperConfig().render(new ConfigInput(instance("", 0), Map.of()));
+
+    assertThat(files.get(0).content().lines())
+        .contains("autopurge.snapRetainCount=3", "autopurge.purgeInterval=1");
+    assertThat(files.get(1).content().lines()).contains("-Dzookeeper.snapSizeLimitInKb=262144");
+  }
+
+  @Test
+  void advisesAMemoryLimitThatEndsTheAdvice() {
+    assertThat(HeapAdvice.forLargestWrite(170_000, 256)).isEmpty();
+    assertThat(HeapAdvice.forLargestWrite(900_000, 256).orElseThrow()).endsWith(" 3Gi");
+    assertThat(HeapAdvice.forLargestWrite(1_048_575, 1536)).isEmpty();
   }
 
   @Test

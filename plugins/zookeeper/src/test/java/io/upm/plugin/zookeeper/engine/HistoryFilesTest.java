@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.stream.LongStream;
 import java.util.zip.Adler32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +22,7 @@ class HistoryFilesTest {
 
   @Test
   void takesNoSnapshotThatIsStillBeingWritten() throws IOException {
-    Files.writeString(folder.resolve("snapshot.9"), "whole\0\0\0\1/");
+    writeSnapshot(9);
     Files.writeString(folder.resolve("snapshot.10"), "half");
 
     assertThat(new HistoryFiles(folder).linkSnapshot(folder.resolve("link"))).isEqualTo(9);
@@ -100,6 +102,99 @@ class HistoryFilesTest {
 
     Files.move(half, half.resolveSibling("snapshot.9"));
     assertThat(member.hasSnapshot()).isTrue();
+  }
+
+  @Test
+  void backsUpNoSnapshotWithAWrongChecksum() throws IOException {
+    flipByte(writeSnapshot(9), 2);
+
+    assertThatThrownBy(() -> new HistoryFiles(folder).linkSnapshot(folder.resolve("link")))
+        .hasMessage("snapshot.9 has a wrong checksum");
+  }
+
+  @Test
+  void findsTheLastZxidAndTakesAnInterruptedWriteForNoDamage() throws IOException {
+    writeSnapshot(1);
+    Files.writeString(folder.resolve("snapshot.2"), "half");
+    Files.write(folder.resolve("log.1"), log(100, 1, 2));
+    byte[] torn = log(0, EPOCH + 1, EPOCH + 2);
+    Files.write(folder.resolve("log.100000001"), Arrays.copyOf(torn, torn.length - 5));
+    Files.createFile(folder.resolve("log.100000002"));
+
+    assertThat(HistoryCheck.of(folder).damage()).isEmpty();
+    assertThat(HistoryCheck.of(folder).lastZxid()).isEqualTo(EPOCH + 1);
+  }
+
+  @Test
+  void findsDamageInEveryByteOfARecordAndCopiesOnlyWhatPrecedesIt() throws IOException {
+    writeSnapshot(0);
+    Files.write(folder.resolve("log.100000001"), log(0, EPOCH + 1));
+    long[] zxids = LongStream.rangeClosed(1, 3000).toArray();
+    for (int offset = 16 + 33; offset < 16 + 2 * 33; offset++) {
+      flipByte(Files.write(folder.resolve("log.1"), log(100, zxids)), offset);
+      HistoryCheck check = HistoryCheck.of(folder);
+      Path copy = Files.createDirectory(folder.resolve("copy" + offset));
+      check.copyIntactPart(copy);
+
+      assertThat(check.damage()).as("byte %d", offset).contains("log.1 is damaged after zxid 0x1");
+      assertThat(HistoryCheck.of(copy).damage()).isEmpty();
+      assertThat(HistoryCheck.of(copy).lastZxid()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void findsAMissingLogAndAMissingSnapshot() throws IOException {
+    Files.write(folder.resolve("log.1"), log(0, 1));
+    Files.write(folder.resolve("log.3"), log(0, 3));
+    assertThat(HistoryCheck.of(folder).damage().orElseThrow()).endsWith("no complete snapshot");
+
+    writeSnapshot(0);
+    assertThat(HistoryCheck.of(folder).damage().orElseThrow()).contains("between 0x1 and 0x3");
+    assertThat(HistoryCheck.of(folder).lastZxid()).isEqualTo(1);
+  }
+
+  @Test
+  void usesAnOlderSnapshotOnlyAsFarAsTheLogsCoverTheDamagedOne() throws IOException {
+    writeSnapshot(0);
+    flipByte(writeSnapshot(2), 2);
+    Files.write(folder.resolve("log.1"), log(0, 1, 2, EPOCH + 1));
+    assertThat(HistoryCheck.of(folder).damage()).contains("snapshot.2 has a wrong checksum");
+    assertThat(HistoryCheck.of(folder).lastZxid()).isEqualTo(EPOCH + 1);
+
+    Files.write(folder.resolve("log.1"), log(0, 1, EPOCH + 1));
+    assertThat(HistoryCheck.of(folder).lastZxid()).isEqualTo(1);
+  }
+
+  @Test
+  void purgesAllButThreeIntactSnapshotsAndTheirLogs() throws IOException {
+    for (long zxid : new long[] {0, 2, 4, 6, 8}) {
+      writeSnapshot(zxid);
+      Files.write(folder.resolve("log." + (zxid + 1)), log(0, zxid + 1, zxid + 2));
+    }
+    flipByte(folder.resolve("snapshot.6"), 2);
+
+    new HistoryFiles(folder).purge();
+
+    assertThat(folder.toFile().list())
+        .hasSize(9)
+        .contains("snapshot.2", "log.1")
+        .doesNotContain("snapshot.0");
+  }
+
+  private Path writeSnapshot(long zxid) throws IOException {
+    byte[] content = "content".getBytes(UTF_8);
+    var sum = new Adler32();
+    sum.update(content);
+    ByteBuffer file = ByteBuffer.allocate(content.length + 13).put(content).putLong(sum.getValue());
+    return Files.write(
+        folder.resolve("snapshot." + Long.toHexString(zxid)),
+        file.put("\0\0\0\1/".getBytes(UTF_8)).array());
+  }
+
+  private static void flipByte(Path file, int offset) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[offset] = (byte) ~bytes[offset];
+    Files.write(file, bytes);
   }
 
   private static byte[] log(int padding, long... zxids) {

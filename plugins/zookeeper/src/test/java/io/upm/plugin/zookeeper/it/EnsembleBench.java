@@ -28,18 +28,26 @@ public final class EnsembleBench extends DecisionLoop<EnsembleSpec> implements A
       new Credential("admin", Password.of(ZookeeperUnit.ADMIN_PASSWORD));
 
   private final String image;
+  private final int memoryMiB;
+  private final int volumeMiB;
   private final List<ZookeeperUnit> units = new CopyOnWriteArrayList<>();
   private final Set<String> away = new HashSet<>();
   private final Set<String> running = new HashSet<>();
 
   public EnsembleBench(String image) {
+    this(image, 512, 0);
+  }
+
+  EnsembleBench(String image, int memoryMiB, int volumeMiB) {
     super(new ZookeeperEnsemble(), SetView.of("zk", ZookeeperEngine.ENSEMBLE, List.of()).build());
     this.image = image;
+    this.memoryMiB = memoryMiB;
+    this.volumeMiB = volumeMiB;
   }
 
   public ZookeeperUnit unit(int ordinal) {
     while (units.size() <= ordinal) {
-      units.add(new ZookeeperUnit(image, units.size()));
+      units.add(new ZookeeperUnit(image, units.size(), memoryMiB, volumeMiB));
     }
     return units.get(ordinal);
   }

@@ -8,16 +8,21 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.zookeeper.action.RecoverEnsemble;
+import io.upm.plugin.zookeeper.engine.MemberFolder;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.topology.Decision;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -139,9 +144,63 @@ class EnsembleStoryIT {
     bench.unit(1).loseVolume();
     assertThat(bench.settleWaiting("a leader").unblock()).contains("recover");
 
-    bench.unit(2).run("recover", new RecoverEnsemble.Consent("true", null));
+    bench.unit(2).run("recover", new RecoverEnsemble.Consent("true", null, null, null));
     bench.settle();
     assertAllHave(3, acknowledged);
+  }
+
+  @Test
+  void recoversOnlyFromDataThatLoadAndCanReturnToThoseThatWereMovedAside() throws Exception {
+    Set<String> acknowledged = writer.acknowledged(5);
+    writer.close();
+    assertAllHave(3, acknowledged);
+    ZookeeperUnit wrongEpoch = bench.unit(0);
+    wrongEpoch.kill();
+    Files.writeString(
+        MemberFolder.of(wrongEpoch.instance()).history().resolve("currentEpoch"), "0");
+    wrongEpoch.failToStart();
+    bench.until(_ -> bench.report("zk-0").problem().contains("delete its PVC"));
+    assertThat(bench.report("zk-0").problem()).contains("is older than the last zxid");
+
+    ZookeeperUnit damaged = bench.unit(1);
+    damageLatestLog(damaged);
+    damaged.failToStart();
+    bench.until(last -> last instanceof Decision.WaitFor wait && wait.unblock().contains("on zk-"));
+    assertThat(bench.report("zk-1").problem()).contains("CRC check failed").doesNotContain("PVC");
+    assertThat(bench.report("zk-2").position()).startsWith("0x");
+    assertThatThrownBy(() -> recover(damaged, null, null))
+        .hasMessageContainingAll("is damaged after zxid", "discardDamaged");
+
+    recover(damaged, "true", null);
+    bench.settle();
+    assertThatThrownBy(() -> recover(bench.unit(2), null, "replaced-1"))
+        .hasMessageContaining("replaced-20");
+    String movedAside = MemberFolder.of(bench.unit(2).instance()).replacedWithData().getLast();
+    recover(bench.unit(2), null, movedAside);
+    bench.settle();
+    assertAllHave(3, acknowledged);
+  }
+
+  private static void recover(ZookeeperUnit unit, String discardDamaged, String from) {
+    unit.run("recover", new RecoverEnsemble.Consent("true", null, discardDamaged, from));
+  }
+
+  private static void damageLatestLog(ZookeeperUnit unit) throws Exception {
+    try (var client = new ZnodeClient(unit)) {
+      assertThat(client.create("to-be-damaged")).isTrue();
+    }
+    unit.kill();
+    try (Stream<Path> files = Files.list(MemberFolder.of(unit.instance()).history())) {
+      Path log =
+          files
+              .filter(file -> file.getFileName().toString().startsWith("log."))
+              .max(Comparator.naturalOrder())
+              .orElseThrow();
+      byte[] bytes = Files.readAllBytes(log);
+      // Within the first transaction.
+      bytes[30]++;
+      Files.write(log, bytes);
+    }
   }
 
   @Test

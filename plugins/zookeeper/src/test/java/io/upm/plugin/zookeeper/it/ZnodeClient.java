@@ -41,6 +41,10 @@ public final class ZnodeClient implements AutoCloseable {
     }
   }
 
+  ZooKeeper session() {
+    return session;
+  }
+
   public boolean isAlive() {
     return session.getState().isAlive();
   }

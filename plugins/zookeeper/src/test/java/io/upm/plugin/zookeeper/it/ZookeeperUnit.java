@@ -59,19 +59,21 @@ public final class ZookeeperUnit implements AutoCloseable {
   private final AgentContext agent;
   private final EngineLifecycle lifecycle;
   private boolean started;
+  private boolean crashed;
 
   private record Agent(ProcessRunner processes, Accounts accounts, Clock clock)
       implements AgentContext {}
 
-  ZookeeperUnit(String image, int ordinal) {
-    box = new EngineBox(image, "java", 512, 0);
+  /** The volume's size is 0 for one that never fills. */
+  ZookeeperUnit(String image, int ordinal, int memoryMiB, int volumeMiB) {
+    box = new EngineBox(image, "java", memoryMiB, volumeMiB);
     Path data = box.root().resolve("DATA_MOUNT");
     instance =
         new Instance(
             new Instance.Identity("shop", "zk", "zk-" + ordinal, ordinal, box.address()),
             LocalImages.version(image),
             ZookeeperEngine.ENSEMBLE,
-            new Limits(512L << 20, 1000),
+            new Limits((long) memoryMiB << 20, 1000),
             new Layout(
                 data,
                 data.resolve("conf"),
@@ -90,6 +92,9 @@ public final class ZookeeperUnit implements AutoCloseable {
    * test.
    */
   public Health tend() {
+    if (crashed) {
+      return lifecycle.awaits(instance).orElseGet(() -> lifecycle.probe(instance));
+    }
     if (started) {
       Health health = lifecycle.probe(instance);
       assertThat(health.alive() || box.isRunning()).as(this::log).isTrue();
@@ -128,6 +133,17 @@ public final class ZookeeperUnit implements AutoCloseable {
     box.signal("KILL");
     await().until(() -> !box.isRunning());
     started = false;
+    crashed = false;
+  }
+
+  /** Starts a server that can't load its data, and leaves it down until an action stops it. */
+  void failToStart() {
+    int before = box.log().length();
+    box.start(lifecycle.start(instance));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> box.log().substring(before).contains("Exiting JVM") && !box.isRunning());
+    crashed = true;
   }
 
   public void loseVolume() {

@@ -6,6 +6,7 @@ import io.upm.plugin.zookeeper.client.ServingMember;
 import io.upm.plugin.zookeeper.cluster.EnsembleLook;
 import io.upm.plugin.zookeeper.cluster.EnsembleSpec;
 import io.upm.plugin.zookeeper.cluster.ZookeeperEnsemble;
+import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.VolumeNote;
 import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
 import io.upm.plugin.zookeeper.simulation.SimulatedQuorum.Box;
@@ -38,6 +39,7 @@ final class SimulatedEnsemble
   private final World world;
   private final SimulatedQuorum quorum;
   private final Map<String, VolumeNote> told = new HashMap<>();
+  private final Map<String, StoredData> stored = new HashMap<>();
   private Optional<EnsembleSpec> spec = Optional.empty();
   private Optional<String> restarting = Optional.empty();
   private Memory memory = Memory.EMPTY;
@@ -81,13 +83,24 @@ final class SimulatedEnsemble
             .specFor(restarting.map(set::withRestarting).orElse(set), spec, memory);
     List<String> named = spec.orElseThrow().endpoints().stream().map(Endpoint::name).toList();
     told.clear();
+    stored.clear();
     for (Box box : quorum.boxes) {
       box.scheduled = named.contains(box.name);
       if (box.scheduled && world.network().connects(World.RUNTIME, box.name)) {
         told.put(box.name, box.note);
+        stored.put(box.name, storedData(box));
       }
     }
     return spec.orElseThrow();
+  }
+
+  private static StoredData storedData(Box box) {
+    return new StoredData(
+        Optional.of(box.zxid),
+        Optional.empty(),
+        Optional.empty(),
+        box.members.voters(),
+        box.members.version());
   }
 
   @Override
@@ -101,7 +114,7 @@ final class SimulatedEnsemble
 
   @Override
   public Seen observation(Map<String, Reading<Optional<ServingMember>>> readings) {
-    return new Seen(new EnsembleLook(told, readings), this);
+    return new Seen(new EnsembleLook(told, readings, stored), this);
   }
 
   @Override
@@ -198,7 +211,9 @@ final class SimulatedEnsemble
 
   @Override
   public void help(Decision.WaitFor awaited) {
-    if (awaited.unblock().contains("recover") && led.plus(PATIENCE).isBefore(world.now())) {
+    boolean majorityGone =
+        awaited.unblock().contains("recover") || awaited.unblock().contains("spec.units");
+    if (majorityGone && led.plus(PATIENCE).isBefore(world.now())) {
       if (!gaveUpData) {
         quorum.breaks("the majority is lost for good, though no volume is");
       }

@@ -1,0 +1,88 @@
+package io.upm.plugin.zookeeper.cluster;
+
+import static io.upm.plugin.zookeeper.cluster.EnsembleSpec.idOf;
+
+import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.zookeeper.engine.StoredData;
+import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.spi.topology.Decision;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says what to do about an ensemble without a leader. It advises giving up data only when the
+ * voters that may still have theirs are no majority. Pure.
+ */
+record MissingLeader(EnsembleScene scene) {
+  Decision advise() {
+    return Decision.WaitFor.forUser("a leader, whom a majority of the members elects", remedy());
+  }
+
+  private String remedy() {
+    List<Integer> voters = voters();
+    List<Integer> lost =
+        scene.spec().all().stream().filter(this::hasLostData).map(EnsembleSpec::idOf).toList();
+    List<Integer> remaining = voters.stream().filter(id -> !lost.contains(id)).toList();
+    boolean majorityLost =
+        voters.isEmpty()
+            ? !lost.isEmpty() && scene.silent().isEmpty()
+            : remaining.size() <= voters.size() / 2;
+    if (majorityLost) {
+      return "a majority of the members has lost its data or can't load them. " + recovery();
+    }
+    if (!voters.isEmpty() && remaining.stream().filter(this::isUnit).count() <= voters.size() / 2) {
+      return "set spec.units to %d: the data belong to an ensemble of %d members, and a majority of them must run. You can scale in once there is a leader"
+          .formatted(Collections.max(voters), voters.size());
+    }
+    return "see to the units that are not ready: the members elect a leader as soon as a majority of them runs and can reach each other";
+  }
+
+  /** According to the latest configuration on any volume; empty if no agent reports one. */
+  private List<Integer> voters() {
+    return scene.spec().all().stream()
+        .filter(server -> !hasOtherData(server))
+        .map(scene.look()::stored)
+        .filter(stored -> !stored.voters().isEmpty())
+        .max(Comparator.comparingLong(StoredData::membersVersion))
+        .map(StoredData::voters)
+        .orElse(List.of());
+  }
+
+  private String recovery() {
+    Optional<ListedServer> best =
+        scene.spec().all().stream()
+            .filter(server -> !hasOtherData(server))
+            .filter(server -> scene.look().stored(server).lastZxid().isPresent())
+            .filter(server -> scene.look().stored(server).damage().isEmpty())
+            .max(Comparator.comparing(one -> scene.look().stored(one).lastZxid().orElseThrow()));
+    if (best.isEmpty() || scene.spec().members().stream().anyMatch(this::isUnchecked)) {
+      return "Restore a backup, or run the action recover on the unit with the highest zxid";
+    }
+    return "Restore a backup, or run the action recover on %s, which has the latest intact data (zxid %s)"
+        .formatted(best.get().name(), scene.look().stored(best.get()).position().orElseThrow());
+  }
+
+  private boolean isUnchecked(ListedServer server) {
+    StoredData stored = scene.look().stored(server);
+    return !hasOtherData(server) && stored.lastZxid().isEmpty() && stored.damage().isEmpty();
+  }
+
+  private boolean hasLostData(ListedServer server) {
+    return hasOtherData(server) || scene.look().stored(server).startFailure().isPresent();
+  }
+
+  /** Whether its volume is known to be empty, or to belong to another ensemble. */
+  private boolean hasOtherData(ListedServer server) {
+    if (!scene.known().ensemble().isEmpty()) {
+      return scene.isStranger(server);
+    }
+    Optional<VolumeNote> note = scene.look().volume(server);
+    return note.filter(one -> one.standing() != VolumeNote.Standing.MEMBER).isPresent();
+  }
+
+  private boolean isUnit(int id) {
+    return scene.spec().all().stream().anyMatch(server -> idOf(server) == id);
+  }
+}
