@@ -5,6 +5,7 @@ import io.upm.runtime.api.BackupScheduleSpec;
 import io.upm.runtime.api.BackupScheduleSpec.RetentionSpec;
 import io.upm.runtime.api.BackupStatus;
 import io.upm.runtime.api.BackupStatus.Phase;
+import io.upm.runtime.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,12 +15,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Which backups of a schedule go. Pure. The last that succeeded never does, whatever the rules say:
  * when backups fail for long, or the clock is wrong, an old one is better than none.
+ *
+ * <p>A backup whose test restore failed, or has yet to end, doesn't replace a good one. The rules
+ * are applied to the good backups alone and to all backups, and what either keeps is kept.
  */
 final class Retention {
   private static final Comparator<Backup> NEWEST_FIRST =
@@ -36,12 +39,33 @@ final class Retention {
       return List.of();
     }
     List<Backup> there = inPhase(backups, Phase.SUCCEEDED);
-    int most = rule.keepLast() == null ? 1 : rule.keepLast();
-    Optional<Instant> since = rule.span().map(now::minus);
-    return IntStream.range(Math.max(1, most), Math.max(1, there.size()))
-        .mapToObj(there::get)
-        .filter(backup -> since.map(then -> ended(backup).isBefore(then)).orElse(true))
-        .toList();
+    List<Backup> good = there.stream().filter(Retention::isGood).toList();
+    Set<String> kept =
+        Stream.concat(covered(there, rule, now), covered(good, rule, now))
+            .map(backup -> backup.getMetadata().getName())
+            .collect(Collectors.toSet());
+    return there.stream().filter(one -> !kept.contains(one.getMetadata().getName())).toList();
+  }
+
+  /**
+   * Those that a rule keeps. With {@code keepFor} that includes the newest from before that time,
+   * because a restore to the beginning of that time starts from it.
+   */
+  private static Stream<Backup> covered(List<Backup> newestFirst, RetentionSpec rule, Instant now) {
+    long byCount = Math.max(1, Objects.requireNonNullElse(rule.keepLast(), 1));
+    long byAge =
+        rule.span()
+            .map(now::minus)
+            .map(since -> 1 + newestFirst.stream().filter(one -> ended(one).isAfter(since)).count())
+            .orElse(0L);
+    return newestFirst.stream().limit(Math.max(byCount, byAge));
+  }
+
+  /** Whether it passed its test restore, or is to have none. */
+  private static boolean isGood(Backup backup) {
+    BackupStatus status = backup.getStatus();
+    TrialStatus trial = status == null ? null : status.trial();
+    return trial == null ? backup.getSpec().verify() == null : Boolean.TRUE.equals(trial.passed());
   }
 
   /**
@@ -76,7 +100,6 @@ final class Retention {
         : rule.span()
             .flatMap(span ->
                 inPhase(backups, Phase.SUCCEEDED).stream()
-                    .skip(1)
                     .map(backup -> Duration.between(now, ended(backup).plus(span)))
                     .filter(Duration::isPositive)
                     .min(Comparator.naturalOrder()));

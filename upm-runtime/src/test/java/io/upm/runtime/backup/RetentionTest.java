@@ -8,6 +8,7 @@ import io.upm.runtime.api.Backup;
 import io.upm.runtime.api.BackupSchedule;
 import io.upm.runtime.api.BackupStatus;
 import io.upm.runtime.api.BackupStatus.Phase;
+import io.upm.runtime.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RetentionTest {
@@ -42,7 +44,8 @@ class RetentionTest {
   @Test
   void orThoseOfTheLastTimeAndTheLastInAnyCase() {
     assertThat(expired("retention: {keepFor: 8d}", 5))
-        .containsExactly("nightly-202611020200", "nightly-202611010200");
+        .as("a restore to eight days ago starts from the backup of November 2")
+        .containsExactly("nightly-202611010200");
     assertThat(expired("retention: {keepFor: 1h}", 3))
         .containsExactly("nightly-202611020200", "nightly-202611010200");
     assertThat(expired("retention: {keepFor: 1h}", 1)).isEmpty();
@@ -53,7 +56,31 @@ class RetentionTest {
     assertThat(expired("retention: {keepLast: 4, keepFor: 1h}", 5))
         .containsExactly("nightly-202611010200");
     assertThat(expired("retention: {keepLast: 1, keepFor: 8d}", 5))
-        .containsExactly("nightly-202611020200", "nightly-202611010200");
+        .containsExactly("nightly-202611010200");
+  }
+
+  @Test
+  void aBackupThatHasNotPassedItsTestRestoreReplacesNoGoodOne() {
+    BackupSchedule nightly = schedule("0 2 * * *", BEGAN, "retention: {keepLast: 1}");
+    List<Backup> all = backups(nightly, Phase.SUCCEEDED, 4);
+    tested(all.get(0), true);
+    tested(all.get(1), true);
+    tested(all.get(2), false);
+    tested(all.get(3), null);
+    assertThat(Retention.expired(all, nightly.getSpec(), NOW))
+        .containsExactly(all.get(2), all.get(0));
+
+    tested(all.get(3), false);
+    assertThat(Retention.expired(all, nightly.getSpec(), NOW)).doesNotContain(all.get(1));
+
+    tested(all.get(3), true);
+    assertThat(Retention.expired(all, nightly.getSpec(), NOW))
+        .containsExactly(all.get(2), all.get(1), all.get(0));
+  }
+
+  private static void tested(Backup backup, @Nullable Boolean passed) {
+    TrialStatus trial = TrialStatus.pending("").judged(passed, Map.of());
+    backup.setStatus(backup.getStatus().with(trial, List.of()));
   }
 
   @Test
@@ -136,6 +163,12 @@ class RetentionTest {
         .allMatch(one -> Retention.ended(one).isBefore(now.minus(Duration.ofHours(span))));
     var left = new HashSet<>(all);
     expired.forEach(left::remove);
+    Instant since = now.minus(Duration.ofHours(span));
+    if (!expired.isEmpty()) {
+      assertThat(left)
+          .as("the whole time can be restored")
+          .anyMatch(one -> succeeded(one) && !Retention.ended(one).isAfter(since));
+    }
     long succeeded = all.stream().filter(RetentionTest::succeeded).count();
     assertThat(left.stream().filter(RetentionTest::succeeded).count())
         .isGreaterThanOrEqualTo(Math.min(succeeded, last));
