@@ -2,6 +2,7 @@ package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.upm.runtime.api.Names;
+import io.upm.runtime.api.RestoreFromSpec;
 import io.upm.runtime.api.SecretSpec;
 import io.upm.runtime.api.SetTopologySpec;
 import io.upm.runtime.api.Unit;
@@ -105,11 +106,10 @@ public final class DecideUnitSet {
         roll);
   }
 
-  /** Clients need a unit that is to go for as long as its topology has it. */
+  /** A Service lasts as long as its Unit: a new one would get other node ports and addresses. */
   private List<String> reached(List<String> staying) {
-    Set<String> listed = view.topology().state().map(state -> state.nodes()).orElse(Set.of());
     Stream<String> there = view.units().stream().map(unit -> unit.getMetadata().getName());
-    return Stream.concat(staying.stream(), there.filter(listed::contains)).distinct().toList();
+    return Stream.concat(staying.stream(), there).distinct().toList();
   }
 
   private Map<String, String> zones() {
@@ -195,6 +195,7 @@ public final class DecideUnitSet {
   }
 
   private List<Unit> units(SetPlan plan, ScaleIn removal, RollingOrder.Roll roll) {
+    RestoreFromSpec restore = InitialRestore.forUnits(view).orElse(null);
     var units = new ArrayList<Unit>();
     for (int ordinal = 0; ordinal < removal.count(); ordinal++) {
       Optional<Unit> live = view.unit(ordinal);
@@ -207,7 +208,8 @@ public final class DecideUnitSet {
                     removal.count(),
                     live.orElse(null),
                     roll.now().contains(ordinal),
-                    false)));
+                    false),
+                restore));
       }
     }
     removal
@@ -218,7 +220,8 @@ public final class DecideUnitSet {
                 UnitObjects.unit(
                     plan,
                     new UnitObjects.Wish(
-                        UnitLabels.ordinal(unit), removal.count(), unit, false, true))));
+                        UnitLabels.ordinal(unit), removal.count(), unit, false, true),
+                    restore)));
     return units;
   }
 

@@ -9,6 +9,7 @@ import io.upm.runtime.api.CertificateSecretSpec;
 import io.upm.runtime.api.ClaimRetentionSpec;
 import io.upm.runtime.api.Names;
 import io.upm.runtime.api.PodTemplate;
+import io.upm.runtime.api.RestoreFromSpec;
 import io.upm.runtime.api.SetTopologySpec;
 import io.upm.runtime.api.StorageSpec;
 import io.upm.runtime.api.Unit;
@@ -43,10 +44,11 @@ public final class UnitObjects {
 
   /** The Unit as a new one of that ordinal would be. */
   public static Unit fresh(SetPlan plan, int ordinal) {
-    return unit(plan, new Wish(ordinal, plan.spec().units(), null, true, false));
+    return unit(
+        plan, new Wish(ordinal, plan.spec().units(), null, true, false), plan.spec().restoreFrom());
   }
 
-  static Unit unit(SetPlan plan, Wish wish) {
+  static Unit unit(SetPlan plan, Wish wish, @Nullable RestoreFromSpec restore) {
     String name = Names.unit(plan.name(), wish.ordinal());
     String hash = plan.inputsHash(name);
     Unit live = wish.live();
@@ -79,7 +81,7 @@ public final class UnitObjects {
             retention(plan, wish),
             null,
             null,
-            plan.spec().restoreFrom()));
+            restore));
     return unit;
   }
 

@@ -232,6 +232,22 @@ class ScaleInTest {
     assertThat(world.services).doesNotContainKey("db-2-svc");
   }
 
+  @Test
+  void keepsTheServiceOfAUnitThatARecreatedTopologyDoesNotListYet() {
+    String[] spec = {
+      "spec/topology={mode: pair}", "spec/unitService={type: NodePort}", "spec/units=3"
+    };
+    var world = new SetWorld(spec);
+    world.run();
+
+    world.topology = Optional.of(new TopologyState(false, "it was not observed yet", ""));
+    spec[2] = "spec/units=1";
+    world.edit(spec).run();
+
+    assertThat(world.units).hasSize(3);
+    assertThat(world.services).containsKeys("db-1-svc", "db-2-svc");
+  }
+
   private static Condition condition(SetWorld world, String type) {
     return Conditions.find(world.set.getStatus().conditions(), type).orElseThrow();
   }
