@@ -16,6 +16,7 @@ import io.upm.runtime.api.Database;
 import io.upm.runtime.api.DatabaseUser;
 import io.upm.runtime.api.GrpcCall;
 import io.upm.runtime.api.ProvisionStatus;
+import io.upm.runtime.api.Unit;
 import io.upm.runtime.api.UnitSet;
 import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.testing.PretendedOperation;
@@ -112,6 +113,55 @@ class ProvisionIT {
   }
 
   @Test
+  void aRenamedObjectTakesOverInEitherOrder() {
+    scene.cluster().apply("renamed", "spec/units=1");
+    scene.awaitReady("renamed", 1);
+    String spec = "name: pay, deletionPolicy: Delete";
+    make("Database", "pay-1", "renamed", spec);
+    applyDatabase("pay-1");
+
+    make("Database", "pay-2", "renamed", spec);
+    awaitReason(Database.class, "pay-2", "Invalid");
+    object(Database.class, "pay-1").delete();
+    applyDatabase("pay-2");
+
+    object(Database.class, "pay-2").delete();
+    make("Database", "pay-3", "renamed", spec);
+    applyDatabase("pay-3");
+
+    for (String old : List.of("pay-1", "pay-2")) {
+      awaitGone(Database.class, old);
+      assertThat(calls(Database.class, old))
+          .noneMatch(call -> call.getSpec().action().equals("unshelve"));
+    }
+  }
+
+  @Test
+  void isAppliedAgainToARecreatedSet() {
+    scene.cluster().apply("twice", "spec/units=1");
+    scene.awaitReady("twice", 1);
+    make("Database", "again", "twice", "name: again");
+    applyDatabase("again");
+
+    scene.cluster().remove(UnitSet.class, "twice");
+    await()
+        .atMost(SOON)
+        .until(() ->
+            scene.cluster().all(Unit.class).stream()
+                .noneMatch(unit -> unit.getMetadata().getName().equals("twice-0")));
+    awaitReason(Database.class, "again", "Waiting");
+    scene.cluster().apply("twice", "spec/units=1");
+
+    applyDatabase("again");
+  }
+
+  private void applyDatabase(String name) {
+    awaitOperation(awaitCall(Database.class, name, "")).succeed("it is there", Map.of());
+    awaitReason(Database.class, name, "Applied");
+    awaitNoCall(Database.class, name);
+  }
+
+  @Test
   void whatCannotBeIsSaidInOneSentence() {
     makeDatabase("first", "name: page");
     awaitOperation(awaitCall(Database.class, "first", "")).succeed("it is there", Map.of());
@@ -132,6 +182,9 @@ class ProvisionIT {
     assertThatThrownBy(() -> patch(Database.class, "first", "{\"spec\":{\"name\":null}}"))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("can't be changed: make another Database");
+    // Nobody would end their periodic calls, which would hold up those of other tests.
+    object(Database.class, "second").delete();
+    object(Database.class, "first").delete();
   }
 
   @Test

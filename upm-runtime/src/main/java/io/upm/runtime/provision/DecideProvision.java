@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides about a declared database or user. Pure. The rules:
@@ -35,9 +36,11 @@ import java.util.stream.Collectors;
  *       changes something, so it may also be done twice.
  *   <li>After another unit took over, it is looked at there once: what had not reached that one is
  *       given to it.
+ *   <li>It is compared with the engine again after a restart of that, and periodically; it stays
+ *       ready meanwhile. What was given to a deleted set of the same name doesn't count.
  *   <li>A former password is taken for a while beside the present one, and then no longer.
  *   <li>Only what was given is dropped, and only when that is wanted; nothing waits for an engine
- *       that is gone.
+ *       that is gone. Nothing is dropped that another object declares.
  * </ol>
  */
 final class DecideProvision {
@@ -66,6 +69,12 @@ final class DecideProvision {
   /** How long clients have to learn a changed password. */
   static final Duration OVERLAP = Duration.ofMinutes(15);
 
+  /** A tool that renames an object may delete the old one before it creates the new one. */
+  static final Duration DROP_DELAY = Duration.ofSeconds(30);
+
+  /** Between two checks of whether a set has a ready primary again. */
+  private static final Duration WRITER_POLL = Duration.ofSeconds(15);
+
   private final ProvisionView view;
   private final Declared declared;
   private final Known known;
@@ -87,8 +96,24 @@ final class DecideProvision {
     return view.declared().leaving() ? decide.leave() : decide.keep().holding(decide.hold());
   }
 
-  /** Calls that a newer one takes the place of, and those whose end is noted. */
+  /** Calls that a newer one replaces, whose end is noted, or that have no unit to run on. */
   static List<GrpcCall> over(ProvisionView view, ProvisionDecision decision) {
+    if (view.writer().unit().isEmpty()) {
+      return Stream.concat(stalled(view), replaced(view, decision).stream()).distinct().toList();
+    }
+    return replaced(view, decision);
+  }
+
+  /** They would hold up the unit's other calls, such as a restore. They are created again later. */
+  private static Stream<GrpcCall> stalled(ProvisionView view) {
+    return view.calls().stream()
+        .filter(call ->
+            Owners.controls(view.declared().object(), call) || ProvisionOrder.isOpenDrop(call))
+        .filter(call ->
+            call.getStatus() == null || call.getStatus().phase() == GrpcCallStatus.Phase.PENDING);
+  }
+
+  private static List<GrpcCall> replaced(ProvisionView view, ProvisionDecision decision) {
     boolean noted = decision.ready() && view.status() != null && view.status().call() == null;
     if (decision.order().isEmpty() && !noted) {
       return List.of();
@@ -119,19 +144,41 @@ final class DecideProvision {
       return waits(noPassword());
     }
     String hash = ProvisionOrder.hash(declared, view.secretVersion().orElse(""));
-    Optional<AppliedStatus> same = known.applied().filter(one -> one.hash().equals(hash));
+    Optional<AppliedStatus> same =
+        known.applied().filter(one -> one.hash().equals(hash)).filter(view::isOfPresentSet);
     Optional<String> unit = view.writer().unit();
     boolean doubtful = known.begun().filter(one -> !ProvisionOrder.settles(one)).isPresent();
     if (same.isPresent()
         && !doubtful
         && unit.filter(now -> !now.equals(same.get().unit())).isEmpty()) {
-      return settled(same.get());
+      return known.formerUntil().isPresent() ? settled(same.get()) : check(same.get());
     }
     Optional<Lacking> lacking = lacking();
     if (lacking.isPresent()) {
       return waits(lacking.get());
     }
     ProvisionOrder order = ProvisionOrder.apply(view, hash, unit.orElseThrow());
+    return view.call(order.name())
+        .map(call -> follow(order, call, same))
+        .orElseGet(() -> make(order, underWay("is given to " + order.unit(), same)));
+  }
+
+  /** Not while a previous password is valid: each call would extend that time. */
+  private ProvisionDecision check(AppliedStatus applied) {
+    Optional<AppliedStatus> same = Optional.of(applied);
+    boolean begun = known.begun().filter(ProvisionOrder::checks).isPresent();
+    if (lacking().isPresent()) {
+      return (begun ? underWay(applied.message(), same) : settled(applied)).again(WRITER_POLL);
+    }
+    if (!begun && !view.isCheckDue(applied)) {
+      ProvisionDecision ready = settled(applied);
+      return view.timing()
+          .nextCheck()
+          .map(due -> ready.again(Duration.between(view.now(), due)))
+          .orElse(ready);
+    }
+    ProvisionOrder order =
+        ProvisionOrder.check(view, applied.hash(), view.writer().unit().orElseThrow());
     return view.call(order.name())
         .map(call -> follow(order, call, same))
         .orElseGet(() -> make(order, underWay("is given to " + order.unit(), same)));
@@ -161,7 +208,7 @@ final class DecideProvision {
         new AppliedStatus(
             order.hash(),
             order.unit(),
-            Conditions.time(ended(status)),
+            Conditions.time(appliedAt(call, status)),
             status.plugin(),
             view.secretVersion().orElse(null),
             message,
@@ -170,6 +217,14 @@ final class DecideProvision {
     return ProvisionDecision.is(
             true, APPLIED, message, new Known(Optional.of(applied), until, Optional.empty()))
         .again(PAUSE);
+  }
+
+  /** Never before the call was created: the clock of the unit's node may be behind. */
+  private Instant appliedAt(GrpcCall call, GrpcCallStatus status) {
+    return Optional.ofNullable(call.getMetadata().getCreationTimestamp())
+        .map(Instant::parse)
+        .filter(ended(status)::isBefore)
+        .orElseGet(() -> ended(status));
   }
 
   /** The engine has it: what is left is to end the time of a former password, and to look on. */
@@ -221,6 +276,18 @@ final class DecideProvision {
     boolean nothingGiven = known.applied().isEmpty() && known.begun().isEmpty();
     if (!declared.spec().dropped() || nothingGiven || !view.setThere()) {
       return not(DROPPING, "nothing is to be dropped").holding(Hold.REMOVE);
+    }
+    if (view.declaredByOther()) {
+      return not(DROPPING, "It is not dropped, because another object declares it.")
+          .holding(Hold.REMOVE);
+    }
+    Instant dropAt = Instant.parse(declared.meta().getDeletionTimestamp()).plus(DROP_DELAY);
+    if (view.now().isBefore(dropAt)) {
+      return not(
+              DROPPING,
+              "It will be dropped at %s, unless another object declares it by then."
+                  .formatted(Conditions.time(dropAt)))
+          .again(Duration.between(view.now(), dropAt));
     }
     Optional<Lacking> lacking = lacking();
     if (lacking.isPresent()) {

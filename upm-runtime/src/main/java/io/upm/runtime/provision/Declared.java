@@ -16,6 +16,7 @@ import io.upm.runtime.api.ProvisionStatus;
 import io.upm.runtime.engine.Provision;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -107,6 +108,21 @@ record Declared(
     return subject != Subject.USER || all.has(ProvisionDescriptor.HOST)
         ? all
         : all.put(ProvisionDescriptor.HOST, anywhere);
+  }
+
+  /**
+   * The other objects that declare the same. One that is being deleted counts only as long as it
+   * may still drop that.
+   *
+   * @param anywhere as in {@link #identity(String)}
+   */
+  List<Declared> alike(List<Declared> ofSet, String anywhere) {
+    ObjectNode own = identity(anywhere);
+    return ofSet.stream()
+        .filter(other -> !other.meta().getName().equals(meta().getName()))
+        .filter(other -> !other.leaving() || other.held())
+        .filter(other -> other.name().equals(name()) && other.identity(anywhere).equals(own))
+        .toList();
   }
 
   /** Parameters of the action that makes it so. */

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.upm.runtime.api.DatabaseUserSpec.PasswordReference;
 import io.upm.runtime.api.GrpcCall;
+import io.upm.runtime.api.ProvisionStatus;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.api.UnitSet;
 import io.upm.runtime.api.UnitStatus;
@@ -13,12 +14,14 @@ import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.SecretKeys.Keys;
 import io.upm.runtime.provision.ProvisionView.Server;
+import io.upm.runtime.provision.ProvisionView.Timing;
 import io.upm.runtime.provision.Writer.Candidate;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.EngineContainer;
 import io.upm.runtime.unit.UnitConditions;
 import io.upm.runtime.unit.UnitLabels;
 import io.upm.spi.Problem;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +34,7 @@ final class ProvisionObserver {
 
   private final ProvisionParts parts;
   private final SecretKeys secrets;
+  private final CheckTurns turns = new CheckTurns();
 
   ProvisionObserver(ProvisionParts parts) {
     this.parts = parts;
@@ -44,29 +48,26 @@ final class ProvisionObserver {
   ProvisionView observe(Declared declared, List<Declared> others, List<GrpcCall> calls) {
     String namespace = declared.meta().getNamespace();
     String set = declared.spec().unitSet();
-    List<Unit> units =
-        parts
-            .units()
-            .in(namespace)
-            .filter(unit -> UnitLabels.set(unit).filter(set::equals).isPresent())
-            .filter(unit -> EngineContainer.of(unit).isPresent())
-            .toList();
+    List<Unit> units = units(namespace, set);
     Optional<Unit> any = units.stream().findFirst();
     Optional<String> type = any.flatMap(EngineContainer::of).map(EngineContainer::type);
     Optional<Engine> engine = any.flatMap(parts.units()::engine);
     Optional<Provision> provision =
         engine.map(Engine::provisions).map(all -> all.get(declared.subject()));
-    return new ProvisionView(
-        declared,
-        declared.leaving() ? List.of() : problems(declared, others, engine),
-        !declared.leaving() || set(declared).isPresent(),
-        type,
-        provision,
+    List<Declared> rivals = declared.alike(others, provision.map(Provision::anywhere).orElse(""));
+    Writer writer =
         Writer.pick(
             set,
             units.stream().map(ProvisionObserver::candidate).toList(),
             type.flatMap(one -> parts.topologies().state(one, namespace, set))
-                .map(TopologyState::source)),
+                .map(TopologyState::source));
+    return new ProvisionView(
+        declared,
+        declared.leaving() ? List.of() : problems(declared, rivals, engine),
+        !declared.leaving() || set(declared).isPresent(),
+        type,
+        provision,
+        writer,
         declared.leaving()
             ? Optional.empty()
             : declared.password().flatMap(where -> version(declared, where)),
@@ -74,7 +75,39 @@ final class ProvisionObserver {
         provision.filter(Provision::everywhere).isPresent()
             ? units.stream().map(ProvisionObserver::server).toList()
             : List.of(),
-        parts.clock().instant());
+        parts.clock().instant(),
+        rivals.stream().anyMatch(other -> !other.leaving()),
+        timing(declared, units, writer));
+  }
+
+  /** To be called when an object is gone. */
+  void forget(String uid) {
+    turns.forget(uid);
+  }
+
+  private List<Unit> units(String namespace, String set) {
+    return parts
+        .units()
+        .in(namespace)
+        .filter(unit -> UnitLabels.set(unit).filter(set::equals).isPresent())
+        .filter(unit -> EngineContainer.of(unit).isPresent())
+        .toList();
+  }
+
+  private Timing timing(Declared declared, List<Unit> units, Writer writer) {
+    return new Timing(
+        units.stream()
+            .map(unit -> Instant.parse(unit.getMetadata().getCreationTimestamp()))
+            .min(Comparator.naturalOrder()),
+        units.stream()
+            .filter(unit -> writer.unit().equals(Optional.of(unit.getMetadata().getName())))
+            .findFirst()
+            .flatMap(unit -> server(unit).since())
+            .map(Instant::parse),
+        Optional.ofNullable(declared.status())
+            .map(ProvisionStatus::applied)
+            .map(applied -> Instant.parse(applied.time()))
+            .map(time -> turns.next(declared.meta().getUid(), time, parts.clock().instant())));
   }
 
   private static Candidate candidate(Unit unit) {
@@ -130,16 +163,9 @@ final class ProvisionObserver {
   }
 
   private static List<Problem> problems(
-      Declared declared, List<Declared> others, Optional<Engine> engine) {
-    String anywhere =
-        engine
-            .map(Engine::provisions)
-            .map(all -> all.get(declared.subject()))
-            .map(Provision::anywhere)
-            .orElse("");
+      Declared declared, List<Declared> rivals, Optional<Engine> engine) {
     Optional<Declared> first =
-        others.stream()
-            .filter(other -> other.identity(anywhere).equals(declared.identity(anywhere)))
+        rivals.stream()
             .filter(other -> OLDEST_FIRST.compare(other.meta(), declared.meta()) < 0)
             .findFirst();
     if (first.isPresent()) {

@@ -28,15 +28,26 @@ record ProvisionOrder(
 
   private static final int DIGITS = 10;
   private static final String SETTLE = "-settle";
+  private static final String CHECK = "-check";
+  private static final String DROP = "-drop";
 
   /** A removal's object waits for it, and nobody is left to delete it afterwards. */
   private static final int DROP_LIFE = 600;
 
   /** Makes it as it is declared. */
   static ProvisionOrder apply(ProvisionView view, String hash, String unit) {
+    return apply(view, "", hash, unit);
+  }
+
+  /** The same for what the engine was given already, and may have lost. */
+  static ProvisionOrder check(ProvisionView view, String hash, String unit) {
+    return apply(view, CHECK, hash, unit);
+  }
+
+  private static ProvisionOrder apply(ProvisionView view, String suffix, String hash, String unit) {
     Provision provision = view.provision().orElseThrow();
     return new ProvisionOrder(
-        nameOf(view, "", hash, unit),
+        nameOf(view, suffix, hash, unit),
         hash,
         unit,
         provision.apply(),
@@ -59,7 +70,7 @@ record ProvisionOrder(
   /** Removes it. */
   static ProvisionOrder drop(ProvisionView view, String unit) {
     return new ProvisionOrder(
-        nameOf(view, "-drop", "", unit),
+        nameOf(view, DROP, "", unit),
         "",
         unit,
         view.provision().orElseThrow().drop(),
@@ -69,7 +80,18 @@ record ProvisionOrder(
 
   /** Whether a call of this name gives the engine nothing but what it has. */
   static boolean settles(String name) {
-    return name.endsWith(SETTLE);
+    return name.endsWith(SETTLE) || checks(name);
+  }
+
+  static boolean checks(String name) {
+    return name.endsWith(CHECK);
+  }
+
+  /** Whether a call is yet to drop something, for an object that waits for it. */
+  static boolean isOpenDrop(GrpcCall call) {
+    return call.getMetadata().getName().endsWith(DROP)
+        && call.getMetadata().getOwnerReferences().isEmpty()
+        && (call.getStatus() == null || !call.getStatus().ended());
   }
 
   /** Hash of what is declared, the version of its Secret included. */

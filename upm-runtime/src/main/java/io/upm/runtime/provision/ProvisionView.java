@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param secretVersion version of the Secret with its password, if that holds one
  * @param calls those that were made for it
  * @param servers the Units, where each has its own; empty where others get it from the writer
+ * @param declaredByOther whether another object, which is not being deleted, declares the same
+ * @param timing the times that say whether the engine may have lost what was applied
  */
 record ProvisionView(
     Declared declared,
@@ -32,7 +34,23 @@ record ProvisionView(
     Optional<String> secretVersion,
     List<GrpcCall> calls,
     List<Server> servers,
-    Instant now) {
+    Instant now,
+    boolean declaredByOther,
+    Timing timing) {
+
+  /**
+   * Times to compare with that of the last application.
+   *
+   * @param unitsCreated when the oldest Unit of the set was created
+   * @param writerStarted since when the writer's engine runs
+   * @param nextCheck when the periodic comparison is due
+   */
+  record Timing(
+      Optional<Instant> unitsCreated,
+      Optional<Instant> writerStarted,
+      Optional<Instant> nextCheck) {
+    static final Timing NONE = new Timing(Optional.empty(), Optional.empty(), Optional.empty());
+  }
 
   /**
    * A Unit that has its own.
@@ -45,6 +63,33 @@ record ProvisionView(
     problems = List.copyOf(problems);
     calls = List.copyOf(calls);
     servers = List.copyOf(servers);
+  }
+
+  /** Of the only object that declares it, when no times are known. */
+  ProvisionView(
+      Declared declared,
+      List<Problem> problems,
+      boolean setThere,
+      Optional<String> type,
+      Optional<Provision> provision,
+      Writer writer,
+      Optional<String> secretVersion,
+      List<GrpcCall> calls,
+      List<Server> servers,
+      Instant now) {
+    this(
+        declared,
+        problems,
+        setThere,
+        type,
+        provision,
+        writer,
+        secretVersion,
+        calls,
+        servers,
+        now,
+        false,
+        Timing.NONE);
   }
 
   /** Of one of the servers, as if there were no other. */
@@ -61,7 +106,10 @@ record ProvisionView(
         secretVersion,
         calls.stream().filter(call -> server.unit().equals(call.getSpec().targetUnit())).toList(),
         List.of(),
-        now);
+        now,
+        declaredByOther,
+        // The start of each server's engine is noted in status.
+        new Timing(timing.unitsCreated(), Optional.empty(), timing.nextCheck()));
   }
 
   @Nullable ProvisionStatus status() {
@@ -71,6 +119,26 @@ record ProvisionView(
   /** What the engine was given last. */
   Optional<AppliedStatus> applied() {
     return Optional.ofNullable(declared.status()).map(ProvisionStatus::applied);
+  }
+
+  /** Whether that was given to the present set, and not to a deleted one of its name. */
+  boolean isOfPresentSet(AppliedStatus applied) {
+    Instant time = Instant.parse(applied.time());
+    return type.isPresent() && timing.unitsCreated().filter(time::isBefore).isEmpty();
+  }
+
+  /**
+   * Whether it is time to compare. A restarted engine may have other data, as after a restore. A
+   * restart of long ago is left to the periodic comparison, which is paced.
+   */
+  boolean isCheckDue(AppliedStatus applied) {
+    boolean restarted =
+        timing
+            .writerStarted()
+            .filter(Instant.parse(applied.time())::isBefore)
+            .filter(now.minus(CheckTurns.INTERVAL)::isBefore)
+            .isPresent();
+    return restarted || timing.nextCheck().filter(due -> !now.isBefore(due)).isPresent();
   }
 
   Optional<GrpcCall> call(String name) {

@@ -132,6 +132,8 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   private UpdateControl<R> look(R object, Context<R> context) {
     if (context.isPrimaryResourceDeleted()) {
       nudges.afterDeletion(object, context);
+      observer.forget(object.getMetadata().getUid());
+      nudgeNamesakes(object);
       return UpdateControl.noUpdate();
     }
     if (object.getSpec() == null) {
@@ -151,6 +153,10 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     if (stopping) {
       return UpdateControl.noUpdate();
     }
+    if (!view.problems().isEmpty()) {
+      // An older object that is being deleted must not go on to drop what this one declares.
+      namesakes(declared).filter(Declared::leaving).map(Declared::object).forEach(nudges::nudge);
+    }
     Provisioned outcome = Provisioned.of(view);
     ProvisionDecision decision = outcome.decision();
     act(view, outcome);
@@ -164,11 +170,45 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
         : statuses.writeAtOnce(object, status, decision.recheck());
   }
 
+  /** One of them may have waited for this object to go. */
+  private void nudgeNamesakes(R deleted) {
+    if (deleted.getSpec() != null) {
+      namesakes(kind.reader().apply(deleted)).map(Declared::object).forEach(nudges::nudge);
+    }
+  }
+
+  private Stream<Declared> namesakes(Declared declared) {
+    return ofSet(declared.meta().getNamespace(), declared.spec().unitSet())
+        .map(kind.reader())
+        .filter(other -> other.name().equals(declared.name()));
+  }
+
+  /**
+   * A call that drops has no owner, so it would outlive the object and run later. The API server is
+   * asked, because the cache may not have a call yet that was just created.
+   */
+  private void withdrawDrops(Declared declared) {
+    parts
+        .client()
+        .resources(GrpcCall.class)
+        .inNamespace(declared.meta().getNamespace())
+        .withLabel(kind.label(), declared.meta().getName())
+        .list()
+        .getItems()
+        .stream()
+        .filter(ProvisionOrder::isOpenDrop)
+        .forEach(call -> parts.client().resource(call).delete());
+  }
+
   private void act(ProvisionView view, Provisioned outcome) {
     Declared declared = view.declared();
-    if (declared.leaving()
+    boolean released = declared.leaving() && outcome.decision().hold() == Hold.REMOVE;
+    if (released) {
+      withdrawDrops(declared);
+    }
+    if (released
         && declared.spec().dropped()
-        && outcome.decision().hold() == Hold.REMOVE
+        && !view.declaredByOther()
         && !view.servers().isEmpty()) {
       observer.set(declared).ifPresent(set -> outcome.whenBack(view, set).forEach(applier::create));
     }

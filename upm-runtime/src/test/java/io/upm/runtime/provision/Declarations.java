@@ -63,9 +63,9 @@ final class Declarations {
     return user;
   }
 
-  /** One that its user has deleted. */
+  /** One that its user has deleted, long enough ago for it to be dropped. */
   static DatabaseUser leaving(DatabaseUser user) {
-    user.getMetadata().setDeletionTimestamp(NOW.toString());
+    user.getMetadata().setDeletionTimestamp(NOW.minus(DecideProvision.DROP_DELAY).toString());
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
     return user;
   }
@@ -89,6 +89,23 @@ final class Declarations {
         now);
   }
 
+  static ProvisionView with(
+      ProvisionView view, boolean declaredByOther, ProvisionView.Timing timing) {
+    return new ProvisionView(
+        view.declared(),
+        view.problems(),
+        view.setThere(),
+        view.type(),
+        view.provision(),
+        view.writer(),
+        view.secretVersion(),
+        view.calls(),
+        view.servers(),
+        view.now(),
+        declaredByOther,
+        timing);
+  }
+
   /** The same, after what is to be made in it was noted, which its user then keeps. */
   static ProvisionView noted(ProvisionView view) {
     DatabaseUser user = (DatabaseUser) view.declared().object();
@@ -103,7 +120,9 @@ final class Declarations {
         view.secretVersion(),
         view.calls(),
         view.servers(),
-        view.now());
+        view.now(),
+        view.declaredByOther(),
+        view.timing());
   }
 
   /** The call that is made in a view, as its status says it is. */

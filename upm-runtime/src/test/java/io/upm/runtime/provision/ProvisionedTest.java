@@ -142,7 +142,7 @@ class ProvisionedTest {
             known.waitingFor(),
             known.conditions()));
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    user.getMetadata().setDeletionTimestamp(now.toString());
+    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
 
     look();
     look();
@@ -156,7 +156,7 @@ class ProvisionedTest {
     settle();
     engines.put("orders-1", Optional.empty());
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    user.getMetadata().setDeletionTimestamp(now.toString());
+    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
     look();
     look();
     assertThat(open()).containsExactly("orders-0");
@@ -186,7 +186,7 @@ class ProvisionedTest {
     engines.remove("orders-1");
     look();
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    user.getMetadata().setDeletionTimestamp(now.toString());
+    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
     look();
     look();
     finish("orders-0", Map.of());

@@ -1,0 +1,76 @@
+package io.upm.runtime.provision;
+
+import static io.upm.runtime.provision.Declarations.NOW;
+import static io.upm.runtime.provision.Declarations.call;
+import static io.upm.runtime.provision.Declarations.given;
+import static io.upm.runtime.provision.Declarations.leaving;
+import static io.upm.runtime.provision.Declarations.noted;
+import static io.upm.runtime.provision.Declarations.user;
+import static io.upm.runtime.provision.Declarations.view;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.runtime.api.DatabaseUser;
+import io.upm.runtime.api.GrpcCall;
+import io.upm.runtime.api.GrpcCallStatus.Phase;
+import io.upm.runtime.provision.ProvisionDecision.Hold;
+import io.upm.runtime.provision.ProvisionView.Timing;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ProvisionRenameTest {
+  private final DatabaseUser old = leaving(given(user("deletionPolicy: Delete")));
+
+  @Test
+  void dropsNothingThatAnotherObjectDeclares() {
+    ProvisionDecision decision =
+        DecideProvision.decide(Declarations.with(view(old), true, Timing.NONE));
+
+    assertThat(decision.order()).isEmpty();
+    assertThat(decision.hold()).isEqualTo(Hold.REMOVE);
+  }
+
+  @Test
+  void waitsForANewObjectBeforeItDrops() {
+    old.getMetadata().setDeletionTimestamp(NOW.toString());
+
+    ProvisionDecision decision = DecideProvision.decide(view(old));
+
+    assertThat(decision.order()).isEmpty();
+    assertThat(decision.hold()).isEqualTo(Hold.AS_IT_IS);
+    assertThat(decision.recheck()).contains(DecideProvision.DROP_DELAY);
+  }
+
+  @Test
+  void givesUpADropThatIsStillQueued() {
+    GrpcCall drop = call(noted(view(old)), Phase.PENDING, 1, Map.of());
+
+    ProvisionDecision decision =
+        DecideProvision.decide(Declarations.with(view(old, drop), true, Timing.NONE));
+
+    assertThat(decision.hold()).isEqualTo(Hold.REMOVE);
+    assertThat(ProvisionOrder.isOpenDrop(drop)).isTrue();
+  }
+
+  @Test
+  void onlyAnotherObjectOfTheSameNameAndHostIsAlike() {
+    Declared same = named("same", "name: app, host: '%'");
+    Declared released = named("released", "name: app");
+    released.meta().setDeletionTimestamp(NOW.toString());
+    List<Declared> all =
+        List.of(
+            Declared.of(old),
+            same,
+            released,
+            named("near", "name: app, host: h"),
+            named("other", ""));
+
+    assertThat(Declared.of(old).alike(all, "%")).containsExactly(same);
+  }
+
+  private static Declared named(String name, String more) {
+    DatabaseUser user = user(more);
+    user.getMetadata().setName(name);
+    return Declared.of(user);
+  }
+}
