@@ -119,7 +119,7 @@ public final class Main {
                         sets,
                         units,
                         projects(client),
-                        calls(client, agents, units),
+                        calls(client, agents, units, topologies),
                         backups(client, plugins, units, topologies),
                         schedules,
                         new DatabaseReconciler(
@@ -168,15 +168,11 @@ public final class Main {
   }
 
   private GrpcCallReconciler calls(
-      KubernetesClient client, GrpcAgents agents, UnitReconciler units) {
+      KubernetesClient client, GrpcAgents agents, UnitReconciler units, TopologyLoops topologies) {
+    var events = new Events(client, "grpccall", config.instance());
     return new GrpcCallReconciler(
         new GrpcCallReconciler.Parts(
-            client,
-            agents,
-            units,
-            new Events(client, "grpccall", config.instance()),
-            metrics,
-            clock));
+            client, agents, units, topologies.objects(), events, metrics, clock));
   }
 
   private BackupReconciler backups(

@@ -16,6 +16,7 @@ import io.upm.runtime.api.BackupStatus.Phase;
 import io.upm.runtime.api.GrpcCall;
 import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.testing.PretendedOperation;
+import io.upm.runtime.topology.NodeFitness;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,33 @@ class BackupsIT {
     if (scene != null) {
       scene.close();
     }
+  }
+
+  @Test
+  void onlyAUnitWithCurrentDataIsBackedUp() {
+    scene.cluster().apply("trio", "spec/units=3");
+    scene.awaitReady("trio", 3);
+    reportAsUnfit("trio-2");
+    make("current", "unitSet: trio, parameters: {shelf: top}, secretRef: {name: late}");
+    GrpcCall call = awaitCall("current", "");
+    assertThat(call.getSpec().targetUnit()).isEqualTo("trio-1");
+
+    reportAsUnfit("trio-1");
+    scene.cluster().secret("late", "access");
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(awaitPhase("current", Phase.PENDING).message())
+                .contains("Unit trio-1 is the primary, or"));
+
+    reportAsUnfit("trio-2");
+    awaitOperation(call).succeed("it is copied", VALUES);
+    awaitPhase("current", Phase.SUCCEEDED);
+  }
+
+  private void reportAsUnfit(String unit) {
+    RunningControllers.NoTopologies.FITNESS.put(
+        scene.cluster().namespace(), Map.of(unit, NodeFitness.UNFIT));
   }
 
   @Test

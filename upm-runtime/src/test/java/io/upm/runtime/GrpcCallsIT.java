@@ -15,6 +15,7 @@ import io.upm.runtime.api.GrpcCall;
 import io.upm.runtime.api.GrpcCallStatus;
 import io.upm.runtime.api.GrpcCallStatus.Phase;
 import io.upm.runtime.api.GrpcCallStatus.Result;
+import io.upm.runtime.api.Names;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.testing.PretendedOperation;
@@ -105,6 +106,22 @@ class GrpcCallsIT {
 
     awaitOperation("second", 1).succeed("done too");
     awaitPhase("second", Phase.SUCCEEDED);
+  }
+
+  @Test
+  void aTopologysCallPassesOneThatCannotBegin() {
+    make("held", "secretRef: {name: absent}");
+    awaitPhase("held", Phase.PENDING);
+    make("place", "");
+    patch(
+        "place",
+        "{\"metadata\":{\"labels\":{\"%s\":\"Acme\"}}}".formatted(Names.LABEL_TOPOLOGY_KIND));
+
+    awaitOperation("place", 1).succeed("done");
+
+    awaitPhase("place", Phase.SUCCEEDED);
+    scene.cluster().secret("absent", "access");
+    awaitOperation("held", 1);
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.upm.runtime.provision.ProvisionParts;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.testing.PretendedAgents;
 import io.upm.runtime.testing.TestCluster;
+import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.AgentImage;
 import io.upm.runtime.unit.UnitReconciler;
@@ -27,9 +28,11 @@ import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
@@ -107,6 +110,7 @@ final class RunningControllers implements AutoCloseable {
                         client,
                         agents,
                         units,
+                        new NoTopologies(),
                         new Events(client, "grpccall", "test"),
                         metrics,
                         clock)),
@@ -184,6 +188,14 @@ final class RunningControllers implements AutoCloseable {
 
   /** Of engines that have none. */
   static final class NoTopologies implements TopologyObjects {
+    /** What a test wants reported of nodes, by namespace. */
+    static final Map<String, Map<String, NodeFitness>> FITNESS = new ConcurrentHashMap<>();
+
+    @Override
+    public Map<String, NodeFitness> fitness(String namespace) {
+      return FITNESS.getOrDefault(namespace, Map.of());
+    }
+
     @Override
     public List<Problem> own(String engine, String namespace, SetView set, OwnerReference owner) {
       return List.of();

@@ -97,6 +97,7 @@ final class RunningPlugins implements AutoCloseable {
                         client,
                         agents,
                         units,
+                        new RunningControllers.NoTopologies(),
                         new Events(client, "grpccall", "test"),
                         metrics,
                         clock)),

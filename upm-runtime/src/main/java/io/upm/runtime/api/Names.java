@@ -36,6 +36,9 @@ public final class Names {
   /** Backup that a GrpcCall makes or removes. */
   public static final String LABEL_BACKUP = "upm.io/backup";
 
+  /** On what is created for a topology object: that object's kind. */
+  public static final String LABEL_TOPOLOGY_KIND = "upm.syntropycloud.io/topology-kind";
+
   /** On a UnitSet that a Backup is restored into for trial, and on its Units: that Backup. */
   public static final String LABEL_TRIAL = "upm.io/trial-of";
 
@@ -47,6 +50,9 @@ public final class Names {
 
   /** Time of the schedule that a Backup was made for. */
   public static final String ANNOTATION_SCHEDULED = "upm.io/scheduled-at";
+
+  /** On a GrpcCall that doesn't begin while its topology says that the unit may lack data. */
+  public static final String ANNOTATION_CURRENT_DATA = "upm.io/needs-current-data";
 
   /** Longest name of a Pod that is also a host name, and of a Service. */
   public static final int LIMIT = 63;

@@ -39,7 +39,12 @@ final class BackupCalls {
     Optional<Integer> left =
         DecideBackup.left(spec, Instant.parse(backup.getMetadata().getCreationTimestamp()), now)
             .map(seconds -> Math.toIntExact(Math.max(1, seconds)));
-    return call(backup, makerName(backup), spec.call(unit, left.orElse(null)));
+    GrpcCall call = call(backup, makerName(backup), spec.call(unit, left.orElse(null)));
+    if (PickUnit.needsCurrentData(backup)) {
+      // The unit may lose its data while the call is queued, or between two attempts.
+      call.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_CURRENT_DATA, "true"));
+    }
+    return call;
   }
 
   static GrpcCall remover(Backup backup, String unit, String location, BackupRemoval removal) {

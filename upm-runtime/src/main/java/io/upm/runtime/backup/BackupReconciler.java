@@ -31,6 +31,7 @@ import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Owners;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.EngineContainer;
@@ -247,13 +248,14 @@ public final class BackupReconciler implements Reconciler<Backup> {
     String type = backup.getSpec().type();
     Set<String> failed =
         PickUnit.failedLast(backup.getSpec(), in(backup.getMetadata().getNamespace()));
+    Map<String, NodeFitness> fitness =
+        parts.topologies().fitness(backup.getMetadata().getNamespace());
     return units(backup)
         .filter(unit -> !isForTrial(unit))
         .flatMap(unit ->
             EngineContainer.of(unit)
                 .filter(container -> container.type().equals(type))
-                .map(container ->
-                    candidate(unit, container, failed.contains(unit.getMetadata().getName())))
+                .map(container -> candidate(unit, container, failed, fitness))
                 .stream())
         .toList();
   }
@@ -264,16 +266,15 @@ public final class BackupReconciler implements Reconciler<Backup> {
     return labels != null && labels.containsKey(Names.LABEL_TRIAL);
   }
 
-  private Candidate candidate(Unit unit, EngineContainer container, boolean failed) {
+  private Candidate candidate(
+      Unit unit, EngineContainer container, Set<String> failed, Map<String, NodeFitness> fitness) {
     String name = unit.getMetadata().getName();
     String set = UnitLabels.set(unit).orElse("");
-    boolean source =
-        parts
-            .topologies()
-            .state(container.type(), unit.getMetadata().getNamespace(), set)
-            .map(TopologyState::source)
-            .filter(name::equals)
-            .isPresent();
+    Optional<TopologyState> topology =
+        parts.topologies().state(container.type(), unit.getMetadata().getNamespace(), set);
+    NodeFitness unreported =
+        topology.isPresent() || expectsTopology(unit) ? NodeFitness.UNFIT : NodeFitness.CURRENT;
+    NodeFitness fit = fitness.getOrDefault(name, unreported);
     return new Candidate(
         name,
         set,
@@ -281,9 +282,18 @@ public final class BackupReconciler implements Reconciler<Backup> {
         unit.getStatus() != null
             && unit.getStatus().phase() == UnitStatus.Phase.READY
             && unit.getMetadata().getDeletionTimestamp() == null,
-        source,
+        fit == NodeFitness.PRIMARY || topology.filter(one -> one.source().equals(name)).isPresent(),
         container.version(),
-        failed);
+        failed.contains(name),
+        fit != NodeFitness.UNFIT);
+  }
+
+  /** Its topology object may be missing for a moment, as just after the runtime has started. */
+  private boolean expectsTopology(Unit unit) {
+    return UnitLabels.topologyMode(unit)
+        .flatMap(mode -> parts.units().engine(unit).flatMap(one -> one.descriptor().mode(mode)))
+        .filter(mode -> !mode.topologyKind().isEmpty())
+        .isPresent();
   }
 
   /** One that isn't in the cache may have been made a moment ago: the API server knows. */

@@ -37,6 +37,7 @@ record BackupView(
    * @param set its UnitSet; empty for none
    * @param source whether it takes the writes
    * @param failed whether the last backup of that kind failed beside it
+   * @param current whether its topology sees it with current data; true without a topology
    */
   record Candidate(
       String name,
@@ -45,9 +46,10 @@ record BackupView(
       boolean ready,
       boolean source,
       String version,
-      boolean failed) {
+      boolean failed,
+      boolean current) {
     Candidate(String name, String set, int ordinal, boolean ready, boolean source, String version) {
-      this(name, set, ordinal, ready, source, version, false);
+      this(name, set, ordinal, ready, source, version, false, true);
     }
   }
 

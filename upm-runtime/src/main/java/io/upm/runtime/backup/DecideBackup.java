@@ -65,7 +65,7 @@ final class DecideBackup {
       return failed(
           view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
-    Optional<Candidate> unit = PickUnit.toBackUp(spec, view.units());
+    Optional<Candidate> unit = PickUnit.toBackUp(view.backup(), view.units());
     if (isOverdue()) {
       return failed("its deadline of %d s is over".formatted(spec.deadlineSeconds()));
     }
@@ -75,16 +75,26 @@ final class DecideBackup {
     return unit.map(taken ->
             BackupDecision.of(Step.MAKE, Phase.PENDING, "is begun beside " + taken.name())
                 .by(taken))
+        .orElseGet(() -> lacks(Phase.PENDING, noUnit()));
+  }
+
+  private Lacking noUnit() {
+    String subject = spec.unitSet() == null ? spec.subject() : "a Unit of " + spec.subject();
+    return PickUnit.ready(spec, view.units())
+        .findFirst()
+        .map(unit ->
+            new Lacking(
+                subject
+                    + " is the primary, or a healthy replica that is not fenced and doesn't lag",
+                unit.set().isEmpty()
+                    ? "kubectl get unit " + unit.name()
+                    : "upm status " + unit.set()))
         .orElseGet(() ->
-            lacks(
-                Phase.PENDING,
-                new Lacking(
-                    spec.unitSet() == null
-                        ? "%s is ready".formatted(spec.subject())
-                        : "a Unit of %s is ready".formatted(spec.subject()),
-                    spec.unitSet() == null
-                        ? "kubectl get unit " + spec.unit()
-                        : "upm status " + spec.unitSet())));
+            new Lacking(
+                subject + " is ready",
+                spec.unitSet() == null
+                    ? "kubectl get unit " + spec.unit()
+                    : "upm status " + spec.unitSet()));
   }
 
   private BackupDecision follow(GrpcCall call) {

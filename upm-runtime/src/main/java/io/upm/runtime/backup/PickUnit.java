@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which Unit does the work. Pure. Only those that serve; of them one that takes no writes, as a
- * backup costs its server time, and of those the one with the highest number, which is the least
- * likely to become the source. One whose last backup of that kind failed comes after all others: it
- * may lack what the backup needs.
+ * Which Unit does the work. Pure. Only those that serve and have current data; of them a replica,
+ * as a backup costs its server time, and of those the one with the highest number, which is the
+ * least likely to become the source. One whose last backup of that kind failed comes after all
+ * others: it may lack what the backup needs.
  */
 final class PickUnit {
   private static final Comparator<Candidate> PREFERRED =
@@ -29,11 +29,23 @@ final class PickUnit {
   private PickUnit() {}
 
   /** The one to back up. */
-  static Optional<Candidate> toBackUp(BackupSpec spec, List<Candidate> units) {
-    return units.stream()
-        .filter(Candidate::ready)
-        .filter(unit -> isMeant(spec, unit))
+  static Optional<Candidate> toBackUp(Backup backup, List<Candidate> units) {
+    return ready(backup.getSpec(), units)
+        .filter(unit -> unit.current() || !needsCurrentData(backup))
         .min(PREFERRED);
+  }
+
+  /**
+   * A user may name a unit that lacks current data, to save what it has. A schedule may not,
+   * because its retention would replace good backups with those.
+   */
+  static boolean needsCurrentData(Backup backup) {
+    return backup.getSpec().unitSet() != null || ScheduledBackups.isScheduled(backup);
+  }
+
+  /** The units that a backup names and that are ready, whatever data they have. */
+  static Stream<Candidate> ready(BackupSpec spec, List<Candidate> units) {
+    return units.stream().filter(Candidate::ready).filter(unit -> isMeant(spec, unit));
   }
 
   /** Names of the units beside which the last backup of the same set and action failed. */

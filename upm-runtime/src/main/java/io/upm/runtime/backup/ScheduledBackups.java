@@ -36,6 +36,12 @@ final class ScheduledBackups {
     return backup;
   }
 
+  /** Whether a schedule's retention counts it. */
+  static boolean isScheduled(Backup backup) {
+    Map<String, String> labels = backup.getMetadata().getLabels();
+    return labels != null && labels.containsKey(Names.LABEL_BACKUP_SCHEDULE);
+  }
+
   /** The time that one was made for. */
   static Optional<Instant> time(Backup backup) {
     Map<String, String> annotations = backup.getMetadata().getAnnotations();

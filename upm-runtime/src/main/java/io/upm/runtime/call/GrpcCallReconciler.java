@@ -14,6 +14,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.upm.runtime.RuntimeMetrics;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
+import io.upm.runtime.agent.Following;
 import io.upm.runtime.agent.OperationOrder;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.api.GrpcCall;
@@ -29,6 +30,8 @@ import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Nudges;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.topology.NodeFitness;
+import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.EngineContainer;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.validation.ActionRules;
@@ -64,11 +67,13 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
    * What the reconciler works with.
    *
    * @param units who knows Units and what serves them
+   * @param topologies who knows which of them have current data
    */
   public record Parts(
       KubernetesClient client,
       Agents agents,
       UnitReconciler units,
+      TopologyObjects topologies,
       Events events,
       RuntimeMetrics metrics,
       InstantSource clock) {}
@@ -90,7 +95,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
 
   @Override
   public List<EventSource<?, GrpcCall>> prepareEventSources(EventSourceContext<GrpcCall> context) {
-    queue = new CallQueue(context.getPrimaryCache());
+    queue = new CallQueue(context.getPrimaryCache(), this::cannotBegin);
     parts.agents().onChange(unit -> open(unit).forEach(nudges::nudge));
     return List.of(nudges.source());
   }
@@ -196,11 +201,40 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
           "the agent of Unit %s is heard".formatted(spec.targetUnit()),
           "kubectl get unit %s".formatted(spec.targetUnit()));
     }
-    // One that was there is read once more when the call begins.
-    return spec.secretName()
-        .filter(
-            name -> secrets.of(call.getMetadata().getNamespace(), name, SecretKeys.LONG).isEmpty())
+    if (lacksCurrentData(call)) {
+      return lacks(
+          "Unit %s is the primary, or a healthy replica that is not fenced and doesn't lag"
+              .formatted(spec.targetUnit()),
+          "to give up: kubectl patch grpccall %s -n %s --type merge --patch '{\"spec\":{\"cancel\":true}}'"
+              .formatted(call.getMetadata().getName(), call.getMetadata().getNamespace()));
+    }
+    return missingSecret(call)
         .flatMap(name -> lacks("there is a Secret %s".formatted(name), "make it"));
+  }
+
+  private boolean lacksCurrentData(GrpcCall call) {
+    UnitKey unit = CallQueue.unitOf(call);
+    return CallQueue.needsCurrentData(call)
+        && !CallQueue.isRunning(call)
+        && parts.topologies().fitness(unit.namespace()).get(unit.name()) == NodeFitness.UNFIT;
+  }
+
+  /** One that was there is read once more when the call begins. */
+  private Optional<String> missingSecret(GrpcCall call) {
+    String namespace = call.getMetadata().getNamespace();
+    return call.getSpec()
+        .secretName()
+        .filter(name -> secrets.of(namespace, name, SecretKeys.LONG).isEmpty());
+  }
+
+  /** Its agent has put it off, as when it needs a running engine, or it lacks something. */
+  private boolean cannotBegin(GrpcCall call) {
+    boolean putOff =
+        followings
+            .heard(operation(call))
+            .filter(word -> word.heard().end() == Following.End.NOT_NOW)
+            .isPresent();
+    return putOff || lacksCurrentData(call) || missingSecret(call).isPresent();
   }
 
   private static Optional<Lacking> lacks(String predicate, String unblock) {

@@ -9,8 +9,11 @@ import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
+import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.SetView;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,9 @@ final class AppliedTopologyObjects implements TopologyObjects {
 
     /** Whether the object's last look saw the engine that the node has now. */
     boolean hasSeen(String kind, ObjectKey key, String node);
+
+    /** The last reports of a namespace's objects; several kinds may have an object of one name. */
+    Map<ObjectKey, List<FollowedTopology>> reports(String namespace);
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(AppliedTopologyObjects.class);
@@ -80,6 +86,31 @@ final class AppliedTopologyObjects implements TopologyObjects {
   @Override
   public Optional<TopologyState> state(String engine, String namespace, String name) {
     return managed(engine, new ObjectKey(namespace, name)).map(this::state);
+  }
+
+  @Override
+  public Map<String, NodeFitness> fitness(String namespace) {
+    var nodes = new HashMap<String, NodeFitness>();
+    cache
+        .reports(namespace)
+        .forEach((key, reports) -> reports.forEach(last -> nodes.putAll(fitness(key, last))));
+    return nodes;
+  }
+
+  /** A report says nothing of a spec that was changed since, or of an engine that was restarted. */
+  private Map<String, NodeFitness> fitness(ObjectKey key, FollowedTopology last) {
+    boolean specSeen =
+        cache.find(last.kind(), key).filter(AppliedTopologyObjects::isObserved).isPresent();
+    var nodes = new HashMap<String, NodeFitness>();
+    for (NodeReport node : last.report().nodes()) {
+      boolean seen = specSeen && cache.hasSeen(last.kind(), key, node.name());
+      nodes.put(node.name(), seen ? NodeFitness.of(node, last.report()) : NodeFitness.UNFIT);
+    }
+    return nodes;
+  }
+
+  private static boolean isObserved(TopologyResource object) {
+    return object.status().path("observedGeneration").asLong(-1) == object.generation();
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import io.upm.runtime.api.Names;
 import io.upm.runtime.kube.Owners;
 import io.upm.runtime.topology.ExternalNodes.Member;
 import io.upm.spi.engine.Port;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
  */
 record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
   /** Labels by which a child leads back to its topology object. */
-  static final String LABEL_KIND = "upm.syntropycloud.io/topology-kind";
+  static final String LABEL_KIND = Names.LABEL_TOPOLOGY_KIND;
 
   static final String LABEL_NAME = "upm.syntropycloud.io/topology";
 

@@ -34,6 +34,16 @@ final class ReportBoard {
     return seat;
   }
 
+  /** The valid reports of a namespace, by their topology objects. */
+  Map<ObjectKey, List<FollowedTopology>> in(String namespace) {
+    return seats.stream()
+        .filter(seat -> seat.key.namespace().equals(namespace))
+        .collect(
+            Collectors.groupingBy(
+                seat -> seat.key,
+                Collectors.flatMapping(seat -> seat.last.value().stream(), Collectors.toList())));
+  }
+
   private Reading<FollowedTopology> read(ObjectKey key) {
     List<Seat> named = seats.stream().filter(seat -> seat.key.equals(key)).toList();
     if (named.size() == 1) {

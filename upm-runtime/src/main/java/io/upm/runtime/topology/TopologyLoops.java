@@ -8,6 +8,7 @@ import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.lease.Term;
 import io.upm.spi.Problem;
+import io.upm.spi.topology.FollowedTopology;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class TopologyLoops implements AutoCloseable {
   private final Attendants attendants;
   private final HostAddresses addresses;
   private final LoopMeters meters = new LoopMeters();
+  private final ReportBoard reports;
   private final TopologyCatalog catalog;
   private final AppliedTopologyObjects objects;
   private final Evictions evictions;
@@ -52,6 +54,7 @@ public final class TopologyLoops implements AutoCloseable {
     this.instance = instance;
     this.attendants = new Attendants(client, plugins);
     this.addresses = HostAddresses.system();
+    this.reports = new ReportBoard(clock);
     this.catalog = new TopologyCatalog(plugins, clock);
     this.objects = new AppliedTopologyObjects(client, catalog, new Managed());
     this.evictions =
@@ -163,7 +166,7 @@ public final class TopologyLoops implements AutoCloseable {
         new Publisher(client, caches, addresses),
         new Events(client, "topology", instance),
         meters,
-        new ReportBoard(clock),
+        reports,
         clock,
         term);
   }
@@ -187,6 +190,11 @@ public final class TopologyLoops implements AutoCloseable {
     public boolean hasSeen(String kind, ObjectKey key, String node) {
       ManagedKinds current = kinds;
       return current != null && current.hasSeen(kind, key, node);
+    }
+
+    @Override
+    public Map<ObjectKey, List<FollowedTopology>> reports(String namespace) {
+      return reports.in(namespace);
     }
   }
 }

@@ -26,6 +26,14 @@ public interface TopologyObjects {
   Optional<TopologyState> state(String engine, String namespace, String name);
 
   /**
+   * Which nodes in a namespace have current data, by name, whatever their topology object is
+   * called. A node is missing while no topology has a valid report of it.
+   */
+  default Map<String, NodeFitness> fitness(String namespace) {
+    return Map.of();
+  }
+
+  /**
    * Node that can take over from another before that is restarted or removed. The plugin is asked,
    * so this costs more than {@link #state}, and is only worth it when somebody is to hand over.
    *

@@ -35,6 +35,15 @@ public final class UnitLabels {
     return label(unit, Names.LABEL_SET);
   }
 
+  /** The mode in {@code spec.topology} of its UnitSet; empty where that has no such field. */
+  public static Optional<String> topologyMode(Unit unit) {
+    Map<String, String> annotations = unit.getMetadata().getAnnotations();
+    boolean byLabel =
+        annotations != null && annotations.containsKey(Names.ANNOTATION_MODE_BY_LABEL);
+    return Optional.ofNullable(unit.getSpec().mode())
+        .filter(_ -> set(unit).isPresent() && !byLabel);
+  }
+
   /** Its number; what its name ends with when it has no label, else 0. */
   public static int ordinal(Unit unit) {
     Optional<Integer> labelled = label(unit, Names.LABEL_ORDINAL).flatMap(UnitLabels::number);

@@ -15,6 +15,7 @@ import io.upm.runtime.api.BackupStatus.Phase;
 import io.upm.runtime.api.GrpcCall;
 import io.upm.runtime.api.GrpcCallSpec;
 import io.upm.runtime.api.GrpcCallStatus;
+import io.upm.runtime.api.Names;
 import io.upm.runtime.backup.BackupDecision.Step;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.runtime.testing.TestManifests;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
 class DecideBackupTest {
   private static final Map<String, String> VALUES =
       Map.of("backup", "s3://b/x/", "bytes", "200", "storedBytes", "50", "gtidExecuted", "a:1-9");
+  private static final Candidate FENCED =
+      new Candidate("orders-2", "orders", 2, true, false, "", false, false);
 
   @Test
   void aReplicaIsTakenBeforeTheSource() {
@@ -39,6 +42,46 @@ class DecideBackupTest {
     assertThat(picked("unit: orders-0", SOURCE, REPLICA)).isEqualTo("orders-0");
   }
 
+  @Test
+  void aReplicaWithoutCurrentDataIsPassedOver() {
+    assertThat(picked("", SOURCE, REPLICA, FENCED)).isEqualTo("orders-1");
+    assertThat(picked("", SOURCE, FENCED)).isEqualTo("orders-0");
+  }
+
+  @Test
+  void waitsWhileNoUnitHasCurrentData() {
+    var emptied = new Candidate("orders-0", "orders", 0, true, true, "", false, false);
+
+    BackupDecision decision =
+        DecideBackup.decide(view(backup(""), Optional.empty(), emptied, FENCED));
+
+    assertThat(decision.step()).isEqualTo(Step.NONE);
+    assertThat(decision.message())
+        .contains("a Unit of UnitSet orders is the primary, or a healthy");
+    assertThat(decision.lacking().orElseThrow().unblock()).isEqualTo("upm status orders");
+  }
+
+  @Test
+  void aUserMayNameAUnitWithoutCurrentDataButAScheduleMayNot() {
+    assertThat(picked("unit: orders-2", SOURCE, FENCED)).isEqualTo("orders-2");
+
+    Backup scheduled = backup("unit: orders-2");
+    scheduled.getMetadata().setLabels(Map.of(Names.LABEL_BACKUP_SCHEDULE, "nightly"));
+    assertThat(DecideBackup.decide(view(scheduled, Optional.empty(), SOURCE, FENCED)).step())
+        .isEqualTo(Step.NONE);
+  }
+
+  @Test
+  void theCallNeedsCurrentDataUnlessAUserNamedTheUnit() {
+    assertThat(BackupCalls.maker(backup(""), "orders-1", NOW).getMetadata().getAnnotations())
+        .containsKey(Names.ANNOTATION_CURRENT_DATA);
+    assertThat(
+            BackupCalls.maker(backup("unit: orders-1"), "orders-1", NOW)
+                .getMetadata()
+                .getAnnotations())
+        .isEmpty();
+  }
+
   /** It may lack what the backup needs, and the next one would fail as well. */
   @Test
   void whoseLastBackupFailedIsTakenWhenThereIsNoOther() {
@@ -46,7 +89,7 @@ class DecideBackupTest {
     GrpcCall call = call(backup, GrpcCallStatus.Phase.FAILED, Map.of());
     BackupView view = view(backup, Optional.of(call), SOURCE, REPLICA);
     with(backup, BackupReport.status(view, DecideBackup.decide(view)));
-    var failed = new Candidate("orders-1", "orders", 1, true, false, "", true);
+    var failed = new Candidate("orders-1", "orders", 1, true, false, "", true, true);
 
     assertThat(PickUnit.failedLast(backup.getSpec(), Stream.of(backup)))
         .containsExactly(failed.name());

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.upm.runtime.api.GrpcCall;
+import io.upm.runtime.api.GrpcCallStatus;
+import io.upm.runtime.api.Names;
 import io.upm.runtime.testing.TestManifests;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 class CallQueueTest {
   private final Calls calls = new Calls();
-  private final CallQueue queue = new CallQueue(calls);
+  private final List<GrpcCall> putOff = new ArrayList<>();
+  private final CallQueue queue = new CallQueue(calls, putOff::contains);
 
   @Test
   void hasACallWaitForAnOlderOneOfItsUnit() {
@@ -39,6 +42,48 @@ class CallQueueTest {
 
     assertThat(queue.of(CallQueue.unitOf(first))).containsExactly(second);
     assertThat(queue.before(second)).contains(first);
+  }
+
+  @Test
+  void onlyATopologysCallsPassOneThatCannotBegin() {
+    GrpcCall first = call("first", "db-0", 1);
+    GrpcCall second = call("second", "db-0", 2);
+    GrpcCall place = ofTopology(call("place", "db-0", 3));
+    GrpcCall later = ofTopology(call("later", "db-0", 4));
+    assertThat(queue.before(place)).as("it can begin").contains(first);
+
+    putOff.add(first);
+
+    assertThat(queue.before(place)).isEmpty();
+    assertThat(queue.before(later)).contains(place);
+    assertThat(queue.before(second)).contains(first);
+  }
+
+  @Test
+  void aCallThatWasPassedWaitsForTheOneThatRuns() {
+    GrpcCall first = call("first", "db-0", 1);
+    GrpcCall place = ofTopology(call("place", "db-0", 2));
+    place.setStatus(
+        TestManifests.SERIALIZATION.unmarshal("{\"phase\": \"Running\"}", GrpcCallStatus.class));
+
+    assertThat(queue.before(first)).contains(place);
+  }
+
+  @Test
+  void aBackupThatWaitsForCurrentDataDoesNotHoldUpTheRepair() {
+    GrpcCall backup = call("backup", "db-0", 1);
+    backup.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_CURRENT_DATA, "true"));
+    GrpcCall rebuild = call("rebuild", "db-0", 2);
+    assertThat(queue.before(rebuild)).contains(backup);
+
+    putOff.add(backup);
+
+    assertThat(queue.before(rebuild)).isEmpty();
+  }
+
+  private static GrpcCall ofTopology(GrpcCall call) {
+    call.getMetadata().setLabels(Map.of(Names.LABEL_TOPOLOGY_KIND, "AcmeCluster"));
+    return call;
   }
 
   private GrpcCall call(String name, String unit, int second) {

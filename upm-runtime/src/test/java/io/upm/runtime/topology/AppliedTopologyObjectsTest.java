@@ -10,6 +10,8 @@ import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.NodeReport.Route;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -52,6 +54,17 @@ final class AppliedTopologyObjectsTest {
     @Override
     public boolean hasSeen(String kind, ObjectKey key, String node) {
       return seen.contains(node);
+    }
+
+    @Override
+    public Map<ObjectKey, List<FollowedTopology>> reports(String namespace) {
+      var report =
+          NodeFitnessTest.report(
+              NodeFitnessTest.node("demo-0", true, Route.READWRITE, 0),
+              NodeFitnessTest.node("demo-1", true, Route.READONLY, 0));
+      return Map.of(
+          new ObjectKey(namespace, "demo"),
+          List.of(new FollowedTopology("ToyReplication", List.of(), report, 1)));
     }
   }
 
@@ -111,6 +124,20 @@ final class AppliedTopologyObjectsTest {
             assertThat(state.pending())
                 .as("nobody looked at demo-1, demo-2 isn't well")
                 .containsExactlyInAnyOrder("demo-1", "demo-2"));
+  }
+
+  @Test
+  void aNodeIsUnfitUntilItsNewEngineAndTheNewSpecWereSeen() {
+    known = Optional.of(object("no"));
+    seen = Set.of("demo-0");
+    assertThat(objects.fitness("here"))
+        .isEqualTo(Map.of("demo-0", NodeFitness.PRIMARY, "demo-1", NodeFitness.UNFIT));
+
+    seen = Set.of("demo-0", "demo-1");
+    assertThat(objects.fitness("here")).containsEntry("demo-1", NodeFitness.CURRENT);
+
+    known.orElseThrow().raw().getMetadata().setGeneration(2L);
+    assertThat(objects.fitness("here")).containsEntry("demo-1", NodeFitness.UNFIT);
   }
 
   private Optional<String> successor(String node) {

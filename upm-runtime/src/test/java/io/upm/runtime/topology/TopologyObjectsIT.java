@@ -75,6 +75,10 @@ final class TopologyObjectsIT extends TopologyScene {
     assertThat(objects.own("toy", api.namespace(), view("demo-0", "demo-1"), owner)).isEmpty();
     awaitReady("demo");
     assertThat(node("demo", "demo-1").path("role").asText()).isEqualTo("Replica");
+    await()
+        .untilAsserted(() ->
+            assertThat(objects.fitness(api.namespace()))
+                .isEqualTo(Map.of("demo-0", NodeFitness.PRIMARY, "demo-1", NodeFitness.CURRENT)));
 
     var other = owner.edit().withUid("another").build();
     assertThat(objects.own("toy", api.namespace(), view("demo-0"), other).getFirst().allowed())
