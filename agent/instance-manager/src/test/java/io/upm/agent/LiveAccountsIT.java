@@ -64,8 +64,10 @@ class LiveAccountsIT {
 
       AccountsReport waits = accounts(pod, "waits", report -> !report.getAwaits().isEmpty());
       assertThat(waits.getAwaits()).isEqualTo("somebody else has not changed it yet");
+      assertThat(waits.getOutdatedPasswordsMap()).isEqualTo(Map.of("root", "secret"));
       Files.delete(closed);
-      accounts(pod, "taken", report -> report.getFormerUntilMillis() > 0);
+      AccountsReport taken = accounts(pod, "taken", report -> report.getFormerUntilMillis() > 0);
+      assertThat(taken.getOutdatedPasswordsMap()).isEmpty();
       assertThat(takes(pod)).isEqualTo("other secret");
     }
   }

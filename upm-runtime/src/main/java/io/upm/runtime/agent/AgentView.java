@@ -1,8 +1,10 @@
 package io.upm.runtime.agent;
 
+import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -129,14 +131,26 @@ public record AgentView(boolean connected, Instant since, String problem, Option
    * @param formerUntil until when it takes the former ones as well; empty when it doesn't
    * @param unchanged users whose passwords in the Secret aren't the first ones, while the plugin
    *     changes none
+   * @param outdated by user, the passwords that it still has while the Secret has others
    */
   public record Accounts(
-      String refused, String awaits, Optional<Instant> formerUntil, List<String> unchanged) {
+      String refused,
+      String awaits,
+      Optional<Instant> formerUntil,
+      List<String> unchanged,
+      Map<String, Password> outdated) {
     /** It takes them, and no others. */
     public static final Accounts TAKEN = new Accounts("", "", Optional.empty());
 
     public Accounts {
       unchanged = List.copyOf(unchanged);
+      outdated = Map.copyOf(outdated);
+    }
+
+    /** Without outdated passwords. */
+    public Accounts(
+        String refused, String awaits, Optional<Instant> formerUntil, List<String> unchanged) {
+      this(refused, awaits, formerUntil, unchanged, Map.of());
     }
 
     /** With a plugin that changes passwords. */

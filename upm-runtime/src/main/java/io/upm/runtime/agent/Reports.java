@@ -6,10 +6,12 @@ import io.upm.agent.protocol.v1.FullVolume;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.ProcessState;
+import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What agents say, in the runtime's own terms. Pure. */
 final class Reports {
@@ -93,7 +95,9 @@ final class Reports {
         said.getFormerUntilMillis() == 0
             ? Optional.empty()
             : Optional.of(Instant.ofEpochMilli(said.getFormerUntilMillis())),
-        said.getUnchangedList());
+        said.getUnchangedList(),
+        said.getOutdatedPasswordsMap().entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, one -> Password.of(one.getValue()))));
   }
 
   private static Health health(HealthReport said) {

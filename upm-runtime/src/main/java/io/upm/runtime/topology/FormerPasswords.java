@@ -35,4 +35,21 @@ final class FormerPasswords {
     last.put(purpose, next);
     return next;
   }
+
+  /**
+   * Adds the passwords that agents report their engines still have. This process has never seen
+   * those if the Secret changed while the set was stopped or deleted.
+   *
+   * @param outdated by user, of each agent
+   */
+  static Credential withOutdated(Credential credential, List<Map<String, Password>> outdated) {
+    List<Password> former =
+        Stream.concat(
+                credential.former().stream(),
+                outdated.stream().flatMap(one -> Stream.ofNullable(one.get(credential.user()))))
+            .filter(one -> !one.equals(credential.password()))
+            .distinct()
+            .toList();
+    return new Credential(credential.user(), credential.password(), former);
+  }
 }

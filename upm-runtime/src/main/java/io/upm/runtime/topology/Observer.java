@@ -6,7 +6,9 @@ import io.upm.host.plugin.StuckCallException;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.lease.Term;
+import io.upm.spi.Password;
 import io.upm.spi.Problem;
+import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
@@ -164,9 +166,21 @@ final class Observer {
             tools.agents(),
             namespace,
             nodes.stream().filter(Node::managed).map(Node::endpoint).toList());
-    return new ReachedNodes(nodes, credentials, topology.loaded(), tools.clock(), engines)
+    return new ReachedNodes(
+            nodes, withOutdated(credentials, namespace, nodes), topology.loaded(), tools.clock(), engines)
         .keeping(sessions)
         .following(reports.apply(ask(topology, "follows", THINKING, () -> topology.follows(spec))));
+  }
+
+  private Function<String, Credential> withOutdated(
+      CredentialReader credentials, String namespace, List<Node> nodes) {
+    List<Map<String, Password>> outdated =
+        nodes.stream()
+            .filter(Node::managed)
+            .flatMap(node -> said(namespace, node.name()).stream())
+            .map(report -> report.accounts().outdated())
+            .toList();
+    return credentials.andThen(credential -> FormerPasswords.withOutdated(credential, outdated));
   }
 
   /** A call that doesn't end is a fault, too; those within it are counted where they happen. */

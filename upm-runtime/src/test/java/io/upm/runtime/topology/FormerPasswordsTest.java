@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FormerPasswordsTest {
@@ -36,7 +38,18 @@ class FormerPasswordsTest {
     assertThat(former.credential("replication", "root", Password.of("b")).former()).isEmpty();
   }
 
-  private java.util.List<String> after(String password) {
+  @Test
+  void aNewProcessLearnsTheOldPasswordFromAgents() {
+    Credential fresh = former.credential("admin", "root", Password.of("new"));
+    var old = Map.of("root", Password.of("old"), "monitor", Password.of("other"));
+
+    Credential known = FormerPasswords.withOutdated(fresh, List.of(old, Map.of(), old));
+
+    assertThat(known.password()).isEqualTo(Password.of("new"));
+    assertThat(known.former()).containsExactly(Password.of("old"));
+  }
+
+  private List<String> after(String password) {
     Credential credential = former.credential("admin", "root", Password.of(password));
     assertThat(credential.password().reveal()).isEqualTo(password);
     return credential.former().stream().map(Password::reveal).toList();

@@ -11,4 +11,13 @@ import java.util.Optional;
 public interface Accounts {
   /** Password of the user, or empty when the Secret has no key of that name. */
   Optional<Password> password(String user);
+
+  /**
+   * The password that the mounted Secret has now. It differs from {@link #password} until this
+   * instance has applied a change, which other instances may have applied already. Older agents
+   * lack this method: catch {@link NoSuchMethodError}.
+   */
+  default Optional<Password> desired(String user) {
+    return password(user);
+  }
 }

@@ -11,6 +11,7 @@ import io.upm.spi.instance.LiveAccounts;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,7 +64,7 @@ public final class AccountKeeper {
     lookNanos = nowNanos + LOOK.toNanos();
     try {
       if (!canChange(plugin)) {
-        status = new Status.Accounts("", "", 0, first.differing(mounted(plugin, instance)));
+        status = new Status.Accounts("", "", 0, first.differing(mounted(plugin, instance)), Map.of());
         return;
       }
       first.forget();
@@ -80,6 +81,7 @@ public final class AccountKeeper {
     } catch (PluginException | PluginFault e) {
       status = awaiting(String.valueOf(e.getMessage()), accounts.book().known());
     }
+    status = status.withOutdated(accounts.outdated());
   }
 
   private static boolean canChange(ActivePlugin plugin) {

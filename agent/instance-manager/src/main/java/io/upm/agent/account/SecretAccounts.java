@@ -38,6 +38,26 @@ public final class SecretAccounts implements Accounts {
     return known == null ? password(user, this::mounted) : inForce().password(user);
   }
 
+  @Override
+  public Optional<Password> desired(String user) {
+    return password(user, this::mounted);
+  }
+
+  /** By user, the passwords in force that the Secret no longer has. */
+  Map<String, Password> outdated() {
+    var outdated = new TreeMap<String, Password>();
+    for (String user : book.known().inForce().keySet()) {
+      try {
+        password(user)
+            .filter(inForce -> desired(user).filter(other -> !other.equals(inForce)).isPresent())
+            .ifPresent(inForce -> outdated.put(user, inForce));
+      } catch (PluginException ignored) {
+        // The attempt to apply the Secret reports that it can't be read.
+      }
+    }
+    return outdated;
+  }
+
   PasswordBook book() {
     return book;
   }

@@ -1,6 +1,7 @@
 package io.upm.agent.report;
 
 import io.upm.host.plugin.PluginKey;
+import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.util.List;
 import java.util.Map;
@@ -94,16 +95,26 @@ public record Status(
    *     changes none
    */
   public record Accounts(
-      String refused, String awaits, long formerUntilMillis, List<String> unchanged) {
+      String refused,
+      String awaits,
+      long formerUntilMillis,
+      List<String> unchanged,
+      Map<String, Password> outdated) {
     public static final Accounts NONE = new Accounts("", "", 0);
 
     public Accounts {
       unchanged = List.copyOf(unchanged);
+      outdated = Map.copyOf(outdated);
     }
 
     /** With a plugin that changes passwords. */
     public Accounts(String refused, String awaits, long formerUntilMillis) {
-      this(refused, awaits, formerUntilMillis, List.of());
+      this(refused, awaits, formerUntilMillis, List.of(), Map.of());
+    }
+
+    /** With the passwords, by user, that the engine still has while the Secret has others. */
+    public Accounts withOutdated(Map<String, Password> passwords) {
+      return new Accounts(refused, awaits, formerUntilMillis, unchanged, passwords);
     }
   }
 

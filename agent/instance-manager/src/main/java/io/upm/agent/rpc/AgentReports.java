@@ -98,7 +98,11 @@ final class AgentReports {
   }
 
   private static AccountsReport accounts(Status.Accounts accounts) {
-    return AccountsReport.newBuilder()
+    AccountsReport.Builder report = AccountsReport.newBuilder();
+    accounts
+        .outdated()
+        .forEach((user, password) -> report.putOutdatedPasswords(user, password.reveal()));
+    return report
         .setRefused(accounts.refused())
         .setAwaits(accounts.awaits())
         .setFormerUntilMillis(accounts.formerUntilMillis())

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
@@ -30,6 +32,20 @@ class SecretAccountsTest {
     assertThat(accounts.password("root")).map(Password::reveal).contains("one");
     Files.writeString(secret.resolve("root"), "two");
     assertThat(accounts.password("root")).map(Password::reveal).contains("two");
+  }
+
+  @Test
+  void knowsBothPasswordsUntilTheEngineHasTheNewOne() throws IOException {
+    SecretAccounts accounts = accounts("");
+    Files.writeString(secret.resolve("root"), "one");
+    accounts.book().write(KnownPasswords.NONE.changedTo(accounts.mounted(Set.of("root")), 0));
+    assertThat(accounts.outdated()).isEmpty();
+
+    Files.writeString(secret.resolve("root"), "two");
+
+    assertThat(accounts.password("root")).contains(Password.of("one"));
+    assertThat(accounts.desired("root")).contains(Password.of("two"));
+    assertThat(accounts.outdated()).isEqualTo(Map.of("root", Password.of("one")));
   }
 
   @Test
