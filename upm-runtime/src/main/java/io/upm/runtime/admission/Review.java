@@ -31,6 +31,7 @@ import io.upm.runtime.validation.SetSubject;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.spi.Problem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,7 +155,13 @@ public final class Review {
       return List.of();
     }
     UnitSet set = serialization.convertValue(request.path("object"), UnitSet.class);
-    return SetNotes.of(set);
+    var notes = new ArrayList<>(SetNotes.of(set));
+    if (!FormerOperator.runs(set, List.of())
+        && judgeSet(request, set, request.path("oldObject"))
+            instanceof SetValidation.Verdict.Fine fine) {
+      notes.addAll(SetValidation.warnings(fine.plan()));
+    }
+    return notes;
   }
 
   private static boolean isJudged(JsonNode request) {
@@ -199,10 +206,17 @@ public final class Review {
     if (FormerOperator.runs(set, List.of())) {
       return List.of();
     }
+    return switch (judgeSet(request, set, old)) {
+      case SetValidation.Verdict.Wrong wrong -> wrong.problems();
+      case SetValidation.Verdict.Fine fine -> List.of();
+    };
+  }
+
+  private SetValidation.Verdict judgeSet(JsonNode request, UnitSet set, JsonNode old) {
     named(set.getMetadata(), request);
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
-    JsonNode spec = object.path("spec");
+    JsonNode spec = request.path("object").path("spec");
     boolean changes =
         old.isObject()
             && BOUND.stream().anyMatch(one -> !spec.path(one).equals(old.path("spec").path(one)));
@@ -214,10 +228,7 @@ public final class Review {
             engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
             engines.findOrServing(set.getSpec().type(), set.getSpec().pluginVersion(), ref),
             changes ? sets.holdings(ref) : Surroundings.UNKNOWN);
-    return switch (SetValidation.judge(set, subject, new TreeMap<>())) {
-      case SetValidation.Verdict.Wrong wrong -> wrong.problems();
-      case SetValidation.Verdict.Fine fine -> List.of();
-    };
+    return SetValidation.judge(set, subject, new TreeMap<>());
   }
 
   private List<Problem> unit(JsonNode request, JsonNode object) {

@@ -80,6 +80,11 @@ public interface Engine {
   /** What stands in the way of rendering a configuration, such as too little memory. */
   List<Problem> checkConfig(ConfigInput input);
 
+  /** Values that are allowed but likely to cause an outage; the size is 0 when it is unknown. */
+  default List<String> configWarnings(ConfigInput input, long dataVolumeBytes) {
+    return List.of();
+  }
+
   /** Whether an instance has its data again after a restart. */
   default boolean keepsData(ConfigInput input) {
     return true;

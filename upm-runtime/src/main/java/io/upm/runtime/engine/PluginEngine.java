@@ -159,6 +159,12 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public List<String> configWarnings(ConfigInput input, long size) {
+    return counted(
+        "check", () -> loaded.call("check", it -> List.copyOf(it.config().warnings(input, size))));
+  }
+
+  @Override
   public boolean keepsData(ConfigInput input) {
     return counted(
         "keepsData", () -> loaded.call("keepsData", plugin -> plugin.config().keepsData(input)));

@@ -106,6 +106,11 @@ public final class UnitRules {
     return engine.checkConfig(input(engine, document));
   }
 
+  /** What is allowed in the configuration of a document, but likely to cause an outage. */
+  public static List<String> warnings(Engine engine, InstanceDocument document, long volumeBytes) {
+    return engine.configWarnings(input(engine, document), volumeBytes);
+  }
+
   /** What the configuration of a document depends on. */
   static ConfigInput input(Engine engine, InstanceDocument document) {
     var instance =

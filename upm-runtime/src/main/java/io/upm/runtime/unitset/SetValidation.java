@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.host.document.InstanceDocument;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.api.UnitSet;
+import io.upm.runtime.api.UnitSetSpec;
 import io.upm.runtime.unit.Documents;
 import io.upm.runtime.unit.EngineContainer;
 import io.upm.runtime.unit.UnitRules;
@@ -11,7 +12,9 @@ import io.upm.runtime.unit.UnitSubject;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.SetRules;
 import io.upm.runtime.validation.SetSubject;
+import io.upm.runtime.validation.Sizes;
 import io.upm.spi.Problem;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,14 +52,29 @@ public final class SetValidation {
     return all.isEmpty() ? new Verdict.Fine(plan) : new Verdict.Wrong(all);
   }
 
-  /** All units are configured alike, so the first stands for them. */
+  /** What the engine allows in a valid set, but warns about. */
+  public static List<String> warnings(SetPlan plan) {
+    UnitSetSpec spec = plan.set().getSpec();
+    long volumeBytes =
+        spec.storages().stream()
+            .filter(storage -> storage.name().equals(plan.engine().descriptor().dataVolume().name()))
+            .flatMap(storage -> Sizes.bytes(storage.size()).stream())
+            .mapToLong(BigDecimal::longValue)
+            .findFirst()
+            .orElse(0);
+    return UnitRules.warnings(plan.engine(), document(plan, spec.parameters()), volumeBytes);
+  }
+
   private static List<Problem> config(SetPlan plan, Map<String, JsonNode> parameters) {
+    return UnitRules.config(plan.engine(), document(plan, parameters));
+  }
+
+  /** All units are configured alike, so the first stands for them. */
+  private static InstanceDocument document(SetPlan plan, Map<String, JsonNode> parameters) {
     Unit unit = UnitObjects.fresh(plan, 0);
     EngineContainer container = EngineContainer.of(unit).orElseThrow();
-    InstanceDocument document =
-        Documents.of(
+    return Documents.of(
             new UnitSubject(
                 unit, container, plan.engine(), plan.version(), parameters, plan.shared()));
-    return UnitRules.config(plan.engine(), document);
   }
 }

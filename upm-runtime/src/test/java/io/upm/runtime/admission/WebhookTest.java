@@ -139,6 +139,18 @@ class WebhookTest {
   }
 
   @Test
+  void passesOnTheEnginesWarnings() throws Exception {
+    ObjectNode set = TestManifests.tree(TestManifests.SET, "spec/storages/0/size=7Mi", "spec/units=2");
+
+    JsonNode response = ask("UnitSet", set, null);
+
+    assertThat(response.path("allowed").asBoolean()).isTrue();
+    assertThat(response.path("warnings"))
+        .extracting(JsonNode::asText)
+        .contains("7Mi are too few for 2 units");
+  }
+
+  @Test
   void refusesAVersionThatTheDataDoNotLeadTo() throws Exception {
     ObjectNode present = TestManifests.tree(TestManifests.SET, "spec/version='1.1'");
 

@@ -178,6 +178,13 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
+  public List<String> configWarnings(ConfigInput input, long dataVolumeBytes) {
+    return dataVolumeBytes == 7 << 20
+        ? List.of("7Mi are too few for %d units".formatted(input.instance().peers().size()))
+        : List.of();
+  }
+
+  @Override
   public List<Problem> checkConfig(ConfigInput input) {
     long memory = input.instance().limits().memoryMiB();
     return memory == 0 || memory >= renderFloorMiB

@@ -9,6 +9,18 @@ public interface ConfigRenderer {
   List<Problem> check(ConfigInput input);
 
   /**
+   * Values that are allowed but likely to cause an outage, such as a log that may outgrow its
+   * volume. Users see them when they apply a UnitSet. Called only when {@link #check(ConfigInput)}
+   * found nothing.
+   *
+   * @param dataVolumeBytes size of the data volume; 0 when it is unknown
+   * @return one message each, with the field, its value and the limit
+   */
+  default List<String> warnings(ConfigInput input, long dataVolumeBytes) {
+    return List.of();
+  }
+
+  /**
    * Renders all files. Called only when {@link #check(ConfigInput)} found nothing.
    *
    * @return at least one file; the first is the main one
