@@ -7,6 +7,9 @@ import io.upm.runtime.cli.StatusView.Concern;
 import io.upm.runtime.unit.EngineContainer;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What engines said before they ended. The agent knows their exit code only: their output goes past
@@ -16,6 +19,12 @@ final class LastWords {
   private static final String CRASHED = "Crashed";
   private static final int LINES = 50;
   private static final int LONGEST = 300;
+
+  /** How many of the last lines are searched for errors; older ones are about something else. */
+  private static final int ENDING = 8;
+
+  /** From the severity on: without time and process id, a repeated error is quoted once. */
+  private static final Pattern ERROR = Pattern.compile("(\\b(FATAL|PANIC)\\b|\\[ERROR]).*");
 
   private final KubernetesClient client;
 
@@ -64,14 +73,27 @@ final class LastWords {
     }
   }
 
-  /** The engine's last line that isn't blank. Pure. */
+  /**
+   * The errors among the engine's last lines, as a server usually logs its shutdown after the
+   * cause; without any, its last line that isn't blank. Pure.
+   */
   static Optional<String> last(String log) {
-    return log.lines()
-        .map(LogLine::of)
-        .filter(line -> line.source().equals(LogLine.ENGINE))
-        .map(line -> line.text().strip())
+    List<String> lines =
+        log.lines()
+            .map(LogLine::of)
+            .filter(line -> line.source().equals(LogLine.ENGINE))
+            .map(line -> line.text().strip())
+            .filter(text -> !text.isEmpty())
+            .toList();
+    String errors =
+        lines.stream()
+            .skip(Math.max(0, lines.size() - ENDING))
+            .flatMap(line -> ERROR.matcher(line).results().map(MatchResult::group))
+            .distinct()
+            .collect(Collectors.joining(" | "));
+    return Optional.of(errors)
         .filter(text -> !text.isEmpty())
-        .reduce((one, next) -> next)
+        .or(() -> lines.stream().reduce((_, next) -> next))
         .map(text -> text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text);
   }
 }

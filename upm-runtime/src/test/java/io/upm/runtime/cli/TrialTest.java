@@ -80,6 +80,20 @@ class TrialTest {
     assertThat(LastWords.last("")).isEmpty();
   }
 
+  @Test
+  void theFatalLineIsQuotedInsteadOfTheShutdownAfterIt() {
+    String log =
+        """
+        12:00:00 [7] FATAL:  could not access file "nothere"
+        12:00:00 [7] LOG:  database system is shut down
+        12:00:02 [9] FATAL:  could not access file "nothere"
+        12:00:02 [9] LOG:  database system is shut down
+        """;
+
+    assertThat(LastWords.last(log)).contains("FATAL:  could not access file \"nothere\"");
+    assertThat(LastWords.last(log + "serving\n".repeat(8))).contains("serving");
+  }
+
   private PluginExample read(@org.jspecify.annotations.Nullable Path given) throws IOException {
     try (KubernetesClient client = new KubernetesClientBuilder().build()) {
       return PluginExample.read(client, "space", project, given);
