@@ -58,6 +58,7 @@ public final class CertificateRenewal {
       why = loader.load(instance, files.get());
       if (why.isEmpty()) {
         loaded = written;
+        LastGoodCertificate.update(instance);
       } else {
         refused = written;
         again = now.plus(pause);

@@ -14,11 +14,16 @@ import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * A certificate as servers in Java read it: chain and key in one file, and the key in PKCS #8,
@@ -30,6 +35,10 @@ public final class PemStore {
 
   private static final int SEQUENCE = 0x30;
   private static final int OCTETS = 0x04;
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*(-----END CERTIFICATE-----)?");
+  private static final Map<String, String> SIGNATURES =
+      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
 
   private PemStore() {}
 
@@ -66,6 +75,27 @@ public final class PemStore {
     }
   }
 
+  /** Whether a server can load them. Keys of rare algorithms are assumed to match. */
+  static boolean isUsablePair(String chain, String key) {
+    try {
+      var certificates = new ArrayList<X509Certificate>();
+      for (MatchResult block : CERTIFICATE.matcher(chain).results().toList()) {
+        certificates.add(first(block.group()));
+      }
+      if (certificates.isEmpty()) {
+        return false;
+      }
+      PublicKey shown = certificates.getFirst().getPublicKey();
+      if (SIGNATURES.containsKey(shown.getAlgorithm())) {
+        checkPair(pkcs8(key, shown), shown);
+      }
+      // OpenSSL refuses shorter keys at the security level that current distributions set.
+      return !(shown instanceof RSAPublicKey rsa) || rsa.getModulus().bitLength() >= 2048;
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   private static X509Certificate first(String chain) throws GeneralSecurityException {
     return (X509Certificate)
         CertificateFactory.getInstance("X.509")
@@ -75,7 +105,7 @@ public final class PemStore {
   private static void checkPair(byte[] key, PublicKey shown) throws GeneralSecurityException {
     var signature =
         java.security.Signature.getInstance(
-            shown.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
+            SIGNATURES.getOrDefault(shown.getAlgorithm(), "SHA256withRSA"));
     signature.initSign(
         KeyFactory.getInstance(shown.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(key)));
     byte[] signed = signature.sign();

@@ -4,6 +4,7 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.config.ConfigTemplates;
 import io.upm.spi.PluginException;
@@ -77,7 +78,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
 
   private Path prepare(NodePlace place, Collection<Path> logs) {
     Path run = instance.layout().run();
-    Optional<CertificateFiles> certificate = CertificateFiles.of(instance);
+    Optional<CertificateFiles> certificate = LastGoodCertificate.of(instance);
     certificate
         .flatMap(files -> PemStore.write(instance, files))
         .ifPresent(why -> {

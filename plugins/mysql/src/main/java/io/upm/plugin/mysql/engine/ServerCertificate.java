@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -50,6 +51,7 @@ final class ServerCertificate {
     return renewal
         .refresh(instance)
         .map(why -> health.withFact(FACT, "not loaded: " + why))
+        .map(refused -> LastGoodCertificate.advise(instance, refused))
         .orElse(health);
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.engine;
 
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.postgresql.live.FoundSettings;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.spi.instance.Accounts;
@@ -34,7 +35,7 @@ final class ServerUpkeep {
               health.facts(),
               health.gauges());
     }
-    Health told = metrics.advise(instance, health);
+    Health told = LastGoodCertificate.advise(instance, metrics.advise(instance, health));
     return found.refresh(instance).map(why -> told.withFact("certificate", why)).orElse(told);
   }
 }

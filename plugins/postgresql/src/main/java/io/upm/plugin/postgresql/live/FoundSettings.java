@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.live;
 
 import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -39,7 +40,7 @@ public final class FoundSettings {
                 instance.mode(), Files.getFileStore(instance.layout().data()).getTotalSpace()));
     settings.putAll(QuorumFallback.settings(instance));
     boolean changed = false;
-    Optional<CertificateFiles> files = CertificateFiles.of(instance);
+    Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isPresent()) {
       Path chain = file.resolveSibling("tls.crt");
       Path key = file.resolveSibling("tls.key");

@@ -2,6 +2,7 @@ package io.upm.plugin.redis.engine;
 
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
@@ -46,7 +47,7 @@ final class Certificate {
   /** Lines of the server's configuration; none without a certificate. */
   List<String> lines(Instance instance) {
     Map<String, String> files =
-        CertificateFiles.of(instance).map(Certificate::settings).orElse(Map.of());
+        LastGoodCertificate.of(instance).map(Certificate::settings).orElse(Map.of());
     if (files.isEmpty()) {
       return List.of();
     }
@@ -66,6 +67,7 @@ final class Certificate {
     return renewal
         .refresh(instance)
         .map(why -> health.withFact("certificate", "not loaded: " + why))
+        .map(refused -> LastGoodCertificate.advise(instance, refused))
         .orElse(health);
   }
 

@@ -1,6 +1,7 @@
 package io.upm.plugin.zookeeper.engine;
 
 import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.spi.PluginException;
@@ -15,7 +16,7 @@ final class TlsSettings {
 
   /** Writes the files for a start, and tells what {@code zoo.cfg} needs beside what is rendered. */
   static String settings(Instance instance, String rendered) {
-    Optional<CertificateFiles> files = CertificateFiles.of(instance);
+    Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isEmpty()) {
       if (rendered.contains("sslQuorum=true") || rendered.contains("portUnification=true")) {
         throw PluginException.user(

@@ -3,6 +3,7 @@ package io.upm.plugin.zookeeper.engine;
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.FourLetters;
@@ -181,7 +182,11 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health asked = ask(instance);
     Optional<String> refused = asked.alive() ? renewal.refresh(instance) : Optional.empty();
-    return withNote(refused.map(why -> asked.withFact("certificate", why)).orElse(asked), instance);
+    return withNote(
+        refused
+            .map(why -> LastGoodCertificate.advise(instance, asked.withFact("certificate", why)))
+            .orElse(asked),
+        instance);
   }
 
   private static Health withNote(Health health, Instance instance) {
