@@ -37,6 +37,19 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
   private static final String EXTENSION =
       "SELECT installed_version FROM pg_available_extensions WHERE name = ?";
 
+  /** No row unless the owner may create the extension and all that it requires. */
+  private static final String OWNER_IF_TRUSTED =
+      """
+      WITH RECURSIVE missing AS (SELECT name, trusted, requires FROM pg_available_extension_versions v
+          JOIN pg_available_extensions e USING (name) WHERE version = default_version AND installed_version IS NULL),
+        needed AS (SELECT * FROM missing WHERE name = ?
+          UNION SELECT m.* FROM missing m JOIN needed n ON m.name = ANY (n.requires))
+      SELECT pg_get_userbyid(datdba) AS owner FROM pg_database
+      WHERE datname = current_database() AND (SELECT bool_and(trusted) FROM needed)
+        AND has_database_privilege(datdba, oid, 'CREATE')
+        AND has_schema_privilege(datdba, to_regnamespace('public')::oid, 'CREATE')\
+      """;
+
   /** Parameters of the action. */
   public record Wanted(
       @JsonPropertyDescription("Name of the database.")
@@ -191,15 +204,23 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
       }
       for (String extension : extensions) {
         if ("".equals(extension(inside, extension).get("installed_version"))) {
-          // With CASCADE, a schema that the extension itself asks for goes before this one.
-          changes.add(
-              "CREATE EXTENSION IF NOT EXISTS "
-                  + Quoted.identifier(extension)
-                  + " SCHEMA public CASCADE");
+          changes.add(createExtension(inside, extension));
         }
       }
       server.change(inside, changes);
     }
+  }
+
+  /** The database's owner owns a trusted extension, or it could not restore its own dumps. */
+  private static String createExtension(PostgresSession inside, String extension)
+      throws SQLException {
+    // With CASCADE, a schema that the extension itself asks for goes before this one.
+    String create =
+        "CREATE EXTENSION IF NOT EXISTS " + Quoted.identifier(extension) + " SCHEMA public CASCADE";
+    return PostgresProvisioning.column(inside.rows(OWNER_IF_TRUSTED, extension), "owner").stream()
+        .findFirst()
+        .map(owner -> "SET ROLE %s; %s; SET ROLE NONE".formatted(Quoted.identifier(owner), create))
+        .orElse(create);
   }
 
   private static Map<String, String> extension(PostgresSession session, String name)

@@ -14,7 +14,10 @@ import java.util.UUID;
 final class Carriers {
   static final String PREFIX = "upm:";
 
-  /** What an extension brings keeps the privileges that its authors gave it. */
+  /**
+   * What an extension brings keeps the privileges that its authors gave it. The superuser gets
+   * default privileges only as an owner: they are in every dump, and nobody else may restore them.
+   */
   private static final String LACKING =
       """
       WITH carrier AS (SELECT oid, rolname FROM pg_roles WHERE rolname = ?),
@@ -31,9 +34,9 @@ final class Carriers {
           WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relnamespace IN (SELECT oid FROM spaces)
         UNION ALL SELECT 'ROUTINE', tableoid, oid, oid::regprocedure::text, proacl FROM pg_proc
           WHERE pronamespace IN (SELECT oid FROM spaces)),
-      makers AS (SELECT * FROM pg_roles WHERE rolname !~ '^pg_' AND (rolname = current_user
-        OR oid IN (SELECT datdba FROM here UNION SELECT nspowner FROM spaces
-          UNION SELECT member FROM pg_auth_members WHERE pg_get_userbyid(roleid) IN (?, ?))))
+      makers AS (SELECT * FROM pg_roles WHERE rolname !~ '^pg_' AND oid IN (
+        SELECT datdba FROM here UNION SELECT nspowner FROM spaces
+        UNION SELECT member FROM pg_auth_members WHERE pg_get_userbyid(roleid) IN (?, ?)))
       SELECT 1 AS turn, format('ALTER DEFAULT PRIVILEGES FOR ROLE %I GRANT %s ON %sS TO %I',
         m.rolname, string_agg(privilege, ', '), kind, c.rolname) AS statement
       FROM makers m, carrier c, wanted

@@ -19,6 +19,7 @@ import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.testkit.engine.BenchContext;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -119,6 +120,22 @@ class PostgresProvisionIT {
     assertThat(ask("ann", "old", roles)).isEqualTo("fft");
     assertThat(unit.value("SELECT rolconnlimit FROM pg_roles WHERE rolname = 'ann'"))
         .isEqualTo("7");
+  }
+
+  @Test
+  void anOwnerRestoresItsOwnDump() throws SQLException {
+    database("live", "author", null, "pg_trgm");
+    database("copy", "author", null, "pg_trgm, pg_buffercache");
+    user("author");
+    user("viewer", new Grant("live", List.of(SELECT)));
+    as("author", "live", "CREATE TABLE public.t AS SELECT 23 AS i");
+    String copy = "pg_dump -Fc live | pg_restore -d copy --no-owner --single-transaction";
+    var command = new ArrayList<>(List.of("env", "PGHOST=127.0.0.1", "PGUSER=author"));
+    command.addAll(
+        List.of("PGPORT=" + unit.box().port(), "PGPASSWORD=" + PASSWORD, "sh", "-c", copy));
+
+    assertThat(unit.box().exec("999:999", command).getStderr()).isEmpty();
+    assertThat(ask("author", "copy", "TABLE public.t")).isEqualTo("23");
   }
 
   @Test
