@@ -5,21 +5,13 @@ import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.Password;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.util.PasswordUtil;
 
 /** Collects what differs at one user, and changes all of it in one transaction. */
 final class DeclaredLogin {
-  /** Rounds and salt. Whoever sets more rounds doesn't keep the agent busy with them. */
-  private static final Pattern VERIFIER =
-      Pattern.compile("SCRAM-SHA-256\\$([1-9]\\d{0,5}):([\\w+/=]+)\\$.*");
-
   private final PostgresProvisioning server;
   private final String name;
   private final Map<String, String> found;
@@ -38,15 +30,7 @@ final class DeclaredLogin {
   boolean password(Password password) {
     int before = changes.size();
     String verifier = OwnRoles.verifier(password);
-    Matcher stored = VERIFIER.matcher(found.getOrDefault("rolpassword", ""));
-    if (!stored.matches()
-        || !stored
-            .group()
-            .equals(
-                PasswordUtil.encodeScramSha256(
-                    password.reveal().toCharArray(),
-                    Integer.parseInt(stored.group(1)),
-                    Base64.getDecoder().decode(stored.group(2))))) {
+    if (!OwnRoles.isVerifierOf(found.getOrDefault("rolpassword", ""), password)) {
       alter("PASSWORD " + Quoted.literal(verifier));
     }
     if (!isOpen()) {

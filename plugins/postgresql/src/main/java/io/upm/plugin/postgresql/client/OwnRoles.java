@@ -7,11 +7,18 @@ import io.upm.spi.engine.Account;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.postgresql.util.PasswordUtil;
 
 /** The roles of UPM's accounts. */
 public final class OwnRoles {
+  /** Rounds and salt. Whoever sets more rounds doesn't keep the agent busy with them. */
+  private static final Pattern VERIFIER =
+      Pattern.compile("SCRAM-SHA-256\\$([1-9]\\d{0,5}):([\\w+/=]+)\\$.*");
+
   private OwnRoles() {}
 
   /**
@@ -38,12 +45,53 @@ public final class OwnRoles {
         statements.add(
             "ALTER ROLE %s LOGIN %s VALID UNTIL 'infinity' PASSWORD %s"
                 .formatted(role, rights, Quoted.literal(verifier)));
+        if (!account.equals(PostgresEngine.ADMIN)) {
+          // Standbys copy logical slots through this database, and users may close it to PUBLIC.
+          statements.add("GRANT CONNECT ON DATABASE " + PostgresLogin.MAINTENANCE + " TO " + role);
+        }
         if (account.equals(PostgresEngine.MONITOR)) {
           statements.add("GRANT pg_monitor TO " + role);
         }
       }
     }
     return statements;
+  }
+
+  /**
+   * The {@link #statements} as one transaction that isn't logged. It waits for no standby, as that
+   * may be waiting for just this password.
+   */
+  public static String transaction(Instance instance, Accounts accounts) {
+    return "BEGIN; SET LOCAL synchronous_commit = local; SET LOCAL log_statement = none;"
+        + " SET LOCAL log_min_duration_statement = -1; SET LOCAL log_min_error_statement = panic; "
+        + String.join("; ", statements(instance, accounts))
+        + "; COMMIT";
+  }
+
+  /** The passwords that the Secret has now; with an older agent, those in use. */
+  public static Accounts desired(Accounts accounts) {
+    return user -> {
+      try {
+        return accounts.desired(user);
+      } catch (NoSuchMethodError older) {
+        return accounts.password(user);
+      }
+    };
+  }
+
+  /** Whether a value of {@code pg_authid.rolpassword} is the SCRAM verifier of a password. */
+  public static boolean isVerifierOf(String stored, Password password) {
+    Matcher parts = VERIFIER.matcher(stored);
+    try {
+      return parts.matches()
+          && stored.equals(
+              PasswordUtil.encodeScramSha256(
+                  password.reveal().toCharArray(),
+                  Integer.parseInt(parts.group(1)),
+                  Base64.getDecoder().decode(parts.group(2))));
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   /**

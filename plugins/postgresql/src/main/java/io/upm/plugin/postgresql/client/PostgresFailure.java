@@ -23,6 +23,18 @@ public final class PostgresFailure {
     return failure.getSQLState() != null && !failure.getSQLState().startsWith("08");
   }
 
+  /** The server refuses sessions for now: it starts or stops, or all connections are in use. */
+  public static boolean isTemporary(SQLException failure) {
+    return String.valueOf(failure.getSQLState()).matches("(53|57)...");
+  }
+
+  /** A library that fails to load may refuse a login with any code but those of other causes. */
+  public static boolean mayBeCausedByLibrary(SQLException failure) {
+    return isAnswer(failure)
+        && !isTemporary(failure)
+        && !String.valueOf(failure.getSQLState()).matches("(28|3D)...");
+  }
+
   /** For users, on one line. */
   public static String sentence(SQLException failure) {
     return NetworkFailure.sentence(failure)

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.client;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
@@ -29,6 +30,7 @@ public record PostgresPrograms(Instance instance, Path folder) {
   private static final String FOLDER = "PG_BIN";
 
   private static final int TOLD_LINES = 4;
+  private static final Duration LOCAL_LIMIT = Duration.ofSeconds(10);
 
   /** Those of the series that the instance is to run. */
   public static PostgresPrograms of(Instance instance) {
@@ -99,6 +101,32 @@ public record PostgresPrograms(Instance instance, Path folder) {
           "%s failed: %s".formatted(program, lastWords(result.output())), null);
     }
     return result.output();
+  }
+
+  /** Makes the running server read its configuration files again, without logging in. */
+  public void reload(ProcessRunner processes) {
+    String data = "--pgdata=" + PostgresLayout.of(instance).data();
+    run(processes, "pg_ctl", List.of("reload", data), "", LOCAL_LIMIT);
+  }
+
+  /** Runs SQL as the superuser at the Unix socket, without a password. */
+  public void runSql(ProcessRunner processes, String sql) {
+    List<String> arguments =
+        List.of(
+            "--no-psqlrc",
+            "--no-password",
+            "--quiet",
+            "--set=ON_ERROR_STOP=1",
+            // Otherwise an error quotes its statement.
+            "--set=VERBOSITY=terse",
+            "--host=" + PostgresLayout.of(instance).sockets(),
+            "--port=" + PostgresEngine.port(instance),
+            "--username=" + instance.user(PostgresEngine.ADMIN),
+            "--dbname=dbname=%s options=%s"
+                .formatted(
+                    PostgresLogin.MAINTENANCE,
+                    Quoted.connection(PostgresSession.SUPERUSER_OPTIONS)));
+    run(processes, "psql", arguments, sql + ";\n", LOCAL_LIMIT);
   }
 
   /** The end of a program's output on one line, without statements, which may hold secrets. */

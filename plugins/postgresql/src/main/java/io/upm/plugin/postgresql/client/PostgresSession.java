@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Properties;
 import org.postgresql.Driver;
 
@@ -23,7 +24,14 @@ public final class PostgresSession extends SqlSession {
   private static final String OPTIONS =
       "-c search_path=pg_catalog -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0"
           + " -c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed"
-          + " -c standard_conforming_strings=on -c client_connection_check_interval=1000 -c jit=off";
+          + " -c standard_conforming_strings=on -c client_connection_check_interval=1000 -c jit=off"
+          + " -c idle_in_transaction_session_timeout=0";
+
+  private static final String NO_LIBRARIES =
+      " -c session_preload_libraries= -c local_preload_libraries=";
+
+  /** The same settings as {@code PGOPTIONS}, for a program that logs in as the superuser. */
+  static final String SUPERUSER_OPTIONS = OPTIONS + NO_LIBRARIES;
 
   private static final Driver DRIVER = unregistered();
 
@@ -44,17 +52,44 @@ public final class PostgresSession extends SqlSession {
   }
 
   /**
-   * Logs in, with TLS if the server has it.
+   * Logs in, with TLS if the server has it. A superuser also gets in while a library that sessions
+   * preload is broken, so that UPM can still revert that setting and fail over.
    *
    * @param limit for that and all exchanges together, until {@link #within} says otherwise
    */
   public static PostgresSession open(PostgresLogin login, Duration limit) throws SQLException {
     long deadline = System.nanoTime() + limit.toNanos();
+    try {
+      return connect(login, OPTIONS, deadline);
+    } catch (SQLException refusal) {
+      if (!PostgresFailure.mayBeCausedByLibrary(refusal)) {
+        throw refusal;
+      }
+      try {
+        return connect(login, SUPERUSER_OPTIONS, deadline);
+      } catch (SQLException again) {
+        refusal.addSuppressed(again);
+        throw refusal;
+      }
+    }
+  }
+
+  /** Logs in and out with settings that apply to this login alone, to see whether they allow it. */
+  public static void tryLogin(PostgresLogin login, Map<String, String> settings, Duration limit)
+      throws SQLException {
+    var options = new StringBuilder(OPTIONS);
+    settings.forEach((name, value) ->
+        options.append(" -c ").append((name + "=" + value).replaceAll("[\\\\\\s]", "\\\\$0")));
+    connect(login, options.toString(), System.nanoTime() + limit.toNanos()).close();
+  }
+
+  private static PostgresSession connect(PostgresLogin login, String options, long deadline)
+      throws SQLException {
     var properties = new Properties();
     properties.setProperty("user", login.user());
     properties.setProperty("password", login.password().reveal());
     properties.setProperty("ApplicationName", APPLICATION);
-    properties.setProperty("options", OPTIONS);
+    properties.setProperty("options", options);
     properties.setProperty("assumeMinServerVersion", "15");
     properties.setProperty("gssEncMode", "disable");
     properties.setProperty("prepareThreshold", "0");
@@ -70,7 +105,17 @@ public final class PostgresSession extends SqlSession {
     if (connection == null) {
       throw new SQLException("\"%s\" is no host name".formatted(login.host()));
     }
-    return new PostgresSession(connection, Duration.ofNanos(deadline - System.nanoTime()));
+    var session = new PostgresSession(connection, Duration.ofNanos(deadline - System.nanoTime()));
+    try {
+      // Older servers would refuse it among the options of the login.
+      if (connection.getMetaData().getDatabaseMajorVersion() >= 17) {
+        session.run("SET transaction_timeout = 0");
+      }
+      return session;
+    } catch (SQLException e) {
+      session.close();
+      throw e;
+    }
   }
 
   /** As the superuser, at the server beside. */

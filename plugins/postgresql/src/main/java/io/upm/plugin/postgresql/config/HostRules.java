@@ -46,6 +46,11 @@ public final class HostRules {
     return Stream.concat(fixed, clients).map(rule -> rule + " scram-sha-256").toList();
   }
 
+  /** The rule that is there only while the agent restores the superuser's password. */
+  public static String trust(Instance instance) {
+    return "local postgres \"%s\" trust".formatted(instance.user(PostgresEngine.ADMIN));
+  }
+
   static boolean areNetworks(String value) {
     return networks(value).findAny().isPresent()
         && networks(value).allMatch(one -> one.equals(ALL) || isNetwork(one));

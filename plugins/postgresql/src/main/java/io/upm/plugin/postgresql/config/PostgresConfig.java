@@ -55,6 +55,13 @@ public final class PostgresConfig implements ConfigRenderer {
     return check.problems();
   }
 
+  @Override
+  public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
+    ParameterCatalog catalog = PostgresParameters.of(input.instance().version());
+    return new SettingRules(input.instance(), catalog, chosen(input))
+        .warnings(PostgresValues.normalize(catalog, input.parameters()).keySet(), dataVolumeBytes);
+  }
+
   private static Map<String, String> chosen(ConfigInput input) {
     Instance instance = input.instance();
     Map<String, String> given =

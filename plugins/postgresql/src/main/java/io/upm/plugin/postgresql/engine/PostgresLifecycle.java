@@ -1,11 +1,9 @@
 package io.upm.plugin.postgresql.engine;
 
-import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.WalArchiver;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.live.RolePasswords;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
@@ -21,10 +19,8 @@ import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,7 +36,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   public PostgresLifecycle(AgentContext context) {
     this.context = context;
     this.archiver = new WalArchiver(context);
-    this.probe = new PostgresProbe(context.accounts());
+    this.probe = new PostgresProbe(context);
     this.metrics = new PostgresMetrics(context, archiver::figures);
     this.upkeep = new ServerUpkeep(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
@@ -98,6 +94,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   /** The fast shutdown: TERM would wait until the last client has left. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
+    probe.repairRolesBeforeStop(instance);
     new LogicalSenders(instance, context).terminateDuringShutdown();
     return new StopRequest(StopRequest.Signal.INT, budget);
   }
@@ -109,19 +106,14 @@ public final class PostgresLifecycle implements EngineLifecycle {
         upkeep.tell(instance, new Preparation(instance).tell(probe.run(instance))));
   }
 
-  /** To tell a setting the server reads them all, and neither data nor locks. */
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
-    Path included = PostgresLayout.of(instance).settings();
-    FileWork.run("a folder can't be made", () -> Files.createDirectories(included));
-    return Optional.of(
-        PostgresPrograms.of(instance)
-            .spec("postgres", List.of("-C", "port", "-D", candidate.toString())));
+    return Optional.of(new CandidateCheck(instance, context.processes()).prepare(candidate));
   }
 
   @Override
   public Optional<LiveParameters> live() {
-    return Optional.of(new PostgresLiveSettings(context.accounts()));
+    return Optional.of(new PostgresLiveSettings(context.accounts(), context.processes()));
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.upm.plugin.postgresql.engine;
 
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.KeptSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.live.AwaitedSlots;
-import io.upm.spi.instance.Accounts;
+import io.upm.plugin.postgresql.live.RoleRepair;
+import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
@@ -17,17 +19,36 @@ final class PostgresProbe implements AutoCloseable {
   private static final Duration ASKING = Duration.ofMillis(700);
 
   private final KeptSession kept;
+  private final RoleRepair roles;
 
-  PostgresProbe(Accounts accounts) {
-    this.kept = new KeptSession(accounts);
+  PostgresProbe(AgentContext context) {
+    this.kept = new KeptSession(context.accounts());
+    this.roles = new RoleRepair(context, kept);
   }
 
   Health run(Instance instance) {
     try {
-      return kept.use(instance, CONNECTING, ASKING, session -> ask(instance, session));
+      return roles.checkInBackground(
+          instance, kept.use(instance, CONNECTING, ASKING, session -> ask(instance, session)));
     } catch (SQLException e) {
       String why = PostgresFailure.sentence(e);
+      if (PostgresFailure.isWrongPassword(e)) {
+        return roles.checkInBackground(instance, Health.notReady(why + refusalAdvice(instance)));
+      }
       return PostgresFailure.isAnswer(e) ? Health.notReady(why) : Health.down(why);
+    }
+  }
+
+  private static String refusalAdvice(Instance instance) {
+    return (". The server has another password than the Secret, and the primary's agent resets it."
+            + " If the set has no primary, set the Secret's key \"%s\" to the server's password")
+        .formatted(instance.user(PostgresEngine.ADMIN));
+  }
+
+  /** A primary restarts as a standby, and can't restore a changed password then. */
+  void repairRolesBeforeStop(Instance instance) {
+    if (PostgresEngine.replicates(instance.mode())) {
+      roles.check(instance);
     }
   }
 
@@ -44,6 +65,7 @@ final class PostgresProbe implements AutoCloseable {
 
   @Override
   public void close() {
+    roles.close();
     kept.close();
   }
 }

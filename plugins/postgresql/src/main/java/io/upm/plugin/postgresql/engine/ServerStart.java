@@ -2,7 +2,9 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
@@ -16,12 +18,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
 /** What has to be in place before the server starts. */
 public final class ServerStart {
+  private static final Duration ORPHANS_EXIT = Duration.ofSeconds(5);
+
   private ServerStart() {}
 
   /** Writes the files that the configuration names, and gives the server's process. */
@@ -32,7 +38,10 @@ public final class ServerStart {
         "the server's files can't be prepared",
         () -> {
           Files.createDirectories(layout.settings());
-          SettingsFile.write(layout.liveSettings(), Map.of());
+          SettingsFile.write(
+              layout.liveSettings(),
+              SavedSlots.in(layout.data())
+                  .requiredOverrides(SettingsFile.read(layout.configuration())));
           SettingsFile.write(layout.awaitedSlots(), Map.of());
           FoundSettings.write(instance);
           PostgresLiveSettings.writeHostRules(instance);
@@ -43,10 +52,25 @@ public final class ServerStart {
           }
           removeStaleLocks(instance);
         });
-    return PostgresPrograms.of(instance)
-        .spec(
-            "postgres",
+    var arguments =
+        new ArrayList<>(
             List.of("-D", layout.data().toString(), "--config_file=" + layout.configuration()));
+    arguments.addAll(pinnedSettings(instance));
+    return PostgresPrograms.of(instance).spec("postgres", arguments);
+  }
+
+  /** Settings on the command line, which ALTER SYSTEM can't override. */
+  private static List<String> pinnedSettings(Instance instance) {
+    var options = new ArrayList<String>();
+    if (new ArchiveSettings(instance).isOn()) {
+      // The server's own archiver would release WAL files before the agent has stored them.
+      options.addAll(List.of("--archive_mode=always", "--archive_command=", "--archive_library="));
+    }
+    if (PostgresEngine.replicates(instance.mode())) {
+      // Every server starts as a standby, and is promoted through a session.
+      options.add("--hot_standby=on");
+    }
+    return options;
   }
 
   /**
@@ -65,11 +89,33 @@ public final class ServerStart {
     } else if (isServer(lines.getFirst().replace("-", ""), layout.data())) {
       return;
     } else {
+      killOrphans(layout.data());
       // Above the highest that Linux gives.
       lines.set(0, "4194305");
       Files.write(lock, lines, StandardCharsets.ISO_8859_1);
     }
     Directories.deleteAll(layout.sockets(), ".s.PGSQL.");
+  }
+
+  /**
+   * A backend notices that its postmaster has died only when it next waits, and until then it
+   * blocks the start. All of a server's processes work in its data directory.
+   */
+  private static void killOrphans(Path data) {
+    List<ProcessHandle> orphans =
+        ProcessHandle.allProcesses().filter(process -> isBackend(process, data)).toList();
+    orphans.forEach(ProcessHandle::destroyForcibly);
+    long deadline = System.nanoTime() + ORPHANS_EXIT.toNanos();
+    // If one is still there after that, the server refuses to start, and is started again.
+    while (orphans.stream().anyMatch(process -> isServer(Long.toString(process.pid()), data))
+        && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+    }
+  }
+
+  private static boolean isBackend(ProcessHandle process, Path data) {
+    return isServer(Long.toString(process.pid()), data)
+        && process.info().command().filter(program -> program.endsWith("/postgres")).isPresent();
   }
 
   private static boolean isServer(String pid, Path data) {

@@ -5,28 +5,32 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.config.HostRules;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.config.PostgresValues;
+import io.upm.plugin.postgresql.config.SettingsDrift;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
-import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessRunner;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Settings of the running server. It takes them from files only, so they go into one that is read
@@ -40,10 +44,19 @@ public final class PostgresLiveSettings implements LiveParameters {
   private static final Set<String> FOUND_AT_START =
       Set.of("max_stack_depth", "timezone_abbreviations");
 
-  private final Accounts accounts;
+  /** The server looks at these only when a session starts, and refuses it if they are wrong. */
+  private static final Map<String, String> LIBRARY_DEFAULTS =
+      Map.of(
+          "session_preload_libraries", "",
+          "local_preload_libraries", "",
+          "dynamic_library_path", "$libdir");
 
-  public PostgresLiveSettings(Accounts accounts) {
+  private final Accounts accounts;
+  private final ProcessRunner processes;
+
+  public PostgresLiveSettings(Accounts accounts, ProcessRunner processes) {
     this.accounts = accounts;
+    this.processes = processes;
   }
 
   @Override
@@ -75,38 +88,93 @@ public final class PostgresLiveSettings implements LiveParameters {
     var values = new TreeMap<String, String>();
     changes.forEach(one ->
         values.put(one.name(), one.after().isEmpty() ? usual(instance, one.name()) : one.after()));
-    give(instance, values);
+    synchronized (PostgresLiveSettings.class) {
+      try {
+        applyInSession(instance, values);
+      } catch (SQLException e) {
+        if (!PostgresFailure.isAnswer(e) || PostgresFailure.isTemporary(e)) {
+          throw PostgresFailure.unanswered(e);
+        }
+        applyWithoutSession(instance, values);
+      }
+    }
   }
 
   /** All of these checked values, or none. */
   void give(Instance instance, Map<String, String> values) {
-    PostgresLayout layout = PostgresLayout.of(instance);
     // Actions run beside the life cycle.
     synchronized (PostgresLiveSettings.class) {
-      try (var session = PostgresSession.beside(instance, accounts, LIMIT)) {
-        Map<String, String> former = SettingsFile.read(layout.liveSettings());
-        var next = new TreeMap<>(former);
-        next.putAll(values);
-        SettingsFile.write(layout.liveSettings(), next);
-        // The view reads the files as they are now, and changes nothing.
-        List<String> refused =
-            session
-                .rows(
-                    "SELECT name, setting FROM pg_file_settings WHERE error IS NOT NULL AND sourcefile = ?",
-                    layout.liveSettings().toString())
-                .stream()
-                .map(row -> "%s \"%s\"".formatted(row.get("name"), row.get("setting")))
-                .toList();
-        if (!refused.isEmpty()) {
-          SettingsFile.write(layout.liveSettings(), former);
-          throw PluginException.user("the server does not take " + String.join(", ", refused));
-        }
-        writeHostRules(instance);
-        session.value("SELECT pg_reload_conf()");
+      try {
+        applyInSession(instance, values);
       } catch (SQLException e) {
         throw PostgresFailure.unanswered(e);
       }
     }
+  }
+
+  private void applyInSession(Instance instance, Map<String, String> values) throws SQLException {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    try (var session = PostgresSession.beside(instance, accounts, LIMIT)) {
+      Map<String, String> former = SettingsFile.read(layout.liveSettings());
+      var next = new TreeMap<>(former);
+      next.putAll(values);
+      if (!Collections.disjoint(values.keySet(), LIBRARY_DEFAULTS.keySet())) {
+        refuseBrokenLibraries(instance, next);
+      }
+      SettingsFile.write(layout.liveSettings(), next);
+      // The view reads the files as they are now, and changes nothing.
+      List<String> refused =
+          session
+              .rows(
+                  "SELECT name, setting FROM pg_file_settings WHERE error IS NOT NULL AND sourcefile = ?",
+                  layout.liveSettings().toString())
+              .stream()
+              .map(row -> "%s \"%s\"".formatted(row.get("name"), row.get("setting")))
+              .toList();
+      if (!refused.isEmpty()) {
+        SettingsFile.write(layout.liveSettings(), former);
+        throw PluginException.user("the server does not take " + String.join(", ", refused));
+      }
+      writeHostRules(instance);
+      session.value("SELECT pg_reload_conf()");
+    }
+  }
+
+  /** Tries them in one session first, so that no client is ever refused because of them. */
+  private void refuseBrokenLibraries(Instance instance, Map<String, String> live)
+      throws SQLException {
+    var settings = new TreeMap<>(LIBRARY_DEFAULTS);
+    settings.putAll(SettingsFile.read(PostgresLayout.of(instance).configuration()));
+    settings.putAll(live);
+    settings.keySet().retainAll(LIBRARY_DEFAULTS.keySet());
+    try {
+      PostgresSession.tryLogin(PostgresLogin.administrator(instance, accounts), settings, LIMIT);
+    } catch (SQLException e) {
+      if (!PostgresFailure.mayBeCausedByLibrary(e)) {
+        throw e;
+      }
+      throw PluginException.user(
+          "Every login would fail with %s: %s"
+              .formatted(
+                  settings.entrySet().stream()
+                      .filter(one -> !one.getValue().equals(LIBRARY_DEFAULTS.get(one.getKey())))
+                      .map(one -> "%s \"%s\"".formatted(one.getKey(), one.getValue()))
+                      .collect(Collectors.joining(" and ")),
+                  PostgresFailure.sentence(e)));
+    }
+  }
+
+  /**
+   * The server refuses UPM's sessions, perhaps because of the setting that is being reverted. It
+   * has checked these values as part of the rendered configuration.
+   */
+  private void applyWithoutSession(Instance instance, Map<String, String> values) {
+    Path file = PostgresLayout.of(instance).liveSettings();
+    var next = new TreeMap<>(SettingsFile.read(file));
+    next.putAll(values);
+    SettingsFile.write(file, next);
+    writeHostRules(instance);
+    PostgresPrograms.of(instance).reload(processes);
   }
 
   /** Writes {@code pg_hba.conf} for the settings that hold now. */
@@ -123,30 +191,13 @@ public final class PostgresLiveSettings implements LiveParameters {
 
   @Override
   public List<String> drift(Instance instance, Path configuration) {
-    ParameterCatalog catalog = PostgresParameters.of(instance.version());
     PostgresLayout layout = PostgresLayout.of(instance);
-    Map<String, String> declared = in(configuration);
-    Map<String, String> altered = SettingsFile.read(layout.data().resolve("postgresql.auto.conf"));
-    var actual = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
-    actual.putAll(SettingsFile.read(layout.liveSettings()));
-    actual.putAll(altered);
-    var sentences = new ArrayList<String>();
-    actual.forEach((name, value) ->
-        catalog
-            .find(name)
-            .ifPresent(known -> {
-              String wanted = declared.getOrDefault(known.name(), usual(instance, name));
-              String back =
-                  altered.keySet().stream().anyMatch(name::equalsIgnoreCase)
-                      ? "ALTER SYSTEM RESET " + name
-                      : "set-variable, or a restart,";
-              if (!PostgresValues.same(known, value, wanted)) {
-                sentences.add(
-                    "%s is \"%s\" instead of \"%s\": %s takes that back"
-                        .formatted(name, value, wanted, back));
-              }
-            }));
-    return sentences;
+    var declared = new TreeMap<>(SettingsFile.read(layout.foundSettings()));
+    declared.putAll(in(configuration));
+    return new SettingsDrift(instance, declared)
+        .messages(
+            SettingsFile.read(layout.liveSettings()),
+            SettingsFile.read(layout.data().resolve("postgresql.auto.conf")));
   }
 
   /** The value of what the rendered file doesn't name. */

@@ -14,7 +14,6 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,29 +32,32 @@ public final class RolePasswords implements LiveAccounts {
 
   @Override
   public Optional<String> change(Instance instance, Accounts wanted, Accounts former) {
-    List<String> statements = OwnRoles.statements(instance, wanted);
+    String transaction = OwnRoles.transaction(instance, wanted);
     PendingPasswords.write(instance, wanted);
     try (PostgresSession session = open(instance, wanted)) {
       if (!session.inRecovery()) {
-        // A standby that would confirm it may be waiting for just this password.
-        session.run(
-            "BEGIN; SET LOCAL synchronous_commit = local; SET LOCAL log_statement = none; SET LOCAL log_min_duration_statement = -1;"
-                + " SET LOCAL log_min_error_statement = panic; "
-                + String.join("; ", statements)
-                + "; COMMIT");
+        session.run(transaction);
       } else if (!takesAll(instance, wanted)) {
-        // Cut off, it can't know which of the two its primary takes by now.
-        offersWanted =
-            !offersWanted
-                && !session.value("SELECT status FROM pg_stat_wal_receiver").equals("streaming");
-        Passfile.write(instance, offersWanted ? wanted : present);
+        if (!session.value("SELECT status FROM pg_stat_wal_receiver").equals("streaming")) {
+          alternatePassfile(instance, wanted);
+        }
         return Optional.of("it is a standby, and waits for the passwords from its primary");
       }
       Passfile.write(instance, wanted);
       return Optional.empty();
     } catch (SQLException e) {
+      if (PostgresFailure.isNotYetOpen(e)) {
+        // A new copy may accept no session until it has streamed from its primary.
+        alternatePassfile(instance, wanted);
+      }
       throw PostgresFailure.unanswered(e);
     }
+  }
+
+  /** A standby that doesn't stream can't know which of the two its primary accepts by now. */
+  private void alternatePassfile(Instance instance, Accounts wanted) {
+    offersWanted = !offersWanted;
+    Passfile.write(instance, offersWanted ? wanted : present);
   }
 
   /** The change may have been made, by the primary or before a crash. */

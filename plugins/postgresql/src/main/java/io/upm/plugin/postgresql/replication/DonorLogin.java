@@ -1,24 +1,29 @@
 package io.upm.plugin.postgresql.replication;
 
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.OwnRoles;
 import io.upm.plugin.postgresql.client.PendingPasswords;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.engine.Account;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Finds the passwords that a clone's donor accepts.
  *
  * <p>A unit keeps its old passwords until it has replayed their change, which one that needs a
- * clone never does. So its {@link PendingPasswords} are used where the donor refuses the old ones.
+ * clone never does. So the Secret's passwords are used where the donor refuses the old ones.
  */
 final class DonorLogin {
   private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -28,7 +33,7 @@ final class DonorLogin {
   /** The same context, whose accounts have the passwords that the donor accepts. */
   static ActionContext withAcceptedPasswords(ActionContext context, PostgresLogin donor) {
     var accepted = new HashMap<String, Password>();
-    PendingPasswords.read(context.instance())
+    newerPasswords(context)
         .forEach((user, password) -> {
           Password own = PostgresLogin.password(context.accounts(), user);
           if (!own.reveal().equals(password.reveal())
@@ -39,6 +44,19 @@ final class DonorLogin {
     Accounts accounts =
         user -> Optional.ofNullable(accepted.get(user)).or(() -> context.accounts().password(user));
     return new WithAccounts(context, accounts);
+  }
+
+  /** Older agents don't give actions the Secret's passwords, so the noted ones count, too. */
+  private static Map<String, Password> newerPasswords(ActionContext context) {
+    var newer = new HashMap<>(PendingPasswords.read(context.instance()));
+    for (Account account : List.of(PostgresEngine.ADMIN, PostgresEngine.REPLICATION)) {
+      String user = context.instance().user(account);
+      OwnRoles.desired(context.accounts())
+          .password(user)
+          .filter(desired -> !desired.equals(PostgresLogin.password(context.accounts(), user)))
+          .ifPresent(desired -> newer.put(user, desired));
+    }
+    return newer;
   }
 
   private static boolean refuses(PostgresLogin login) {

@@ -9,16 +9,22 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PostgresConfigTest {
   private static Instance instance(String version, long memoryMiB) {
+    return instance(version, memoryMiB, 0);
+  }
+
+  private static Instance instance(String version, long memoryMiB, int units) {
     return new Instance(
         new Instance.Identity("shop", "pg", "pg-0", 0, "pg-0.svc"),
         EngineVersion.parse(version),
@@ -27,7 +33,7 @@ class PostgresConfigTest {
         new Layout(Path.of("/d"), Path.of("/d/conf"), Path.of("/run"), Map.of()),
         Map.of("ADM_USER", "my-admin"),
         Map.of(),
-        List.of());
+        IntStream.range(0, units).mapToObj(one -> new Peer("pg-" + one, one, "host")).toList());
   }
 
   private static Map<String, String> rendered(long memoryMiB, Map<String, String> parameters) {
@@ -130,5 +136,87 @@ class PostgresConfigTest {
             "hostssl all,replication \"my-admin\",\"replication\" all scram-sha-256",
             "hostssl all,replication all 10.0.0.0/8 scram-sha-256",
             "hostssl all,replication all fd00::1/128 scram-sha-256");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          max_wal_size | 4GB | data volume of 1024MB
+          min_wal_size | 1GB | data volume of 1024MB
+          maintenance_work_mem | 2GB | the 240MB that the memory limit of 512MB leaves
+          work_mem | 1GB | the 240MB
+          max_connections | 1000 | the 240MB
+          huge_pages | ON | has huge pages
+          max_wal_senders | 2 | 3 units need at least 3
+          """)
+  void warnsAboutWhatCannotFit(String name, String value, String limit) {
+    var input = new ConfigInput(instance("17.10", 512, 3), Map.of(name, value));
+
+    assertThat(new PostgresConfig().check(input)).isEmpty();
+    assertThat(new PostgresConfig().warnings(input, 1L << 30))
+        .singleElement()
+        .asString()
+        .contains(name, value, limit);
+  }
+
+  @Test
+  void warnsAboutNothingThatFits() {
+    var fitting = Map.of("max_wal_size", "256MB", "work_mem", "16MB", "max_connections", "200");
+
+    for (Map<String, String> given : List.of(Map.<String, String>of(), fitting)) {
+      var input = new ConfigInput(instance("15.18", 512, 3), given);
+      assertThat(new PostgresConfig().warnings(input, 1L << 30)).isEmpty();
+    }
+  }
+
+  @Test
+  void refusesFewerSlotsThanStandbys() {
+    var input = new ConfigInput(instance("17.10", 512, 3), Map.of("max_replication_slots", "1"));
+
+    assertThat(new PostgresConfig().check(input))
+        .singleElement()
+        .extracting(Problem::sentence)
+        .asString()
+        .contains("max_replication_slots", "at least 2");
+  }
+
+  @Test
+  void reportsReservedSettingsOfAlterSystemButNotThoseOfTheTopology() {
+    var altered =
+        Map.of(
+            "fsync", "off",
+            "full_page_writes", "true",
+            "hot_standby", "0",
+            "archive_command", "upload --key=hidden",
+            "archive_library", "",
+            "primary_conninfo", "host=pg-1",
+            "upm.epoch", "3");
+
+    assertThat(new SettingsDrift(instance("17.10", 512), Map.of()).messages(Map.of(), altered))
+        .satisfiesExactly(
+            one -> assertThat(one).contains("RESET archive_command").doesNotContain("hidden"),
+            one -> assertThat(one).contains("fsync is turned off", "corrupt", "RESET fsync"),
+            one -> assertThat(one).contains("hot_standby is turned off"));
+  }
+
+  @Test
+  void looksForLibrariesWhereTheServerDoes() {
+    var settings =
+        Map.of(
+            "shared_preload_libraries", " a , \"b, c\",$libdir/d",
+            "local_preload_libraries", "e, /lib/f");
+
+    assertThat(PreloadedLibrary.in(settings))
+        .flatMap(library -> library.files("/lib", "$libdir:/more"))
+        .filteredOn(file -> file.endsWith(".so"))
+        .containsExactly(
+            "/lib/a.so",
+            "/more/a.so",
+            "/lib/b, c.so",
+            "/more/b, c.so",
+            "/lib/d.so",
+            "/lib/plugins/e.so");
   }
 }

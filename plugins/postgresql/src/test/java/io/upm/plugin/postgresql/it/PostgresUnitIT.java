@@ -105,7 +105,7 @@ class PostgresUnitIT {
     unit.parameters().remove("timezone");
 
     assertThat(refused.succeeded()).isFalse();
-    assertThat(refused.output()).contains("Mars/Base");
+    assertThat(refused.output().lines().findFirst().orElseThrow()).contains("Mars/Base");
   }
 
   @Test

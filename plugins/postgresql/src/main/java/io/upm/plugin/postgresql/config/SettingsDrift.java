@@ -1,0 +1,94 @@
+package io.upm.plugin.postgresql.config;
+
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.instance.Instance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Describes how a server's settings differ from its UnitSet's, and how to revert each. Pure.
+ *
+ * @param declared what UPM's files set
+ */
+public record SettingsDrift(Instance instance, Map<String, String> declared) {
+  /** The topology sets these with ALTER SYSTEM. */
+  private static final Set<String> OF_TOPOLOGY =
+      Set.of("primary_conninfo", "primary_slot_name", "synchronous_standby_names");
+
+  private static final Set<String> ON_BY_DEFAULT =
+      Set.of(
+          "fsync", "full_page_writes", "hot_standby", "restart_after_crash", "allow_alter_system");
+
+  private static final Set<String> PROTECT_DATA = Set.of("fsync", "full_page_writes");
+
+  /**
+   * One message for each setting that differs.
+   *
+   * @param live what UPM has set since the server's start
+   * @param altered what ALTER SYSTEM has set
+   */
+  public List<String> messages(Map<String, String> live, Map<String, String> altered) {
+    ParameterCatalog catalog = PostgresParameters.of(instance.version());
+    var actual = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+    actual.putAll(live);
+    actual.putAll(altered);
+    var messages = new ArrayList<String>();
+    actual.forEach((name, value) -> {
+      boolean byHand = altered.keySet().stream().anyMatch(name::equalsIgnoreCase);
+      Optional<Parameter> known = catalog.find(name);
+      if (known.isEmpty()) {
+        ofReserved(name.toLowerCase(Locale.ROOT), value).ifPresent(messages::add);
+        return;
+      }
+      String wanted = declared.getOrDefault(known.get().name(), known.get().defaultValue());
+      if (!PostgresValues.same(known.get(), value, wanted)) {
+        String remedy =
+            byHand ? "ALTER SYSTEM RESET %s takes that back".formatted(name) : remedy(known.get());
+        messages.add("%s is \"%s\" instead of \"%s\": %s".formatted(name, value, wanted, remedy));
+      }
+    });
+    return messages;
+  }
+
+  /** Only a start overrides a setting that needs a restart, and only for replication slots. */
+  private String remedy(Parameter parameter) {
+    return parameter.impact() == Impact.DYNAMIC
+        ? "set-variable, or a restart, takes that back"
+        : ("the server's replication slots need that. Drop those that you don't need with"
+                + " pg_drop_replication_slot, and restart it. If a standby can't drop its copy of a"
+                + " slot, run upm rebuild %s -n %s")
+            .formatted(instance.identity().unit(), instance.identity().namespace());
+  }
+
+  /** Only on and off are quoted, as a value such as archive_command may hold a password. */
+  private Optional<String> ofReserved(String name, String value) {
+    if (PostgresParameters.insteadOf(name).isEmpty() || OF_TOPOLOGY.contains(name)) {
+      return Optional.empty();
+    }
+    String actual = normalized(value);
+    String wanted = declared.getOrDefault(name, ON_BY_DEFAULT.contains(name) ? "on" : "off");
+    if (actual.equals(normalized(wanted))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s is %s by ALTER SYSTEM, but UPM depends on it%s: ALTER SYSTEM RESET %s takes that back"
+            .formatted(
+                name,
+                actual.matches("on|off") && !value.isEmpty() ? "turned " + actual : "changed",
+                PROTECT_DATA.contains(name) ? ", and a crash can now lose or corrupt data" : "",
+                name));
+  }
+
+  private static String normalized(String value) {
+    return value.matches("(?i)on|true|yes|1")
+        ? "on"
+        : value.matches("(?i)off|false|no|0|") ? "off" : value;
+  }
+}

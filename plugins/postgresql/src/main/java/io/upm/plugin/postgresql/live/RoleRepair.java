@@ -1,0 +1,209 @@
+package io.upm.plugin.postgresql.live;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.KeptSession;
+import io.upm.plugin.postgresql.client.OwnRoles;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.HostRules;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.engine.Account;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restores the passwords and login rights of UPM's own roles after somebody changed them in the
+ * server, as every script of {@code pg_dumpall} does. Only a primary can, and standbys replay it.
+ *
+ * <p>It uses the probe's session, which survives a change of password. If that session is gone and
+ * the password is refused, the superuser is trusted at the Unix socket for one run of psql. Only
+ * the server's own container has that socket.
+ */
+public final class RoleRepair implements AutoCloseable {
+  private static final Duration CONNECTING = Duration.ofMillis(1500);
+  private static final Duration ASKING = Duration.ofMillis(700);
+  private static final Duration CLOSING = Duration.ofSeconds(3);
+
+  /** The roles that can do their work; the parameters are monitor, admin, replication, monitor. */
+  private static final String USABLE_ROLES =
+      """
+      SELECT rolname, rolpassword FROM pg_authid
+      WHERE rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND (rolsuper OR rolreplication OR rolname = ?)
+        AND has_database_privilege(oid, current_database(), 'CONNECT') AND rolname IN (?, ?, ?)
+      """;
+
+  private final AgentContext context;
+  private final KeptSession kept;
+
+  /** The last match for each user, as comparing a password with its verifier is slow by design. */
+  private final Map<String, Match> matches = new HashMap<>();
+
+  private volatile @Nullable Thread worker;
+  private volatile String failure = "";
+
+  private record Match(String verifier, Password password) {}
+
+  public RoleRepair(AgentContext context, KeptSession kept) {
+    this.context = context;
+    this.kept = kept;
+  }
+
+  /** Starts a check without waiting for it, and adds advice if the last repair failed. */
+  public Health checkInBackground(Instance instance, Health health) {
+    Thread last = worker;
+    if (last == null || !last.isAlive()) {
+      worker = Thread.ofVirtual().name("postgresql-roles").start(() -> check(instance));
+    }
+    String why = failure;
+    return why.isEmpty()
+        ? health
+        : health.withFact(
+            Health.ADVICE + "roles",
+            "One of UPM's roles was changed in the server, and UPM can't restore it: " + why);
+  }
+
+  /** Repairs the roles if they need it. A failure is reported by the next probe. */
+  public synchronized void check(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    try {
+      if (Files.exists(layout.hba()) && isTrusting(instance)) {
+        // An agent was killed during a repair.
+        requirePasswords(instance);
+      }
+      if (!Files.exists(layout.data().resolve("standby.signal"))) {
+        repair(instance);
+      }
+      failure = "";
+    } catch (SQLException e) {
+      failure = PostgresFailure.sentence(e);
+    } catch (PluginException e) {
+      failure = String.valueOf(e.getMessage());
+    }
+  }
+
+  private void repair(Instance instance) throws SQLException {
+    Map<String, String> verifiers;
+    try {
+      verifiers = kept.use(instance, CONNECTING, ASKING, session -> verifiers(instance, session));
+    } catch (SQLException e) {
+      // Any other failure is the probe's to report.
+      if (PostgresFailure.isWrongPassword(e) && refusesDesiredPassword(instance)) {
+        repairWithoutPassword(instance);
+      }
+      return;
+    }
+    if (!PostgresEngine.DESCRIPTOR.accounts().stream()
+        .allMatch(account -> isIntact(instance, account, verifiers))) {
+      String transaction = OwnRoles.transaction(instance, context.accounts());
+      kept.use(
+          instance,
+          CONNECTING,
+          ASKING,
+          session -> {
+            session.run(transaction);
+            return true;
+          });
+    }
+  }
+
+  private static Map<String, String> verifiers(Instance instance, PostgresSession session)
+      throws SQLException {
+    String monitor = instance.user(PostgresEngine.MONITOR);
+    String admin = instance.user(PostgresEngine.ADMIN);
+    String replication = instance.user(PostgresEngine.REPLICATION);
+    var verifiers = new HashMap<String, String>();
+    for (var row : session.rows(USABLE_ROLES, monitor, admin, replication, monitor)) {
+      verifiers.put(row.getOrDefault("rolname", ""), row.getOrDefault("rolpassword", ""));
+    }
+    return verifiers;
+  }
+
+  /** While the Secret changes, both its old and its new password are right. */
+  private boolean isIntact(Instance instance, Account account, Map<String, String> verifiers) {
+    String user = instance.user(account);
+    String verifier = verifiers.getOrDefault(user, "");
+    Accounts accounts = context.accounts();
+    return accounts.password(user).isEmpty()
+        || Stream.of(accounts, OwnRoles.desired(accounts))
+            .map(source -> source.password(user))
+            .flatMap(Optional::stream)
+            .anyMatch(password -> isMatch(user, new Match(verifier, password)));
+  }
+
+  private boolean isMatch(String user, Match match) {
+    if (match.equals(matches.get(user))
+        || OwnRoles.isVerifierOf(match.verifier(), match.password())) {
+      matches.put(user, match);
+      return true;
+    }
+    return false;
+  }
+
+  private boolean refusesDesiredPassword(Instance instance) {
+    try {
+      PostgresSession.beside(instance, OwnRoles.desired(context.accounts()), CONNECTING).close();
+      return false;
+    } catch (SQLException e) {
+      return PostgresFailure.isWrongPassword(e);
+    }
+  }
+
+  private void repairWithoutPassword(Instance instance) {
+    String transaction = OwnRoles.transaction(instance, context.accounts());
+    PostgresPrograms programs = PostgresPrograms.of(instance);
+    Path hba = PostgresLayout.of(instance).hba();
+    synchronized (PostgresLiveSettings.class) {
+      try {
+        FileWork.run(
+            "pg_hba.conf can't be written",
+            () -> Directories.write(hba, HostRules.trust(instance) + "\n" + Files.readString(hba)));
+        programs.reload(context.processes());
+        programs.runSql(context.processes(), transaction);
+      } finally {
+        requirePasswords(instance);
+      }
+    }
+  }
+
+  private static boolean isTrusting(Instance instance) {
+    Path hba = PostgresLayout.of(instance).hba();
+    List<String> rules = FileWork.get("pg_hba.conf can't be read", () -> Files.readAllLines(hba));
+    return rules.contains(HostRules.trust(instance));
+  }
+
+  private void requirePasswords(Instance instance) {
+    synchronized (PostgresLiveSettings.class) {
+      PostgresLiveSettings.writeHostRules(instance);
+      PostgresPrograms.of(instance).reload(context.processes());
+    }
+  }
+
+  @Override
+  public void close() {
+    Thread last = worker;
+    try {
+      if (last != null && !last.join(CLOSING)) {
+        last.interrupt();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
