@@ -167,7 +167,11 @@ final class Observer {
             namespace,
             nodes.stream().filter(Node::managed).map(Node::endpoint).toList());
     return new ReachedNodes(
-            nodes, withOutdated(credentials, namespace, nodes), topology.loaded(), tools.clock(), engines)
+            nodes,
+            withOutdated(credentials, namespace, nodes),
+            topology.loaded(),
+            tools.clock(),
+            engines)
         .keeping(sessions)
         .following(reports.apply(ask(topology, "follows", THINKING, () -> topology.follows(spec))));
   }

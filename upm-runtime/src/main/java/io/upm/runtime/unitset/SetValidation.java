@@ -57,7 +57,8 @@ public final class SetValidation {
     UnitSetSpec spec = plan.set().getSpec();
     long volumeBytes =
         spec.storages().stream()
-            .filter(storage -> storage.name().equals(plan.engine().descriptor().dataVolume().name()))
+            .filter(
+                storage -> storage.name().equals(plan.engine().descriptor().dataVolume().name()))
             .flatMap(storage -> Sizes.bytes(storage.size()).stream())
             .mapToLong(BigDecimal::longValue)
             .findFirst()
@@ -74,7 +75,6 @@ public final class SetValidation {
     Unit unit = UnitObjects.fresh(plan, 0);
     EngineContainer container = EngineContainer.of(unit).orElseThrow();
     return Documents.of(
-            new UnitSubject(
-                unit, container, plan.engine(), plan.version(), parameters, plan.shared()));
+        new UnitSubject(unit, container, plan.engine(), plan.version(), parameters, plan.shared()));
   }
 }

@@ -140,7 +140,8 @@ class WebhookTest {
 
   @Test
   void passesOnTheEnginesWarnings() throws Exception {
-    ObjectNode set = TestManifests.tree(TestManifests.SET, "spec/storages/0/size=7Mi", "spec/units=2");
+    ObjectNode set =
+        TestManifests.tree(TestManifests.SET, "spec/storages/0/size=7Mi", "spec/units=2");
 
     JsonNode response = ask("UnitSet", set, null);
 

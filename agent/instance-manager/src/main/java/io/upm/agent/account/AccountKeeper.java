@@ -64,7 +64,8 @@ public final class AccountKeeper {
     lookNanos = nowNanos + LOOK.toNanos();
     try {
       if (!canChange(plugin)) {
-        status = new Status.Accounts("", "", 0, first.differing(mounted(plugin, instance)), Map.of());
+        status =
+            new Status.Accounts("", "", 0, first.differing(mounted(plugin, instance)), Map.of());
         return;
       }
       first.forget();
