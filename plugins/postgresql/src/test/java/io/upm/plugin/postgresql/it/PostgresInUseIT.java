@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.Password;
@@ -12,6 +14,8 @@ import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.NodeReport;
 import io.upm.testkit.DataSafety;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -179,15 +183,19 @@ class PostgresInUseIT {
   }
 
   @Test
-  void quotesTheErrorOfServersThatRefuseLogins() throws SQLException {
-    try (var session = loop.primary().session("postgres")) {
-      session.run("ALTER ROLE postgres SET session_preload_libraries = 'no_such_library'");
-
-      var wait = loop.settleWaiting("no_such_library");
-
-      session.run("ALTER ROLE postgres RESET session_preload_libraries");
-      assertThat(wait.unblock()).doesNotContain("promote");
+  void quotesTheErrorOfServersThatRefuseLogins() throws IOException {
+    for (PostgresUnit unit : units) {
+      Files.writeString(unit.layout().hba(), "host all all all reject\n");
+      PostgresPrograms.of(unit.instance()).reload(unit.box());
     }
+
+    var wait = loop.settleWaiting("pg_hba.conf rejects connection");
+
+    for (PostgresUnit unit : units) {
+      PostgresLiveSettings.writeHostRules(unit.instance());
+      PostgresPrograms.of(unit.instance()).reload(unit.box());
+    }
+    assertThat(wait.unblock()).doesNotContain("promote");
   }
 
   @Test
