@@ -9,6 +9,7 @@ import io.upm.spi.instance.Instance;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.postgresql.util.PasswordUtil;
@@ -70,13 +71,15 @@ public final class OwnRoles {
 
   /** The passwords that the Secret has now; with an older agent, those in use. */
   public static Accounts desired(Accounts accounts) {
-    return user -> {
-      try {
-        return accounts.desired(user);
-      } catch (NoSuchMethodError older) {
-        return accounts.password(user);
-      }
-    };
+    return user -> desired(accounts, user);
+  }
+
+  private static Optional<Password> desired(Accounts accounts, String user) {
+    try {
+      return accounts.desired(user);
+    } catch (NoSuchMethodError older) {
+      return accounts.password(user);
+    }
   }
 
   /** Whether a value of {@code pg_authid.rolpassword} is the SCRAM verifier of a password. */
