@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.LocalNode;
+import io.upm.plugin.kafka.client.NodeAnswer;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.spi.PluginException;
@@ -15,6 +16,9 @@ import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.ProvisionDescriptor;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,51 +76,75 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
     int partitions = number(settings, "partitions");
     int replicas = number(settings, "replicas");
     try (KafkaWire wire = LocalNode.of(context).connect()) {
-      List<PartitionState> present =
-          PartitionState.read(wire, one -> one.topic().equals(wanted.name()));
+      List<PartitionState> present = PartitionState.readTopic(wire, wanted.name());
       if (present.isEmpty()) {
         // Kafka would take the defaults that the active controller has started with.
-        Map<String, String> defaults = KafkaSettings.read(context.instance().layout().config());
+        Path configuration = context.instance().layout().config();
         var topic =
             new CreatableTopic()
                 .setName(wanted.name())
                 .setNumPartitions(
                     partitions == DEFAULT
-                        ? Integer.parseInt(defaults.get("num_partitions"))
+                        ? Integer.parseInt(KafkaSettings.read(configuration).get("num_partitions"))
                         : partitions)
                 .setReplicationFactor(
-                    replicas == DEFAULT
-                        ? Short.parseShort(defaults.get("default_replication_factor"))
-                        : (short) replicas);
+                    replicas == DEFAULT ? defaultReplicas(wire, configuration) : (short) replicas);
         create(wire, topic, settings);
         return new ActionResult("topic %s is created".formatted(wanted.name()), Map.of());
+      }
+      // A number that can't be applied must not hold back a longer retention.
+      DynamicConfigs.alter(wire, wanted.name(), settings);
+      if (partitions > present.size()) {
+        addPartitions(wire, wanted.name(), partitions);
       }
       require(
           partitions == DEFAULT || partitions >= present.size(),
           "partitions",
           partitions,
           "at least the %s that the topic has, as Kafka takes none away".formatted(present.size()));
-      int copies = present.stream().mapToInt(one -> one.target().size()).min().orElseThrow();
-      require(
-          replicas <= copies,
-          "replicas",
-          replicas,
-          "the %s that the topic has, until spec.rebalance.leastReplicas of its KafkaCluster has given it more"
-              .formatted(copies));
-      DynamicConfigs.alter(wire, wanted.name(), settings);
-      if (partitions > present.size()) {
-        var request = new CreatePartitionsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
-        request
-            .topics()
-            .add(
-                new CreatePartitionsTopic()
-                    .setName(wanted.name())
-                    .setCount(partitions)
-                    .setAssignments(null));
-        wire.ask(request);
-      }
+      requireReplicas(replicas, present);
       return new ActionResult("topic %s is as declared".formatted(wanted.name()), Map.of());
     }
+  }
+
+  private static short defaultReplicas(KafkaWire wire, Path configuration) {
+    return Short.parseShort(
+        KafkaSettings.replicationFactors(configuration, () -> countBrokers(wire))
+            .get("default_replication_factor"));
+  }
+
+  /** Those that serve, and those that are down for now and hold a replica. */
+  private static int countBrokers(KafkaWire wire) {
+    var brokers = new HashSet<>(NodeAnswer.read(wire, true).live());
+    PartitionState.read(wire, _ -> true).forEach(one -> brokers.addAll(one.replicas()));
+    return brokers.size();
+  }
+
+  private static void requireReplicas(int declared, List<PartitionState> partitions) {
+    IntSummaryStatistics actual =
+        partitions.stream().mapToInt(one -> one.target().size()).summaryStatistics();
+    require(
+        declared <= actual.getMin(),
+        "replicas",
+        declared,
+        ("the %s that the topic has, until spec.rebalance.leastReplicas of its KafkaCluster has"
+                + " given it more; the other options are applied")
+            .formatted(actual.getMin()));
+    require(
+        declared == DEFAULT || declared >= actual.getMax(),
+        "replicas",
+        declared,
+        ("the %s that the topic has, until you remove replicas with kafka-reassign-partitions.sh;"
+                + " the other options are applied")
+            .formatted(actual.getMax()));
+  }
+
+  private static void addPartitions(KafkaWire wire, String topic, int total) {
+    var request = new CreatePartitionsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+    request
+        .topics()
+        .add(new CreatePartitionsTopic().setName(topic).setCount(total).setAssignments(null));
+    wire.ask(request);
   }
 
   private static void create(KafkaWire wire, CreatableTopic topic, Map<String, String> settings) {

@@ -36,12 +36,26 @@ public record PartitionState(
    * listed before and after, as a partition in the middle of one seems to have more copies.
    */
   public static List<PartitionState> read(KafkaWire wire, Predicate<PartitionState> wanted) {
+    return read(wire, new DescribeTopicPartitionsRequestData(), wanted);
+  }
+
+  /** The same for one topic, without listing the others; none if there is no such topic. */
+  public static List<PartitionState> readTopic(KafkaWire wire, String topic) {
+    var request = new DescribeTopicPartitionsRequestData();
+    request.topics().add(new DescribeTopicPartitionsRequestData.TopicRequest().setName(topic));
+    return read(wire, request, _ -> true);
+  }
+
+  private static List<PartitionState> read(
+      KafkaWire wire,
+      DescribeTopicPartitionsRequestData request,
+      Predicate<PartitionState> wanted) {
     Map<String, OngoingPartitionReassignment> moves = moves(wire);
     awaitMetadata(wire);
     var found = new ArrayList<PartitionState>();
-    var request = new DescribeTopicPartitionsRequestData();
     do {
-      DescribeTopicPartitionsResponseData page = wire.ask(request, Errors.LEADER_NOT_AVAILABLE);
+      DescribeTopicPartitionsResponseData page =
+          wire.ask(request, Errors.LEADER_NOT_AVAILABLE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
       page.topics()
           .forEach(topic ->
               topic.partitions().stream()

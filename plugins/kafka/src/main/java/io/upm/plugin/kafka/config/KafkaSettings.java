@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** Kafka's parameters and Java's. Addresses and directories are added when the server starts. */
@@ -29,8 +30,16 @@ public final class KafkaSettings implements ConfigRenderer {
   public static final String JVM = "jvm.args";
 
   private static final String MAIN = "parameters.properties";
+
+  /** The replication factors as the user asks for them; {@link #MAIN} has them capped. */
+  private static final String REQUESTED = "requested.properties";
+
+  private static final String FACTOR = "_replication_factor";
   private static final String OWN =
-      "(advertised_.*|listener.*|log_dirs?|(node|broker)_(id|rack)|process_roles|zookeeper_.*|(ssl|sasl)_.*|super_users)";
+      "(advertised_)?listeners|listener_security_protocol_map|log_dirs?|(node|broker)_id|broker_rack"
+          + "|process_roles|super_users|ssl_keystore_(type|location)|metadata_log_dir"
+          + "|inter_broker_listener_name|controller_listener_names|authorizer_class_name"
+          + "|controller_quorum_bootstrap_servers";
   private static final long MOST_HEAP_MIB = 6144;
 
   private final ConfigTemplates templates = new ConfigTemplates(KafkaSettings.class);
@@ -42,7 +51,49 @@ public final class KafkaSettings implements ConfigRenderer {
     return PARAMETERS
         .find(ours)
         .map(parameter -> "write " + parameter.name())
-        .or(() -> Optional.of("leave it out, as UPM sets it").filter(_ -> ours.matches(OWN)));
+        .or(() -> Optional.of("leave it out, as UPM sets it").filter(_ -> ours.matches(OWN)))
+        .or(() -> whyUnsupported(ours).map("leave it out, as it is not supported: "::concat));
+  }
+
+  private static Optional<String> whyUnsupported(String name) {
+    String setting = name.replaceFirst("^listener_name_.*?_(?=ssl_|sasl_)", "");
+    if (setting.matches("ssl_(client_auth|truststore_.*|principal_mapping_rules)")) {
+      return Optional.of("brokers ask for no client certificate, and clients log in with SCRAM");
+    }
+    return Optional.ofNullable(
+        switch (setting.split("_", 2)[0]) {
+          case "ssl" -> "TLS has Kafka's default protocols and ciphers, and the set's certificate";
+          case "sasl" -> "clients log in only with SCRAM-SHA-512 or SCRAM-SHA-256";
+          case "listener", "advertised" -> "the listeners are fixed";
+          case "zookeeper" -> "Kafka runs in KRaft mode, without ZooKeeper";
+          default -> null;
+        });
+  }
+
+  /**
+   * The replication factors of a rendered configuration. It caps them at the desired number of
+   * units, but more brokers than that serve while a scale-in waits.
+   *
+   * @param brokers counts those that the cluster has; asked only if a factor was capped
+   */
+  public static Map<String, String> replicationFactors(Path configuration, IntSupplier brokers) {
+    Map<String, String> factors = factors(read(configuration));
+    Map<String, String> requested = PropertiesFile.read(configuration.resolve(REQUESTED));
+    if (!requested.isEmpty() && !requested.equals(factors)) {
+      int count = brokers.getAsInt();
+      factors.replaceAll((name, capped) ->
+          String.valueOf(
+              Math.max(
+                  Integer.parseInt(capped),
+                  Math.min(count, Integer.parseInt(requested.getOrDefault(name, capped))))));
+    }
+    return factors;
+  }
+
+  private static Map<String, String> factors(Map<String, String> parameters) {
+    var factors = new TreeMap<>(parameters);
+    factors.keySet().removeIf(name -> !name.endsWith(FACTOR));
+    return factors;
   }
 
   /** All parameters of a rendered configuration. */
@@ -91,20 +142,26 @@ public final class KafkaSettings implements ConfigRenderer {
     Map<String, String> parameters = defaults();
     NormalValues.normalize(PARAMETERS, input.parameters())
         .forEach((name, value) -> parameters.put(name, plain(name, value)));
+    Map<String, String> requested = factors(parameters);
     int brokers =
         KafkaEngine.isBroker(instance) ? Math.max(1, instance.peers().size()) : Short.MAX_VALUE;
     parameters.replaceAll((name, value) ->
-        name.endsWith("_replication_factor")
-            ? String.valueOf(Math.min(brokers, Integer.parseInt(value)))
-            : value);
+        name.endsWith(FACTOR) ? String.valueOf(Math.min(brokers, Integer.parseInt(value))) : value);
     Map<String, Object> values =
         Map.of(
-            "parameters", parameters,
-            "heap", String.valueOf(heapMiB(instance)),
-            "log4j1", instance.version().compareTo(EngineVersion.parse("4.0")) < 0,
-            "config", instance.layout().config().toString(),
-            "run", instance.layout().run().toString());
-    return Stream.of(MAIN, JVM, "logging.properties")
+            "parameters",
+            parameters,
+            "requested",
+            requested,
+            "heap",
+            String.valueOf(heapMiB(instance)),
+            "log4j1",
+            instance.version().compareTo(EngineVersion.parse("4.0")) < 0,
+            "config",
+            instance.layout().config().toString(),
+            "run",
+            instance.layout().run().toString());
+    return Stream.of(MAIN, JVM, "logging.properties", REQUESTED)
         .map(name -> new ConfigFile(name, templates.render(name + ".peb", values), false))
         .toList();
   }
