@@ -27,6 +27,8 @@ public final class OwnServer {
           // A table that was made before these were set is none the worse.
           "--sql-require-primary-key=OFF",
           "--innodb-strict-mode=OFF",
+          // Accounts are created with PREPARE.
+          "--max-prepared-stmt-count=16382",
           // The passwords of the Secret are given again, and are to be taken.
           "--password-history=0",
           "--password-reuse-interval=0");

@@ -33,6 +33,7 @@ class StrictParametersIT {
           "sql_require_primary_key", "ON",
           "max_execution_time", "1",
           "max_join_size", "1",
+          "max_prepared_stmt_count", "0",
           "max_allowed_packet", "1048576");
 
   /** In an option file, a quote and a # could end it. */
