@@ -68,7 +68,7 @@ final class KilledSources {
     // Without it the others have to be enough for a commit.
     boolean forgets =
         situation.seen().killed().containsKey(source)
-            && wish.isUsual()
+            && !wish.prefersRestart()
             && others > Acknowledgers.promise(situation.memory()).orElse(1);
     boolean startsAgain =
         !forgets

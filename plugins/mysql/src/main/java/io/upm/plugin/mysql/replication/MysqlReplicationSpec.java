@@ -179,9 +179,9 @@ public record MysqlReplicationSpec(
           int patienceSeconds) {
     static final Failover DEFAULT = new Failover(true, 5);
 
-    /** Whether it is what is written for who sets nothing. */
-    boolean isUsual() {
-      return patienceSeconds == DEFAULT.patienceSeconds;
+    /** Whether the user asks to wait longer than the default for a source to restart. */
+    boolean prefersRestart() {
+      return patienceSeconds > DEFAULT.patienceSeconds;
     }
 
     Duration patience() {
