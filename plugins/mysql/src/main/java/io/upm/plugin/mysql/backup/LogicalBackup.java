@@ -92,6 +92,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
   @Override
   public ActionResult run(Wanted wanted, ActionContext context) {
     Optional<Part> part = Part.of(wanted.backupType(), wanted.database(), wanted.tables());
+    BlankReplica.refuse(context);
     try (NewBackup backup =
         part.isPresent()
             ? begin(Part.METHOD, Part::folder, wanted.to(), context)

@@ -50,6 +50,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
     var encoding = WantedEncoding.of(wanted.compression(), wanted.encryption(), context);
     CloneRules.checkEncrypted(
         wanted.encryption(), encoding.key().isPresent(), context.instance().mode());
+    BlankReplica.refuse(context);
     return FileWork.get(
         "the copy can't be made",
         () -> {

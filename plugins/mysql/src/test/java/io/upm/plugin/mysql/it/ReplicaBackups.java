@@ -96,7 +96,7 @@ final class ReplicaBackups {
     assertThat(replica.value(IDLE)).as("as its user wants").isEqualTo("DISABLED");
   }
 
-  private static String backUp(MysqlUnit unit, FolderStore store, @Nullable String database) {
+  static String backUp(MysqlUnit unit, FolderStore store, @Nullable String database) {
     return new LogicalBackup(InstantSource.system())
         .run(
             new LogicalBackup.Wanted(
