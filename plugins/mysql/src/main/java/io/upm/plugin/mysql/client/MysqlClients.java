@@ -32,17 +32,23 @@ public final class MysqlClients {
               && !user.equals(spared)
               && !SYSTEM_USERS.contains(user)
               && !row.getOrDefault("command", "").startsWith("Binlog Dump");
-      if (client) {
-        try {
-          session.run("KILL ?", Long.parseLong(id));
-          cut.add(id);
-        } catch (SQLException e) {
-          if (!NOT_TO_BE_KILLED.contains(e.getErrorCode())) {
-            throw e;
-          }
-        }
+      if (client && kill(session, Long.parseLong(id))) {
+        cut.add(id);
       }
     }
     return cut;
+  }
+
+  /** Ends a thread; returns false if it is gone, or this account must not end it. */
+  static boolean kill(MysqlSession session, long id) throws SQLException {
+    try {
+      session.run("KILL ?", id);
+      return true;
+    } catch (SQLException e) {
+      if (!NOT_TO_BE_KILLED.contains(e.getErrorCode())) {
+        throw e;
+      }
+      return false;
+    }
   }
 }

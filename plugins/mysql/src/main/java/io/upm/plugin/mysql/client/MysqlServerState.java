@@ -31,9 +31,20 @@ public record MysqlServerState(
    * @param gtidMode whether it names transactions by GTID, which UPM needs
    * @param binaryLog whether it has a binary log, without which nothing can replicate from it
    * @param tls whether it can encrypt connections
+   * @param unsafeCrash the last crash after which its rows may not match its GTID set
    */
   public record Identity(
-      String uuid, String version, boolean gtidMode, boolean binaryLog, boolean tls) {}
+      String uuid,
+      String version,
+      boolean gtidMode,
+      boolean binaryLog,
+      boolean tls,
+      Optional<UnsafeCrash> unsafeCrash) {
+    /** Of a server that had no unsafe crash. */
+    public Identity(String uuid, String version, boolean gtidMode, boolean binaryLog, boolean tls) {
+      this(uuid, version, gtidMode, binaryLog, tls, Optional.empty());
+    }
+  }
 
   /**
    * Transactions.

@@ -26,7 +26,7 @@ public final class ServerReader {
         @@global.read_only AS read_only, @@global.super_read_only AS super_read_only,
         @@global.gtid_mode AS gtid_mode, @@global.log_bin AS log_bin,
         @@global.gtid_executed AS executed, @@global.gtid_purged AS purged,
-        NOW() AS clock\
+        @@global.report_user AS report_user, NOW() AS clock\
       """;
 
   private static final String CHANNELS = "SHOW REPLICA STATUS";
@@ -50,14 +50,19 @@ public final class ServerReader {
   private static final String HEARD =
       """
       SELECT TIMESTAMPDIFF(MICROSECOND,
-          GREATEST(heard.last_heartbeat_timestamp, heard.last_queued_transaction_end_queue_timestamp),
-          NOW(6)) AS silence
+          GREATEST(heard.last_heartbeat_timestamp, heard.last_queued_transaction_end_queue_timestamp,
+            heard.queueing_transaction_start_queue_timestamp),
+          NOW(6)) AS silence,
+        heard.queueing_transaction AS queueing
       FROM performance_schema.replication_connection_status AS heard
       JOIN performance_schema.threads AS receiver USING (thread_id)
-      WHERE heard.channel_name = '' AND heard.queueing_transaction = ''
+      WHERE heard.channel_name = ''
         AND receiver.processlist_time > 2
         AND receiver.processlist_state = 'Waiting for source to send event'\
       """;
+
+  /** How long a receiver in the middle of a transaction must get no event to count as stalled. */
+  private static final Duration STALL = Duration.ofMillis(250);
 
   /** Where the variable that marks a replica as a witness got its value. */
   private static final String MARK =
@@ -121,14 +126,15 @@ public final class ServerReader {
     LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
     boolean silent =
         own.filter(row -> field(row, "replica_io_running").equals("Yes")).isPresent()
-            && isSilent(session, quiet);
+            && isSilent(session, own.orElseThrow(), quiet);
     return new MysqlServerState(
         new MysqlServerState.Identity(
             field(self, "uuid"),
             version,
             field(self, "gtid_mode").equals("ON"),
             field(self, "log_bin").equals("1"),
-            !field(status, "ssl_server_not_after").isEmpty()),
+            !field(status, "ssl_server_not_after").isEmpty(),
+            UnsafeCrash.parse(field(self, "report_user"))),
         field(self, "read_only").equals("1"),
         field(self, "super_read_only").equals("1"),
         new MysqlServerState.Gtids(
@@ -148,14 +154,28 @@ public final class ServerReader {
         && session.row(MARK).filter(row -> field(row, "origin").equals("PERSISTED")).isEmpty();
   }
 
-  private static boolean isSilent(MysqlSession session, Consumer<Duration> quiet)
+  private static boolean isSilent(
+      MysqlSession session, Map<String, String> channel, Consumer<Duration> quiet)
       throws SQLException {
+    Optional<Map<String, String>> heard = session.row(HEARD);
     Optional<Duration> silence =
-        session
-            .row(HEARD)
-            .map(row -> Duration.of(number(field(row, "silence")).orElse(0), ChronoUnit.MICROS));
+        heard.map(row -> Duration.of(number(field(row, "silence")).orElse(0), ChronoUnit.MICROS));
     silence.ifPresent(quiet);
-    return silence.filter(time -> time.compareTo(SILENCE) > 0).isPresent();
+    return silence.filter(time -> time.compareTo(SILENCE) > 0).isPresent()
+        && (field(heard.orElseThrow(), "queueing").isEmpty() || isStalled(session, channel));
+  }
+
+  /**
+   * A source sends no heartbeats in the middle of a transaction, and the replica records no time
+   * for its events. Only the position shows whether a large transaction is still arriving.
+   */
+  private static boolean isStalled(MysqlSession session, Map<String, String> before)
+      throws SQLException {
+    session.pause(STALL);
+    String position = "read_source_log_pos";
+    return session.rows(CHANNELS).stream()
+        .filter(row -> field(row, "channel_name").isEmpty())
+        .anyMatch(row -> field(row, position).equals(field(before, position)));
   }
 
   private static MysqlServerState.SemiSync semiSync(

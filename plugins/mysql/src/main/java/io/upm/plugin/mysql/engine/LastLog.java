@@ -59,6 +59,18 @@ record LastLog(Path file, String server) {
         : Optional.empty();
   }
 
+  /** Whether the server ended without closing its binary log; false if it has none yet. */
+  static boolean endedInCrash(MysqlDataLayout layout) throws IOException {
+    Optional<Path> last = file(layout);
+    if (last.isEmpty()) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(last.get())) {
+      byte[] start = in.readNBytes(FLAGS_AT + 1);
+      return start.length <= FLAGS_AT || (start[FLAGS_AT] & IN_USE) != 0;
+    }
+  }
+
   /** By this file a data directory keeps its {@code server_uuid}; without it, it gets a new one. */
   static Path identity(MysqlDataLayout layout) {
     return layout.server().resolve(IDENTITY);

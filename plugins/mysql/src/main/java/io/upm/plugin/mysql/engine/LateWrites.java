@@ -1,35 +1,38 @@
 package io.upm.plugin.mysql.engine;
 
-import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlDataLayout;
-import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.config.OptionValue;
+import io.upm.plugin.mysql.live.OptionFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * Remembers, until the next start, that a server was told while it ran to acknowledge what isn't on
- * disk yet, as for an import. No file has such a setting. After a crash InnoDB lacks what the
- * binary log says that it has, so nothing is built on that log then ({@link LogCut}).
+ * Finds out whether a server that has ended may have acknowledged commits before they were on disk.
+ * After a crash, InnoDB and the binary log of such a server may disagree, so its log isn't cut
+ * ({@link LogCut}) and its data aren't trusted ({@link CrashMarker}). {@code SET GLOBAL} leaves no
+ * trace in any file, so the probe records it in a file of its own.
  */
 final class LateWrites {
-  private static final String MARK = "late-writes";
+  /** Each commit is flushed only while both are 1. */
+  static final List<String> SETTINGS = List.of("innodb_flush_log_at_trx_commit", "sync_binlog");
 
-  private static final String AT_ONCE =
-      "SELECT @@global.innodb_flush_log_at_trx_commit = 1 AND @@global.sync_binlog = 1 AS at_once";
+  /** The file, in the data directory, that {@code SET PERSIST} writes. */
+  static final String PERSISTED = "mysqld-auto.cnf";
+
+  private static final String MARK = "late-writes";
 
   private LateWrites() {}
 
-  /** Asks the server for its present settings. */
-  static void look(MysqlSession session, MysqlDataLayout layout) throws SQLException {
-    if (session.row(AT_ONCE).orElseThrow().containsValue("1") || wereSeen(layout)) {
-      return;
-    }
-    try {
-      Files.createFile(mark(layout));
-    } catch (IOException e) {
-      // Where no file can be made the server commits nothing either.
+  /** Records that the running server has such a setting. */
+  static void record(MysqlDataLayout layout) throws IOException {
+    if (!wereSeen(layout)) {
+      Directories.write(mark(layout), "");
     }
   }
 
@@ -37,8 +40,32 @@ final class LateWrites {
     return Files.exists(mark(layout));
   }
 
-  static void forget(MysqlDataLayout layout) {
-    FileWork.run("a note can't be removed", () -> Files.deleteIfExists(mark(layout)));
+  /** Whether the option file or {@code SET PERSIST}, which overrides it, has such a setting. */
+  static boolean areConfigured(MysqlDataLayout layout) throws IOException {
+    Path file = layout.server().resolve(PERSISTED);
+    String persisted =
+        Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    return SETTINGS.stream()
+        .flatMap(name -> persistedValue(persisted, name).or(() -> option(layout, name)).stream())
+        .anyMatch(value -> !value.equals("1"));
+  }
+
+  private static Optional<String> persistedValue(String json, String name) {
+    return Pattern.compile("\"" + name + "\"\\s*:\\s*\\{.*?\"Value\"\\s*:\\s*\"([^\"]*)\"")
+        .matcher(json)
+        .results()
+        .map(match -> match.group(1))
+        .findFirst();
+  }
+
+  private static Optional<String> option(MysqlDataLayout layout, String name) {
+    return Files.exists(layout.options())
+        ? OptionFile.in(layout.options().resolveSibling("")).find(name).map(OptionValue::read)
+        : Optional.empty();
+  }
+
+  static void forget(MysqlDataLayout layout) throws IOException {
+    Files.deleteIfExists(mark(layout));
   }
 
   private static Path mark(MysqlDataLayout layout) {

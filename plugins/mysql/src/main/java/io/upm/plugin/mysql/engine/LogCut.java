@@ -51,9 +51,6 @@ public final class LogCut {
           "innodb_flush_log_at_trx_commit", "1",
           "rpl_semi_sync_source_wait_point", "AFTER_SYNC");
 
-  /** What was set by {@code SET PERSIST}. */
-  private static final String PERSISTED = "mysqld-auto.cnf";
-
   /**
    * What was done.
    *
@@ -129,7 +126,7 @@ public final class LogCut {
       throw new IOException("its configuration isn't there");
     }
     OptionFile options = OptionFile.in(layout.options().resolveSibling(""));
-    Path persisted = layout.server().resolve(PERSISTED);
+    Path persisted = layout.server().resolve(LateWrites.PERSISTED);
     String kept = Files.exists(persisted) ? Files.readString(persisted) : "";
     for (var needed : NEEDED.entrySet()) {
       String name = needed.getKey();

@@ -2,6 +2,8 @@ package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.account.LoginWatch;
 import io.upm.plugin.mysql.account.MysqlLivePasswords;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
@@ -42,16 +44,18 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final MysqlMetrics metrics;
   private final ServerCertificate certificate;
   private final HeldStart start;
+  private final LoginWatch logins;
 
   public MysqlLifecycle(AgentContext context, EventNews news, HeldStart start) {
     this.start = start;
     this.accounts = context.accounts();
     this.initialization = new Initialization(context);
-    this.probe = new MysqlProbe(context.accounts(), news);
+    this.probe = new MysqlProbe(context, news);
     this.variables = new LiveVariables(context.accounts());
     this.passwords = new MysqlLivePasswords(context.accounts());
     this.metrics = new MysqlMetrics(context.accounts());
     this.certificate = new ServerCertificate(context);
+    this.logins = new LoginWatch(context.accounts(), context.clock());
   }
 
   /**
@@ -95,9 +99,17 @@ public final class MysqlLifecycle implements EngineLifecycle {
     prepareDirectories(instance);
     FileWork.run("a socket can't be removed", () -> removeLeftovers(layout));
     FileWork.run("the binary log can't be cut", () -> LogCut.finish(layout));
-    LateWrites.forget(layout);
+    FileWork.run("the last shutdown can't be checked", () -> checkLastRun(instance, layout));
     certificate.forget();
     return new ProcessSpec(command(instance), Map.of(), instance.layout().data());
+  }
+
+  /** A single server has no other copy that its data could differ from. */
+  private static void checkLastRun(Instance instance, MysqlDataLayout layout) throws IOException {
+    if (MysqlEngine.sharesData(instance.mode())) {
+      CrashMarker.recordLastRun(layout);
+    }
+    LateWrites.forget(layout);
   }
 
   private static List<String> command(Instance instance) {
@@ -105,6 +117,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
     var command = new ArrayList<>(List.of("mysqld", "--defaults-file=" + layout.options()));
     command.addAll(FirstTimeZone.options(instance));
     DirectoryId.of(layout.server()).ifPresent(id -> command.add("--server-id=" + id));
+    FileWork.get("the crash marker can't be read", () -> CrashMarker.read(layout))
+        .ifPresent(crash -> command.add("--report-user=" + crash.label()));
     return List.copyOf(command);
   }
 
@@ -135,7 +149,14 @@ public final class MysqlLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     Health health = probe.run(instance);
-    return health.alive() ? certificate.refresh(instance, health) : health;
+    if (!health.alive()) {
+      return health;
+    }
+    Health refreshed = certificate.refresh(instance, health);
+    return logins
+        .advice(instance)
+        .map(advice -> refreshed.withFact(Health.ADVICE + "administrator", advice))
+        .orElse(refreshed);
   }
 
   @Override

@@ -2,15 +2,22 @@ package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.Channel;
+import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.client.MysqlKeptSession;
+import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlServerState;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.PartialTransaction;
 import io.upm.plugin.mysql.client.ServerReader;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
 import io.upm.plugin.mysql.event.EventNews;
 import io.upm.plugin.mysql.event.EventWatch;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
@@ -24,37 +31,74 @@ final class MysqlProbe implements AutoCloseable {
   /** By how much a heartbeat may be late. */
   private static final Duration LATE = Duration.ofMillis(150);
 
+  /** Between probes while a failover may need a {@link PartialTransaction} rolled back. */
+  private static final Duration SOON = Duration.ofMillis(200);
+
+  private final Accounts accounts;
   private final MysqlKeptSession session;
   private final EventWatch events;
+  private final DurabilityWatch durability;
   private volatile Duration quiet = Duration.ZERO;
+  private volatile boolean probeSoon;
 
-  MysqlProbe(Accounts accounts, EventNews news) {
-    this.session = new MysqlKeptSession(accounts);
-    this.events = new EventWatch(accounts, news);
+  /** What one probe reads. */
+  private record Answer(
+      MysqlServerState state, Map<String, String> settings, boolean partialTransaction) {}
+
+  MysqlProbe(AgentContext context, EventNews news) {
+    this.accounts = context.accounts();
+    this.session = new MysqlKeptSession(context.accounts());
+    this.events = new EventWatch(context.accounts(), news);
+    this.durability = new DurabilityWatch(context.clock());
   }
 
   Health run(Instance instance) {
     long end = System.nanoTime() + LIMIT.toNanos();
     quiet = Duration.ZERO;
+    probeSoon = false;
     try {
-      MysqlServerState state =
-          session.use(
-              instance,
-              LIMIT,
-              open -> {
-                if (instance.mode().equals(MysqlEngine.SEMI_SYNC)) {
-                  LateWrites.look(open, MysqlDataLayout.of(instance));
-                }
-                return ServerReader.read(open, time -> quiet = time);
-              });
+      Answer answer = session.use(instance, LIMIT, this::read);
+      MysqlServerState state = answer.state();
       boolean replicates = MysqlEngine.sharesData(instance.mode());
+      if (replicates) {
+        durability.record(MysqlDataLayout.of(instance), answer.settings(), !state.isClosed());
+      }
+      if (answer.partialTransaction() && MysqlEngine.replicates(instance.mode())) {
+        rollBackOnceStopped(instance, state.channel().orElseThrow());
+      }
       Health health = MysqlHealthFacts.of(state, replicates);
+      for (var advice : DurabilityWatch.advice(instance, state, answer.settings()).entrySet()) {
+        health = health.withFact(advice.getKey(), advice.getValue());
+      }
       Duration left = Duration.ofNanos(end - System.nanoTime());
       return replicates ? events.with(health, state, instance, left) : health;
     } catch (SQLException e) {
       return unanswered(e);
     } catch (UnsupportedServerException e) {
       return Health.notReady(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Answer read(MysqlSession open) throws SQLException, UnsupportedServerException {
+    MysqlServerState state = ServerReader.read(open, time -> quiet = time);
+    boolean cutOff =
+        state.channel().filter(one -> one.applier() && one.receiver() != Receiver.YES).isPresent();
+    return new Answer(
+        state, DurabilityWatch.readSettings(open), cutOff && PartialTransaction.exists(open));
+  }
+
+  /** A receiver that still runs may yet fetch the rest of the transaction. */
+  private void rollBackOnceStopped(Instance instance, Channel channel) {
+    probeSoon = true;
+    if (channel.receiver() != Receiver.NO) {
+      return;
+    }
+    try (MysqlSession administrator =
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), LIMIT.dividedBy(2))) {
+      PartialTransaction.killBlockedApplier(administrator);
+    } catch (SQLException | PluginException e) {
+      // The next probe tries again. Without the kill, STOP REPLICA only takes longer.
+      probeSoon = false;
     }
   }
 
@@ -65,7 +109,7 @@ final class MysqlProbe implements AutoCloseable {
    * @return false at once when it missed none
    */
   boolean awaitSilence(Duration limit) {
-    Duration left = untilSilence(quiet);
+    Duration left = probeSoon ? SOON : untilSilence(quiet);
     if (!left.isPositive() || left.compareTo(limit) > 0) {
       return false;
     }

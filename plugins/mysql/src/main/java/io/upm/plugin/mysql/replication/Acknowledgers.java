@@ -9,6 +9,7 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Memory;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,6 +59,18 @@ final class Acknowledgers {
   static boolean isWitness(MysqlSituation situation, Known server) {
     return situation.seen().signs().managed().contains(server.name())
         && server.state().semiSync().replicaEnabled();
+  }
+
+  /**
+   * Servers that may have acknowledged a commit that these replicas lack, or may still do so; none
+   * if these replicas are a quorum.
+   */
+  static Set<String> missingForProof(MysqlSituation situation, List<Known> replicas) {
+    Memory memory = situation.memory();
+    var quorum = new WriteQuorum(names(memory).orElseGet(Set::of), promise(memory).orElse(0));
+    List<String> witnesses =
+        replicas.stream().filter(server -> isWitness(situation, server)).map(Known::name).toList();
+    return quorum.isProvenBy(witnesses) ? Set.of() : quorum.unheard(witnesses);
   }
 
   /**

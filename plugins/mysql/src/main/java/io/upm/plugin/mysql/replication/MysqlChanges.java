@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlClients;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.PartialTransaction;
 import io.upm.plugin.mysql.client.ServerReader;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
 import io.upm.spi.topology.Credential;
@@ -69,7 +70,7 @@ final class MysqlChanges {
       // What it has received is thrown away now, so it is no witness any more.
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
-    session.run("STOP REPLICA");
+    stopReplica(session, state);
     session.run(
         CHANGE_SOURCE,
         step.argument(MysqlSteps.HOST),
@@ -123,7 +124,16 @@ final class MysqlChanges {
 
   static void stop(MysqlSession session, MysqlServerState state) throws SQLException {
     waitForNobody(session, state);
-    session.run("STOP REPLICA");
+    stopReplica(session, state);
+  }
+
+  /** A receiver without a source is stopped first, as it won't complete a partial transaction. */
+  private static void stopReplica(MysqlSession session, MysqlServerState state)
+      throws SQLException {
+    if (state.channel().filter(one -> one.receiver() != Channel.Receiver.YES).isPresent()) {
+      session.run("STOP REPLICA IO_THREAD");
+    }
+    PartialTransaction.stopReplica(session);
   }
 
   /**
@@ -159,7 +169,7 @@ final class MysqlChanges {
     if (!stopped.gtids().executed().contains(stopped.received())) {
       throw GuardedStep.changed(step, "it has received more than it has applied");
     }
-    session.run("STOP REPLICA");
+    PartialTransaction.stopReplica(session);
     session.run("RESET REPLICA ALL");
     if (Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC))) {
       semiSyncSource(session, true);

@@ -101,10 +101,8 @@ final class MysqlDecide {
             () -> former(source),
             () -> rivals(source),
             () -> Acknowledgers.review(situation, source),
-            () ->
-                source.state().isOpen()
-                    ? Optional.empty()
-                    : Optional.of(OpenSource.decide(situation, source)),
+            () -> CrashedServers.resolveSource(situation, source),
+            () -> source.state().isOpen() ? Optional.empty() : Optional.of(open(source)),
             () -> semiSyncOff(source),
             this::isolation,
             () -> Filling.of(situation, Optional.of(source)).note(situation.memory()),
@@ -118,6 +116,7 @@ final class MysqlDecide {
             () -> semiSyncOn(source),
             () -> Acknowledgers.dismiss(situation, source),
             () -> SourceEvents.next(situation, source),
+            () -> CrashedServers.updateRecloneList(situation),
             () -> MysqlRebuild.next(situation, source),
             () -> stuck(source),
             () -> otherWish(source),
@@ -125,6 +124,18 @@ final class MysqlDecide {
             () -> trouble(source),
             () -> SourceEvents.trouble(situation, source))
         .orElseGet(Decision.Nothing::new);
+  }
+
+  /** An untrusted source stays read-only, and replicas fetch the rest of its binary log. */
+  private Decision open(Known source) {
+    if (CrashedServers.isTrusted(situation, source)) {
+      return OpenSource.decide(situation, source);
+    }
+    return source.state().isClosed()
+        ? following(source).orElseGet(() -> CrashedServers.awaitSuccessor(situation, source))
+        : new Perform(
+            MysqlSteps.close(
+                source, "the data of %s aren't trusted after its crash".formatted(source.name())));
   }
 
   /** A source with a new identity is another server in its place, most likely an empty one. */

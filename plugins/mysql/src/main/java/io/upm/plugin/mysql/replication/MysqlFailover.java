@@ -1,6 +1,5 @@
 package io.upm.plugin.mysql.replication;
 
-import io.upm.plugin.kit.topology.WriteQuorum;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Another server takes over from a source that nobody hears any more. Pure.
@@ -40,8 +38,8 @@ import java.util.TreeSet;
  *       epoch: the point without return. What is left to do is what is done for any source.
  * </ol>
  *
- * It is abandoned when the source answers before that. A user who accepts a loss can have it done
- * without the proof: {@link Promotion}.
+ * It is abandoned when the source answers before that, unless it is one of the {@link
+ * CrashedServers}. A user who accepts a loss can have it done without the proof: {@link Promotion}.
  */
 final class MysqlFailover {
   static final String KIND = "failover";
@@ -75,7 +73,33 @@ final class MysqlFailover {
    */
   static Decision consider(MysqlSituation situation, Member source) {
     var failover = new MysqlFailover(situation, source);
-    return failover.obstacle().orElseGet(failover::begin);
+    return failover.obstacle().orElseGet(() -> failover.begin(failover.whyLost()));
+  }
+
+  /** Begins one from a source that answers and isn't trusted, if that is allowed and safe. */
+  static Optional<Decision> replaceCrashed(MysqlSituation situation, Known source) {
+    var failover = new MysqlFailover(situation, source.member());
+    boolean allowed = situation.spec().failover().automatic() || failover.demanded().isPresent();
+    return CrashedServers.doubt(situation, source)
+        .filter(doubt -> allowed && failover.isCrashedAndReplaceable())
+        .map(doubt ->
+            failover.begin("the source %s is back, but %s".formatted(source.name(), doubt)));
+  }
+
+  private boolean isCrashedAndReplaceable() {
+    return situation
+        .known(source.name())
+        .filter(crashed -> isBack() && crashed.state().isClosed())
+        .filter(crashed -> !CrashedServers.isTrusted(situation, crashed))
+        .flatMap(crashed ->
+            best()
+                .filter(next ->
+                    lossAccepted() || CrashedServers.hasAllCommits(situation, next, crashed)))
+        .isPresent();
+  }
+
+  private boolean isBack() {
+    return situation.known(source.name()).map(Known::uuid).equals(situation.rememberedUuid());
   }
 
   /** Goes on with one that has begun, or gives it up. */
@@ -104,13 +128,10 @@ final class MysqlFailover {
   }
 
   private Optional<Promotion> demanded() {
-    return situation.spec().promotion().filter(promotion -> promotion.epoch() == epoch());
-  }
-
-  /** An attempt raises the epoch; what was demanded before it counts while it lasts. */
-  private long epoch() {
-    Memory memory = situation.memory();
-    return memory.intent().map(intent -> intent.epoch() - 1).orElse(memory.epoch());
+    long now = situation.memory().epoch();
+    // An attempt raises the epoch; what was demanded before it counts while it lasts.
+    long before = situation.memory().intent().map(intent -> intent.epoch() - 1).orElse(now);
+    return situation.spec().promotion().filter(one -> one.epoch() == before || one.epoch() == now);
   }
 
   private boolean lossAccepted() {
@@ -214,22 +235,8 @@ final class MysqlFailover {
         new Successor(situation, others).way(otherwise));
   }
 
-  /**
-   * Servers that may have acknowledged a commit, or may do so, that the others lack; none when the
-   * rest is enough.
-   */
   private Set<String> missing() {
-    Memory memory = situation.memory();
-    var quorum =
-        new WriteQuorum(
-            Acknowledgers.names(memory).orElseGet(Set::of),
-            Acknowledgers.promise(memory).orElse(0));
-    List<String> witnesses =
-        others.stream()
-            .filter(server -> Acknowledgers.isWitness(situation, server))
-            .map(Known::name)
-            .toList();
-    return quorum.isProvenBy(witnesses) ? Set.of() : quorum.unheard(witnesses);
+    return Acknowledgers.missingForProof(situation, others);
   }
 
   private static boolean receives(Known server) {
@@ -260,7 +267,7 @@ final class MysqlFailover {
         .orElseGet(() -> abandon(situation, why));
   }
 
-  private Decision begin() {
+  private Decision begin(String why) {
     boolean ended = hasEnded();
     var notes = new HashMap<>(Map.of(FROM, source.name(), Intent.LOSS, loss()));
     if (ended) {
@@ -268,12 +275,14 @@ final class MysqlFailover {
     }
     String target = best().map(Known::name).orElse(source.name());
     Intent intent = situation.intent(KIND, target, patience(ended).plus(LIMIT), notes);
-    return new Remember(
-        situation.memory().withIntent(intent),
-        (isWithdrawn()
-                ? "the Pod of the source %s is gone: %s"
-                : "neither UPM nor a replica hears the source %s: %s")
-            .formatted(source.name(), situation.reading(source.name()).why()));
+    return new Remember(situation.memory().withIntent(intent), why);
+  }
+
+  private String whyLost() {
+    return (isWithdrawn()
+            ? "the Pod of the source %s is gone: %s"
+            : "neither UPM nor a replica hears the source %s: %s")
+        .formatted(source.name(), situation.reading(source.name()).why());
   }
 
   private String loss() {
@@ -298,9 +307,7 @@ final class MysqlFailover {
   }
 
   private Decision next(Intent intent) {
-    boolean back =
-        situation.known(source.name()).map(Known::uuid).equals(situation.rememberedUuid());
-    if (back) {
+    if (isBack() && !isCrashedAndReplaceable()) {
       return abandon(situation, "%s answers again".formatted(source.name()));
     }
     boolean restarts = intent.notes().containsKey(RESTARTS) || hasEnded();
@@ -312,7 +319,7 @@ final class MysqlFailover {
               patient,
               "nothing needs to be done: another server takes over then"));
     }
-    Set<String> missing = lossAccepted() ? Set.of() : missing();
+    Set<String> missing = lossAccepted() || isBack() ? Set.of() : missing();
     if (!missing.isEmpty()) {
       String why = "%s may hold commits that nobody else has".formatted(String.join(", ", missing));
       return situation.at().isBefore(intent.deadline())
@@ -338,7 +345,8 @@ final class MysqlFailover {
             "one of the replicas of %s can be a source and has everything that the others received"
                 .formatted(source.name()),
             "bring %s back, or mend the replicas; see their problems in status"
-                .formatted(source.name())));
+                    .formatted(source.name())
+                + new Successor(situation, others).lastResort()));
   }
 
   private Optional<Known> best() {
@@ -365,23 +373,7 @@ final class MysqlFailover {
               "%s takes over from %s, and has everything that it acknowledged"
                   .formatted(candidate.name(), source.name())));
     }
-    return MysqlFirstSource.succeed(situation, succeeded(candidate), candidate);
-  }
-
-  /**
-   * What the old source committed beyond the new one was never acknowledged, or its loss accepted;
-   * the same goes for replicas that a user passed over.
-   */
-  private Memory succeeded(Known candidate) {
-    var relieved = new TreeSet<>(situation.relieved());
-    relieved.add(source.name());
-    others.stream()
-        .filter(other -> !Successor.hasReceivedAllOf(candidate, other))
-        .forEach(other -> relieved.add(other.name()));
-    relieved.remove(candidate.name());
-    return MysqlSituation.RELIEVED
-        .into(Acknowledgers.ofSuccessor(situation, candidate), relieved)
-        .withoutIntent();
+    return new Successor(situation, others).takeOver(source.name(), candidate);
   }
 
   private static Decision abandon(MysqlSituation situation, String why) {

@@ -48,7 +48,7 @@ final class MysqlFirstSource {
   }
 
   /** From here on it is the source, at an epoch of its own. */
-  static Decision succeed(MysqlSituation situation, Memory before, Known source) {
+  static Remember succeed(MysqlSituation situation, Memory before, Known source) {
     // It may have been relieved before, and nobody may receive from one that is.
     Memory memory =
         new SourceWish(MysqlSituation.readmitting(before, source.name()))

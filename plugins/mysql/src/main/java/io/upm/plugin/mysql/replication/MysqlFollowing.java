@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
+import io.upm.plugin.mysql.client.PartialTransaction;
 import io.upm.plugin.mysql.replication.MysqlSituation.Known;
 import io.upm.spi.topology.Step;
 import java.util.Optional;
@@ -178,7 +179,9 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
   }
 
   private static boolean isDue(Channel.Error error) {
-    return !error.isFatal() || error.ageSeconds() >= RETRY_SECONDS;
+    return !error.isFatal()
+        || error.code() == PartialTransaction.APPLIER_KILLED
+        || error.ageSeconds() >= RETRY_SECONDS;
   }
 
   private Optional<Step> semiSyncStep(Channel channel) {

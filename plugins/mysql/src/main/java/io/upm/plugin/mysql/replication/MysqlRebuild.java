@@ -26,6 +26,9 @@ final class MysqlRebuild {
    * @param source known and open
    */
   static Optional<Decision> next(MysqlSituation situation, Known source) {
+    if (!CrashedServers.isTrusted(situation, source)) {
+      return Optional.empty();
+    }
     var rebuild = new MysqlRebuild(situation, source);
     List<Decision> all =
         situation.others(source).stream()
@@ -60,13 +63,46 @@ final class MysqlRebuild {
             : server.executed();
     GtidSet gone = source.state().gtids().purged().minus(kept);
     return gone.isEmpty()
-        ? Optional.empty()
+        ? recloneAfterCrash(server)
         : Optional.of(
             call(
                 server,
                 gone,
                 "%s lacks transactions that no binary log of %s has any more"
                     .formatted(server.name(), source.name())));
+  }
+
+  private Optional<Decision> recloneAfterCrash(Known server) {
+    return CrashedServers.doubt(situation, server)
+        .filter(doubt -> !isNeededForCommits(server))
+        .map(doubt ->
+            call(
+                server,
+                GtidSet.EMPTY,
+                "%s is re-cloned, because %s".formatted(server.name(), doubt)));
+  }
+
+  /**
+   * Whether commits would wait while it is cloned, and needn't if another replica is back first. So
+   * replicas that crashed together are cloned one after the other.
+   */
+  private boolean isNeededForCommits(Known server) {
+    int needed = source.state().semiSync().needed();
+    List<Known> others =
+        situation.others(source).stream()
+            .filter(other -> other.belongs() && !other.name().equals(server.name()))
+            .toList();
+    boolean willAcknowledge =
+        !situation.unknown().isEmpty()
+            && MysqlFollowing.of(situation, source, server).stuck().isEmpty();
+    return situation.semiSync()
+        && (acknowledges(server) || willAcknowledge)
+        && others.stream().filter(MysqlRebuild::acknowledges).count() < needed
+        && others.size() + situation.unknown().size() >= needed;
+  }
+
+  private static boolean acknowledges(Known replica) {
+    return replica.state().semiSync().replicaActive();
   }
 
   /**
@@ -87,10 +123,20 @@ final class MysqlRebuild {
     }
     String donor = found.get();
     String occasion = server.uuid() + donor + reason;
+    // Its old data are then kept until the user discards them, not only until the next clone.
+    boolean mayBeMissed = CrashedServers.mayHaveLostRows(situation, server);
     return new Call(
         server.name(),
         CloneUnit.NAME,
-        Map.of("donor", donor, "overwrite", "true", "diverged", "true", "holds", wanted.toString()),
+        Map.of(
+            "donor",
+            donor,
+            "overwrite",
+            "true",
+            "diverged",
+            String.valueOf(!mayBeMissed),
+            "holds",
+            wanted.toString()),
         "rebuild-%08x".formatted(occasion.hashCode()),
         why);
   }
@@ -106,6 +152,7 @@ final class MysqlRebuild {
         .filter(server -> situation.seen().signs().current().contains(server.name()))
         .filter(server -> server.hasChannel(channel -> channel.isRunning() && !channel.isDelayed()))
         .filter(server -> server.executed().contains(wanted))
+        .filter(server -> CrashedServers.isTrusted(situation, server))
         .filter(server -> fits(server, but))
         .findFirst()
         .or(() -> Optional.of(source).filter(server -> fits(server, but)))

@@ -76,7 +76,14 @@ final class MysqlReport {
 
   private NodeReport source(Known server) {
     boolean open = server.state().isOpen();
-    String problem = open ? semiSyncProblem(server.state()) : "it does not take writes";
+    String problem =
+        CrashedServers.doubt(situation, server)
+            .map(doubt ->
+                doubt
+                    + (open
+                        ? "; switch over to another server, so that this one is re-cloned"
+                        : "; it stays read-only"))
+            .orElse(open ? semiSyncProblem(server.state()) : "it does not take writes");
     return node(
         server,
         SOURCE,
@@ -139,6 +146,10 @@ final class MysqlReport {
     return following
         .stuck()
         .map(Hindrance::problem)
+        .or(() ->
+            CrashedServers.doubt(situation, server)
+                .map(doubt ->
+                    doubt + "; it serves no reads and can't take over until it is re-cloned"))
         .or(following::trouble)
         .orElseGet(() ->
             readers.filling().names().contains(server.name())

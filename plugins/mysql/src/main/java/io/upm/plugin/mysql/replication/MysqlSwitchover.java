@@ -110,6 +110,9 @@ final class MysqlSwitchover {
     if (stuck.isPresent()) {
       return stuck.map(Hindrance::problem);
     }
+    if (!CrashedServers.isTrusted(situation, candidate)) {
+      return CrashedServers.doubt(situation, candidate);
+    }
     MysqlServerState state = candidate.state();
     if (!state.identity().binaryLog()) {
       return Optional.of("it has no binary log");

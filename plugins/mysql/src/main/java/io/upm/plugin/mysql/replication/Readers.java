@@ -64,6 +64,7 @@ final class Readers {
     return server.member().isolated()
             || !server.state().isClosed()
             || filling.names().contains(server.name())
+            || !CrashedServers.isTrusted(situation, server)
         ? Optional.empty()
         : server
             .state()

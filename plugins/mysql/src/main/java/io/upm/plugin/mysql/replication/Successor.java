@@ -1,10 +1,14 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Memory;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Which replica takes over from a source that is lost. Pure.
@@ -26,7 +30,7 @@ record Successor(MysqlSituation situation, List<Known> others) {
         others.stream().filter(server -> !situation.relieved().contains(server.name())).toList();
     List<Known> complete =
         counted.stream()
-            .filter(this::isFit)
+            .filter(server -> isFit(server) && CrashedServers.isTrusted(situation, server))
             .filter(server -> counted.stream().allMatch(other -> hasReceivedAllOf(server, other)))
             .toList();
     return complete.stream()
@@ -49,6 +53,52 @@ record Successor(MysqlSituation situation, List<Known> others) {
                 .max(Comparator.comparingLong(server -> server.state().received().count())))
         .map(chosen -> "bring it back, or " + otherwise.formatted(chosen.name()))
         .orElse("bring them back, as no server answers; nothing needs to be done while they start");
+  }
+
+  /** Further advice if only servers with untrusted data could take over; otherwise empty. */
+  String lastResort() {
+    return others.stream()
+        .filter(server -> isFit(server) && !CrashedServers.isTrusted(situation, server))
+        .max(Comparator.comparingLong(server -> server.state().received().count()))
+        .map(server ->
+            "; or accept that writes may be lost: upm promote --to %s --accept-data-loss"
+                .formatted(server.name()))
+        .orElse("");
+  }
+
+  /**
+   * Remembers the candidate as the source. What the old source committed beyond it was never
+   * acknowledged, or its loss was accepted; the same goes for replicas that a user passed over.
+   */
+  Decision takeOver(String oldSource, Known candidate) {
+    var relieved = new TreeSet<>(situation.relieved());
+    relieved.add(oldSource);
+    others.stream()
+        .filter(other -> !hasReceivedAllOf(candidate, other))
+        .forEach(other -> relieved.add(other.name()));
+    relieved.remove(candidate.name());
+    Memory memory =
+        MysqlSituation.RELIEVED
+            .into(Acknowledgers.ofSuccessor(situation, candidate), relieved)
+            .withoutIntent();
+    Decision.Remember next =
+        MysqlFirstSource.succeed(
+            situation, CrashedServers.accept(situation, memory, candidate), candidate);
+    return oldSource.equals(candidate.name())
+        ? next
+        : new Decision.Remember(next.memory(), next.reason() + discarded(oldSource, candidate));
+  }
+
+  /**
+   * Tells readers of the old source's binary log, by the FailoverRecord, which GTIDs still count.
+   */
+  private String discarded(String oldSource, Known candidate) {
+    GtidSet all = candidate.executed();
+    GtidSet kept = all.minus(all.fromOthersThan(situation.rememberedUuid().orElse("")));
+    return kept.isEmpty()
+        ? ""
+        : MysqlFailure.shortened(
+            "; any transaction of %s beyond %s is discarded".formatted(oldSource, kept));
   }
 
   static boolean hasReceivedAllOf(Known server, Known other) {

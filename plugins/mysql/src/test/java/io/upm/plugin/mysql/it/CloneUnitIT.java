@@ -13,6 +13,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import io.upm.testkit.DataSafety;
+import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,8 @@ class CloneUnitIT {
       donor.run("INSERT INTO shop.t VALUES (1, 'naïve 🦆')");
       // A copy holds what its donor follows.
       donor.run("CHANGE REPLICATION SOURCE TO SOURCE_HOST = '192.0.2.1', SOURCE_USER = 'nobody'");
+      assertThatThrownBy(() -> ReplicaBackups.backUp(unit, new FolderStore(unit.box()), null))
+          .hasMessageStartingWith("unit db-1 has no transactions and isn't connected to a source");
       unit.stop();
       refusals(donor, unit);
       var backups = new ReplicaBackups(donor, unit);
@@ -130,7 +133,7 @@ class CloneUnitIT {
   }
 
   /** In a set all have the same port, and here each has its own. */
-  private static ActionContext context(MysqlUnit donor, MysqlUnit unit, EngineVersion version) {
+  static ActionContext context(MysqlUnit donor, MysqlUnit unit, EngineVersion version) {
     return new MysqlUnitContext(unit) {
       @Override
       public Instance instance() {
@@ -143,11 +146,14 @@ class CloneUnitIT {
             own.layout(),
             own.settings(),
             Map.of("mysql", donor.box().port()),
-            List.of(
-                new Peer("db-0", 0, donor.box().address()),
-                new Peer("db-1", 1, unit.box().address())));
+            List.of(peer(donor), peer(unit)));
       }
     };
+  }
+
+  private static Peer peer(MysqlUnit unit) {
+    Instance.Identity identity = unit.instance().identity();
+    return new Peer(identity.unit(), identity.ordinal(), unit.box().address());
   }
 
   private static List<Path> leftovers(MysqlUnit unit) throws IOException {

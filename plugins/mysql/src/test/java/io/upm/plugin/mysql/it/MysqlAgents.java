@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.it;
 
 import io.upm.plugin.mysql.action.CutLog;
+import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.engine.HeldStart;
 import io.upm.plugin.mysql.event.EnableEvents;
 import io.upm.plugin.mysql.event.EventNews;
@@ -49,7 +50,6 @@ record MysqlAgents(List<MysqlUnit> units) {
     return awaited.orElseGet(unit::probe);
   }
 
-  /** A server isn't filled anew. */
   void act(Decision.Call call) {
     Optional<MysqlUnit> beside = unit(call.node());
     Map<String, String> given = call.parameters();
@@ -66,5 +66,21 @@ record MysqlAgents(List<MysqlUnit> units) {
               new MysqlUnitContext(beside.get()));
       beside.get().start();
     }
+    if (beside.isPresent() && call.action().equals(CloneUnit.NAME)) {
+      reclone(beside.get(), unit(given.getOrDefault("donor", "")).orElseThrow(), given);
+    }
+  }
+
+  private static void reclone(MysqlUnit unit, MysqlUnit donor, Map<String, String> given) {
+    unit.stop();
+    new CloneUnit(InstantSource.system())
+        .run(
+            new CloneUnit.Wanted(
+                donor.endpoint().name(),
+                given.get("overwrite"),
+                given.get("diverged"),
+                given.get("holds")),
+            CloneUnitIT.context(donor, unit, unit.instance().version()));
+    unit.start();
   }
 }

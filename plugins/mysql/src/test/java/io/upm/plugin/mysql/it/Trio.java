@@ -9,6 +9,7 @@ import io.upm.testkit.engine.LocalImages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Three semi-synchronous servers, set up from nothing by the plugin's own decisions. */
@@ -22,12 +23,17 @@ final class Trio implements AutoCloseable {
   private final List<String> setUp;
 
   private Trio(String image) {
+    this(image, UnaryOperator.identity());
+  }
+
+  private Trio(String image, UnaryOperator<MysqlUnit.Plan> adjust) {
     this.image = image;
     try {
       for (int ordinal = 0; ordinal < 3; ordinal++) {
         units.add(
             MysqlUnit.running(
-                MysqlUnit.Plan.of(image, MysqlEngine.SEMI_SYNC, ordinal)
+                adjust
+                    .apply(MysqlUnit.Plan.of(image, MysqlEngine.SEMI_SYNC, ordinal))
                     .withAccounts(Map.of(), Map.of("root", "root secret", "replication", SECRET))));
       }
       this.spec = MysqlLoop.spec(MysqlEngine.SEMI_SYNC, units);
@@ -53,6 +59,14 @@ final class Trio implements AutoCloseable {
 
   static Stream<Trio> ofNewestUnlessLong() {
     return new LocalImages("mysql").newestUnlessLong().stream().map(Trio::new);
+  }
+
+  /** Only {@link #b} has enough memory for the performance schema. */
+  static Stream<Trio> withOneLargerReplica() {
+    return new LocalImages("mysql")
+        .oldestUnlessLong().stream()
+            .map(image ->
+                new Trio(image, plan -> plan.ordinal() == 1 ? plan.withMemory(1024) : plan));
   }
 
   MysqlUnit a() {

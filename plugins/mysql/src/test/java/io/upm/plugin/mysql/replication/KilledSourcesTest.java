@@ -8,8 +8,11 @@ import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Decision.WaitFor;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The source {@code a} is killed, and its agent keeps it from starting. */
 class KilledSourcesTest extends DecideScene {
@@ -32,8 +35,10 @@ class KilledSourcesTest extends DecideScene {
             model.memory));
   }
 
-  @Test
-  void anotherServerTakesOverAtOnce() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4, 5})
+  void anotherServerTakesOverAtOnce(int patienceSeconds) {
+    patience(patienceSeconds);
     model.apply(next());
 
     assertThat(model.decide()).as("one that is started again").isInstanceOf(WaitFor.class);
@@ -116,6 +121,20 @@ class KilledSourcesTest extends DecideScene {
                   .containsEntry("life", LIFE)
                   .containsEntry("known", model.server(source).executed.toString());
             });
+  }
+
+  @Test
+  void theLastTransactionThatIsKeptIsRecorded() {
+    patience(0);
+    Decision last = next();
+    while (model.memory.source().equals(Optional.of("a"))) {
+      last = next();
+      model.apply(last);
+    }
+
+    assertThat(((Remember) last).reason())
+        .endsWith(
+            "any transaction of a beyond %s:1-9 is discarded".formatted(MysqlModel.uuid("a")));
   }
 
   /** Such as one that was the source before a switchover: it may have what somebody misses. */

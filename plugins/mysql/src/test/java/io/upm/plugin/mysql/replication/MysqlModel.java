@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
+import io.upm.plugin.mysql.client.UnsafeCrash;
 import io.upm.plugin.mysql.event.SeenEvents;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
@@ -282,6 +283,7 @@ final class MysqlModel {
     final String name;
     String uuid;
     String version = "8.4.5";
+    Optional<UnsafeCrash> unsafeCrash = Optional.empty();
     boolean reachable = true;
     boolean gone;
     boolean readOnly = true;
@@ -353,7 +355,7 @@ final class MysqlModel {
 
     MysqlServerState state() {
       return new MysqlServerState(
-          new MysqlServerState.Identity(uuid, version, true, true, true),
+          new MysqlServerState.Identity(uuid, version, true, true, true, unsafeCrash),
           readOnly,
           superReadOnly,
           new MysqlServerState.Gtids(executed, purged),
