@@ -3,11 +3,14 @@ package io.upm.plugin.mysql.live;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.PluginException;
+import io.upm.spi.config.Parameter;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Changes variables of a running server: all of them, or none. */
 public final class VariableChanges {
@@ -18,6 +21,13 @@ public final class VariableChanges {
   private static final String WITHOUT_TIME_ZONES =
       "; load-time-zones, called on the unit that takes writes, gives all servers of the set the"
           + " time zones that there are";
+
+  /** Limits for which UPM's own connections count, although it logs in as an administrator. */
+  private static final Set<String> CONNECTION_LIMITS =
+      Set.of("max_connections", "max_user_connections");
+
+  /** Probes, metrics, the runtime and replicas keep theirs open, and a change needs one more. */
+  private static final int MIN_CONNECTIONS = 10;
 
   private final MysqlSession session;
   private final List<VariableChange> done = new ArrayList<>();
@@ -40,6 +50,7 @@ public final class VariableChanges {
    *     kind TRANSIENT when it isn't known which it has
    */
   public Map<String, String> carryOut(List<VariableChange> changes, Progress progress) {
+    changes.forEach(VariableChanges::refuseLockout);
     for (VariableChange change : changes) {
       progress.next(change, done.size());
       done.add(change);
@@ -50,6 +61,27 @@ public final class VariableChanges {
       values.put(change.name(), settled(change));
     }
     return values;
+  }
+
+  /** UPM could not log in to revert such a change. Raising a low limit is always allowed. */
+  private static void refuseLockout(VariableChange change) {
+    String after = change.after();
+    if (!CONNECTION_LIMITS.contains(change.name()) || after == null) {
+      return;
+    }
+    long limit = connectionLimit(after);
+    if (limit < MIN_CONNECTIONS && limit < connectionLimit(change.before())) {
+      throw PluginException.user(
+          "%s could not become \"%s\": UPM and replication need at least %d connections; %s"
+              .formatted(change.name(), after, MIN_CONNECTIONS, ALL_FORMER));
+    }
+  }
+
+  private static long connectionLimit(String value) {
+    return Parameter.bytes(value)
+        .map(BigDecimal::longValue)
+        .filter(limit -> limit > 0)
+        .orElse(Long.MAX_VALUE);
   }
 
   private void attempt(VariableChange change) {

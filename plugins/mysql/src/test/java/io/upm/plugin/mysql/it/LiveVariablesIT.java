@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.upm.plugin.mysql.MysqlPlugin;
+import io.upm.plugin.mysql.account.LoginWatch;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -15,8 +18,11 @@ import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -121,6 +127,47 @@ final class LiveVariablesIT {
 
     assertThat(values(changes)).isEqualTo(before);
     assertThat(live.drift(unit.instance(), former)).isEmpty();
+  }
+
+  @Test
+  void parametersThatBreakLoginsAreRefusedOrCanBeReverted() throws IOException {
+    // It opens the connections that an agent keeps.
+    unit.run("SET GLOBAL read_only = OFF");
+    unit.probe();
+    for (String limit : List.of("max_connections", "max_user_connections")) {
+      List<ParameterChange> changes =
+          dynamic(live.changes(unit.instance(), former, rendered(Map.of(limit, "1"))));
+      assertThatThrownBy(() -> live.apply(unit.instance(), changes))
+          .hasMessageStartingWith(limit + " could not become \"1\": UPM and replication need");
+    }
+
+    Path broken = rendered(Map.of("init_connect", "no such statement"));
+    live.apply(unit.instance(), dynamic(live.changes(unit.instance(), former, broken)));
+    unit.lifecycle().close();
+    assertThat(unit.probe().reason()).isEmpty();
+    live.apply(unit.instance(), dynamic(live.changes(unit.instance(), broken, former)));
+    assertThat(unit.value("SELECT @@GLOBAL.init_connect")).isEmpty();
+  }
+
+  @Test
+  void anAdministratorPasswordThatWasChangedByHandIsReported() throws SQLException {
+    Instant[] now = {Instant.EPOCH};
+    var watch =
+        new LoginWatch(
+            user -> Optional.ofNullable(unit.passwords().get(user)).map(Password::of),
+            () -> now[0] = now[0].plusSeconds(60));
+    try (MysqlSession session = unit.admin()) {
+      session.run("SET GLOBAL read_only = OFF");
+      session.run("ALTER USER root@'%' IDENTIFIED BY 'changed by hand'");
+      try {
+        assertThat(watch.advice(unit.instance())).as("it may be a rotation").isEmpty();
+        assertThat(watch.advice(unit.instance()).orElseThrow())
+            .startsWith("the server refuses the Secret's password for \"root\"");
+      } finally {
+        session.run("ALTER USER root@'%' IDENTIFIED BY ?", unit.passwords().get("root"));
+      }
+    }
+    assertThat(watch.advice(unit.instance())).isEmpty();
   }
 
   /** A collation with its character set; and the most with what is usual, as at a start. */
