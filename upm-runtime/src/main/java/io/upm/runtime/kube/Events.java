@@ -7,6 +7,10 @@ import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -20,7 +24,10 @@ import org.slf4j.LoggerFactory;
 /** Kubernetes Events: one for each transition, none when nothing changed. */
 public final class Events {
   private static final Logger LOG = LoggerFactory.getLogger(Events.class);
-  private static final int NOTE_LIMIT = 1000;
+
+  /** The API server refuses an Event whose note has more bytes than this in UTF-8. */
+  private static final int NOTE_LIMIT = 1024;
+
   private static final DateTimeFormatter MICROSECONDS =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -122,6 +129,16 @@ public final class Events {
     }
   }
 
+  /** Cuts a message to the length of a note, between two characters. */
+  static String truncate(String message) {
+    CharBuffer text = CharBuffer.wrap(message);
+    StandardCharsets.UTF_8
+        .newEncoder()
+        .onMalformedInput(CodingErrorAction.REPLACE)
+        .encode(text, ByteBuffer.allocate(NOTE_LIMIT), true);
+    return message.substring(0, text.position());
+  }
+
   /** Kubernetes wants Events about objects without a namespace there. */
   private static String home(HasMetadata about) {
     String namespace = about.getMetadata().getNamespace();
@@ -130,7 +147,6 @@ public final class Events {
 
   private io.fabric8.kubernetes.api.model.events.v1.Event event(
       HasMetadata about, Note note, Instant now) {
-    String message = note.message();
     return new EventBuilder()
         .withNewMetadata()
         .withGenerateName(about.getMetadata().getName() + "-")
@@ -148,7 +164,7 @@ public final class Events {
         .withEventTime(new MicroTime(MICROSECONDS.format(now)))
         .withType(note.warning() ? "Warning" : "Normal")
         .withReason(note.reason())
-        .withNote(message.length() > NOTE_LIMIT ? message.substring(0, NOTE_LIMIT) : message)
+        .withNote(truncate(note.message()))
         .withReportingController("upm.syntropycloud.io/" + controller)
         .withReportingInstance(instance)
         .build();
