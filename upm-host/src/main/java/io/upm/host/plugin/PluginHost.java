@@ -159,10 +159,9 @@ public final class PluginHost implements AutoCloseable {
     try {
       manager.loadPlugin(directory);
       if (manager.getPlugin(key.id()).getPluginState() == PluginState.DISABLED) {
-        throw new PluginLoadException(
+        throw PluginLoadException.incompatibleSpi(
             "plugin %s needs SPI %s, this host has %s"
-                .formatted(key, archive.requires(), spiVersion),
-            null);
+                .formatted(key, archive.requires(), spiVersion));
       }
       ClassLoader loader = manager.getPluginClassLoader(key.id());
       thread.setContextClassLoader(loader);

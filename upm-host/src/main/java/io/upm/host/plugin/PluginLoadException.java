@@ -6,7 +6,23 @@ import org.jspecify.annotations.Nullable;
 public final class PluginLoadException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final boolean incompatible;
+
   PluginLoadException(String message, @Nullable Throwable cause) {
+    this(message, cause, false);
+  }
+
+  private PluginLoadException(String message, @Nullable Throwable cause, boolean incompatible) {
     super(message, cause);
+    this.incompatible = incompatible;
+  }
+
+  static PluginLoadException incompatibleSpi(String message) {
+    return new PluginLoadException(message, null, true);
+  }
+
+  /** Whether the plugin needs another version of the SPI, rather than being broken. */
+  public boolean isIncompatible() {
+    return incompatible;
   }
 }

@@ -100,7 +100,8 @@ class PluginHostTest {
     PluginArchive archive = archive(newer);
 
     assertThatThrownBy(() -> host.load(archive))
-        .isInstanceOf(PluginLoadException.class)
+        .isInstanceOfSatisfying(
+            PluginLoadException.class, e -> assertThat(e.isIncompatible()).isTrue())
         .hasMessage("plugin %s needs SPI >=2.0.0, this host has 0.1.0", archive.key());
     assertThat(host.loaded()).isEmpty();
   }

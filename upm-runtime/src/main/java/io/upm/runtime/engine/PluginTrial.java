@@ -94,8 +94,7 @@ public final class PluginTrial {
         }
       }
     } catch (PluginLoadException e) {
-      String why = String.valueOf(e.getMessage());
-      throw new Failure(why, why.contains(" needs SPI "));
+      throw new Failure(String.valueOf(e.getMessage()), e.isIncompatible());
     }
   }
 
