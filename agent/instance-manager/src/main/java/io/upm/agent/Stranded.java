@@ -68,11 +68,13 @@ final class Stranded implements AutoCloseable {
   /** Without certificates it is tried again next time. */
   private void tell(UnusableVolume why) {
     String reason = String.valueOf(why.getMessage());
+    Status.Cause cause =
+        why.isAccessDenied() ? Status.Cause.VOLUME_ACCESS_DENIED : Status.Cause.NONE;
     board.update(status ->
         new Status(
             Optional.empty(),
             0,
-            new Status.EngineProcess(Phase.BLOCKED, reason, 0, 0, 0),
+            new Status.EngineProcess(Phase.BLOCKED, reason, 0, 0, 0, cause),
             Optional.empty(),
             status.config(),
             status.accounts(),

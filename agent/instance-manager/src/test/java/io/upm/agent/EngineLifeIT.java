@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.agent.container.Pod;
+import io.upm.agent.protocol.v1.FailureCause;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.ProcessState;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class EngineLifeIT {
       Pod.kill(handle(second.getEnginePid()));
       InstanceReport crashed = pod.await(ProcessState.CRASHED);
       assertThat(crashed.getReason()).isEqualTo("the engine was ended by signal 9");
+      assertThat(crashed.getFailureCause()).isEqualTo(FailureCause.ENGINE_KILLED);
       assertThat(crashed.getEnginePid()).isZero();
       assertThat(pod.runtime().report("back", after(second.getEnginePid())).getEngineStarts())
           .isEqualTo(3);

@@ -143,16 +143,32 @@ public final class DetachedEngine {
     return run.equals(condemned);
   }
 
+  /** Whether a run was ended by SIGKILL. Ask before {@link #ending}, which deletes the record. */
+  public boolean endedBySigkill(EngineRun run) {
+    try {
+      return exitCode(run) == 128 + 9;
+    } catch (IOException | NumberFormatException e) {
+      return false;
+    }
+  }
+
   /** How a run ended, as half a sentence such as {@code was killed by signal 9}. */
   public String ending(EngineRun run) {
-    Path exit = exits.resolve(Long.toString(run.pid()));
     try {
-      int code = Integer.parseInt(Files.readString(exit).strip());
-      Files.deleteIfExists(exit);
+      int code = exitCode(run);
+      Files.deleteIfExists(exitFile(run));
       return code > 128 ? "was ended by signal " + (code - 128) : "ended with exit code " + code;
     } catch (IOException | NumberFormatException e) {
       return "ended";
     }
+  }
+
+  private int exitCode(EngineRun run) throws IOException {
+    return Integer.parseInt(Files.readString(exitFile(run)).strip());
+  }
+
+  private Path exitFile(EngineRun run) {
+    return exits.resolve(Long.toString(run.pid()));
   }
 
   private void send(String signal) throws IOException {

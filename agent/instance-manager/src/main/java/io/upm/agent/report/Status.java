@@ -49,9 +49,23 @@ public record Status(
    * @param starts starts since the container started
    * @param pid process id; 0 without one
    * @param startedMillis its start, in milliseconds since the epoch; 0 without one
+   * @param cause the reason, for programs
    */
   public record EngineProcess(
-      Phase phase, String reason, int starts, long pid, long startedMillis) {}
+      Phase phase, String reason, int starts, long pid, long startedMillis, Cause cause) {
+
+    /** A state without a known cause of failure. */
+    public EngineProcess(Phase phase, String reason, int starts, long pid, long startedMillis) {
+      this(phase, reason, starts, pid, startedMillis, Cause.NONE);
+    }
+  }
+
+  /** Why the engine doesn't run, for the causes that have their own advice. */
+  public enum Cause {
+    NONE,
+    ENGINE_KILLED,
+    VOLUME_ACCESS_DENIED
+  }
 
   /**
    * What a probe found.

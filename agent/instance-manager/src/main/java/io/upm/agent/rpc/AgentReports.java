@@ -2,6 +2,7 @@ package io.upm.agent.rpc;
 
 import io.upm.agent.protocol.v1.AccountsReport;
 import io.upm.agent.protocol.v1.ConfigReport;
+import io.upm.agent.protocol.v1.FailureCause;
 import io.upm.agent.protocol.v1.FullVolume;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.InstanceReport;
@@ -38,6 +39,7 @@ final class AgentReports {
             .setRevision(status.revision())
             .setProcess(state(status.process().phase()))
             .setReason(status.reason())
+            .setFailureCause(cause(status.process().cause()))
             .setEngineStarts(status.process().starts())
             .setEnginePid(status.process().pid())
             .setEngineStartedMillis(status.process().startedMillis())
@@ -56,6 +58,14 @@ final class AgentReports {
   synchronized InstanceReport unchanged() {
     sequence++;
     return InstanceReport.newBuilder().setSequence(sequence).setUnchanged(true).build();
+  }
+
+  private static FailureCause cause(Status.Cause cause) {
+    return switch (cause) {
+      case NONE -> FailureCause.FAILURE_CAUSE_UNSPECIFIED;
+      case ENGINE_KILLED -> FailureCause.ENGINE_KILLED;
+      case VOLUME_ACCESS_DENIED -> FailureCause.VOLUME_ACCESS_DENIED;
+    };
   }
 
   static PluginRef ref(PluginKey key) {

@@ -20,6 +20,11 @@ public final class UnusableVolume extends IOException {
     this.volume = volume.toString();
   }
 
+  /** Whether the permissions are the cause, rather than a full or broken volume. */
+  public boolean isAccessDenied() {
+    return getCause() instanceof AccessDeniedException;
+  }
+
   /** The agent's directory on it. */
   public StateDirectory volume() {
     return new StateDirectory(Path.of(volume));

@@ -392,6 +392,7 @@ final class EngineKeeper {
         reason,
         engine.starts(),
         by.map(EngineRun::pid).orElse(0L),
-        by.map(current -> current.start().atMillis()).orElse(0L));
+        by.map(current -> current.start().atMillis()).orElse(0L),
+        phase == Phase.CRASHED ? engine.crashCause() : Status.Cause.NONE);
   }
 }

@@ -2,6 +2,7 @@ package io.upm.agent.supervise;
 
 import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.engine.EngineRun;
+import io.upm.agent.report.Status;
 import io.upm.agent.supervise.EngineSituation.Engine;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
@@ -23,6 +24,7 @@ final class EngineState {
   private long deadlineNanos;
   private boolean killed;
   private boolean answered;
+  private Status.Cause crashCause = Status.Cause.NONE;
 
   /**
    * A run that has ended.
@@ -55,12 +57,19 @@ final class EngineState {
       return Optional.empty();
     }
     boolean asked = stopping || engine.wasMeant(current);
+    crashCause =
+        !asked && engine.endedBySigkill(current) ? Status.Cause.ENGINE_KILLED : Status.Cause.NONE;
     var ended = new Ended(engine.ending(current), asked, Duration.ofNanos(nowNanos - sinceNanos));
     run = null;
     stopping = false;
     killed = false;
     answered = false;
     return Optional.of(ended);
+  }
+
+  /** Why the last run crashed, as far as the agent knows. */
+  Status.Cause crashCause() {
+    return crashCause;
   }
 
   boolean hasEnded() {
