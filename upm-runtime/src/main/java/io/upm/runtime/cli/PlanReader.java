@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -38,8 +39,15 @@ final class PlanReader {
 
   private final KubernetesClient client;
   private final PluginDirectory plugins;
+  private final List<HasMetadata> planned;
 
   PlanReader(KubernetesClient client, PluginDirectory plugins) {
+    this(client, plugins, List.of());
+  }
+
+  /** A reader that prefers these Secrets and ConfigMaps to those in the cluster. */
+  PlanReader(KubernetesClient client, PluginDirectory plugins, List<HasMetadata> planned) {
+    this.planned = planned;
     this.client = client;
     this.plugins = plugins;
   }
@@ -100,7 +108,7 @@ final class PlanReader {
                     snapshot.set().filter(set -> Owners.controls(set, service)).isPresent())
                 .toList(),
             AddOnDecision.View.NONE,
-            new SetReferences(client).read(wanted),
+            new SetReferences(client, planned).read(wanted),
             new ObservedSet.Topology(topology(snapshot, name), false),
             Instant.now());
     return new PlanWorld(

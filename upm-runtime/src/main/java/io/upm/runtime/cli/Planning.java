@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.runtime.api.UnitSet;
+import io.upm.runtime.cli.ManifestFile.Manifest;
 import io.upm.runtime.cli.PlanView.FieldChange;
 import io.upm.runtime.cli.PlanView.ObjectPlan;
 import io.upm.runtime.cli.PlanView.Verb;
@@ -14,13 +15,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -85,14 +89,15 @@ final class Planning {
       throw new ParameterException(
           spec.commandLine(), "Missing required option: '--filename=FILE'");
     }
+    try (KubernetesClient client = connection.open()) {
+      return run(client, manifests());
+    }
+  }
+
+  private int run(KubernetesClient client, List<Manifest> manifests) throws IOException {
     Path work = Files.createTempDirectory("upm-plan");
-    try (KubernetesClient client = connection.open();
-        var directory = new PluginDirectory(plugins, work, PlanReader.overrides(client))) {
-      var plans = new ArrayList<ObjectPlan>();
-      for (HasMetadata manifest : manifests(client)) {
-        plans.add(plan(client, directory, manifest));
-      }
-      var view = new PlanView(plans);
+    try (var directory = new PluginDirectory(plugins, work, PlanReader.overrides(client))) {
+      var view = new PlanView(plans(client, directory, manifests));
       print(view);
       if (view.wrong()) {
         return ExitCodes.TROUBLE;
@@ -103,22 +108,18 @@ final class Planning {
     }
   }
 
-  private List<HasMetadata> manifests(KubernetesClient client) {
-    var manifests = new ArrayList<HasMetadata>();
+  private List<Manifest> manifests() {
+    var manifests = new ArrayList<Manifest>();
     for (String file : files) {
-      try (InputStream stream =
-          file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-        for (HasMetadata object : client.load(stream).items()) {
-          if (object.getMetadata().getNamespace() == null) {
-            object.getMetadata().setNamespace(connection.namespace(client));
-          }
-          manifests.add(object);
-        }
+      boolean piped = file.equals("-");
+      try (InputStream stream = piped ? System.in : Files.newInputStream(Path.of(file))) {
+        // The reader drops a byte order mark, and understands UTF-16 as PowerShell writes it.
+        String text = new UnicodeReader(stream).readAllAsString();
+        manifests.addAll(ManifestFile.read(piped ? "standard input" : file, text));
+      } catch (CharacterCodingException e) {
+        throw new CliException(ExitCodes.TROUBLE, "%s is not UTF-8 text".formatted(file));
       } catch (IOException e) {
         throw new CliException(ExitCodes.TROUBLE, "%s can't be read".formatted(file));
-      } catch (IllegalArgumentException e) {
-        throw new CliException(
-            ExitCodes.TROUBLE, "%s holds no manifests: %s".formatted(file, e.getMessage()));
       }
     }
     if (manifests.isEmpty()) {
@@ -127,17 +128,42 @@ final class Planning {
     return manifests;
   }
 
-  private ObjectPlan plan(
-      KubernetesClient client, PluginDirectory directory, HasMetadata manifest) {
-    DryRun.Result result;
-    try {
-      result = new DryRun(client).ask(manifest);
-    } catch (KubernetesClientException e) {
-      if (e.getStatus() == null || e.getStatus().getMessage() == null || e.getCode() == 403) {
-        throw e;
+  /** UnitSets are planned last, so that they see the Secrets and ConfigMaps of the same files. */
+  private List<ObjectPlan> plans(
+      KubernetesClient client, PluginDirectory directory, List<Manifest> manifests) {
+    var planned = new PlannedObjects();
+    var plans = new ArrayList<Supplier<ObjectPlan>>();
+    for (Manifest manifest : manifests) {
+      KnownKinds.require(client, manifest);
+      HasMetadata object = manifest.object();
+      if (object.getMetadata().getNamespace() == null) {
+        object.getMetadata().setNamespace(connection.namespace(client));
       }
-      return refused(manifest, e.getStatus().getMessage());
+      try {
+        DryRun.Result result = new DryRun(client).ask(object);
+        planned.add(result);
+        plans.add(() ->
+            plan(
+                new PlanReader(client, directory, planned.references()),
+                directory,
+                object,
+                result));
+      } catch (KubernetesClientException e) {
+        if (e.getStatus() == null || e.getStatus().getMessage() == null || e.getCode() == 403) {
+          throw e;
+        }
+        ObjectPlan plan =
+            e.getCode() == 404 && planned.createsNamespace(object.getMetadata().getNamespace())
+                ? unchecked(object)
+                : refused(object, e.getStatus().getMessage());
+        plans.add(() -> plan);
+      }
     }
+    return plans.stream().map(Supplier::get).toList();
+  }
+
+  private ObjectPlan plan(
+      PlanReader reader, PluginDirectory directory, HasMetadata manifest, DryRun.Result result) {
     List<FieldChange> fields =
         result
             .before()
@@ -157,13 +183,13 @@ final class Planning {
           List.of(),
           List.of());
     }
-    return ofSet(client, directory, result.after(), new Change(verb, fields));
+    return ofSet(reader, directory, result.after(), new Change(verb, fields));
   }
 
   private record Change(Verb verb, List<FieldChange> fields) {}
 
   private ObjectPlan ofSet(
-      KubernetesClient client, PluginDirectory directory, JsonNode after, Change change) {
+      PlanReader reader, PluginDirectory directory, JsonNode after, Change change) {
     UnitSet wanted = Serialization.unmarshal(after.toString(), UnitSet.class);
     if (directory.find(wanted.getSpec().type()).isEmpty()) {
       throw new CliException(
@@ -172,7 +198,7 @@ final class Planning {
                   .formatted(wanted.getSpec().type(), plugins)
               + " --plugins");
     }
-    PlanWorld world = new PlanReader(client, directory).read(wanted);
+    PlanWorld world = reader.read(wanted);
     tellOtherPlugin(world);
     var forecast = new SetForecast(world);
     return new ObjectPlan(
@@ -185,6 +211,21 @@ final class Planning {
         forecast.notes(),
         forecast.units(),
         forecast.files());
+  }
+
+  /** The API server can't try an object in a namespace that doesn't exist yet. */
+  private static ObjectPlan unchecked(HasMetadata manifest) {
+    String namespace = manifest.getMetadata().getNamespace();
+    return new ObjectPlan(
+        manifest.getKind(),
+        namespace,
+        manifest.getMetadata().getName(),
+        Verb.CREATE,
+        List.of(),
+        List.of(),
+        List.of("it can't be checked until namespace %s exists".formatted(namespace)),
+        List.of(),
+        List.of());
   }
 
   private static ObjectPlan refused(HasMetadata manifest, String why) {

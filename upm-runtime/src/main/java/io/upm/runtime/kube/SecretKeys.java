@@ -81,9 +81,11 @@ public final class SecretKeys {
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-    if (secret == null) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(secret).map(SecretKeys::keysOf);
+  }
+
+  /** The keys of a Secret as the API server returns it. */
+  public static Keys keysOf(Secret secret) {
     var keys = new HashSet<String>();
     var encrypted = new HashSet<String>();
     Map<String, String> data = secret.getData() == null ? Map.of() : secret.getData();
@@ -95,6 +97,8 @@ public final class SecretKeys {
         }
       }
     });
-    return Optional.of(new Keys(keys, encrypted, secret.getMetadata().getResourceVersion()));
+    // The result of a dry run has no version.
+    String version = secret.getMetadata().getResourceVersion();
+    return new Keys(keys, encrypted, version == null ? "" : version);
   }
 }

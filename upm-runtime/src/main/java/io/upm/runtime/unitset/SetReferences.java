@@ -1,6 +1,8 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.runtime.api.Names;
 import io.upm.runtime.api.SecretSpec.CipherSpec;
@@ -13,6 +15,7 @@ import io.upm.runtime.validation.PlacementRules;
 import io.upm.runtime.validation.SecretRules;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,8 +29,15 @@ public final class SetReferences {
   private final KubernetesClient client;
   private final SecretKeys secretKeys;
   private final HostLabels hosts;
+  private final List<HasMetadata> planned;
 
   public SetReferences(KubernetesClient client) {
+    this(client, List.of());
+  }
+
+  /** For a plan: these Secrets and ConfigMaps count as if they were already applied. */
+  public SetReferences(KubernetesClient client, List<HasMetadata> planned) {
+    this.planned = List.copyOf(planned);
     this.client = client;
     this.secretKeys = new SecretKeys(client);
     this.hosts = new HostLabels(client);
@@ -39,18 +49,20 @@ public final class SetReferences {
     var secrets = new TreeMap<String, Set<String>>();
     Duration good = wasValid(set) ? SecretKeys.LONG : SecretKeys.BRIEF;
     for (String name : SecretRules.names(set.getSpec())) {
-      secretKeys.of(namespace, name, good).ifPresent(keys -> secrets.put(name, keys.names()));
+      keys(namespace, name, good).ifPresent(keys -> secrets.put(name, keys.names()));
     }
     Set<String> encrypted = encrypted(set, good);
     if (!encrypted.isEmpty()) {
       String name = CipherSpec.OF_PROJECT.name();
-      secretKeys.of(namespace, name, good).ifPresent(keys -> secrets.put(name, keys.names()));
+      keys(namespace, name, good).ifPresent(keys -> secrets.put(name, keys.names()));
     }
     String shared = set.getSpec().sharedConfigName();
     SortedMap<String, Integer> ports = new TreeMap<>();
     boolean missing = false;
     if (shared != null && !shared.isEmpty()) {
-      ConfigMap map = client.configMaps().inNamespace(namespace).withName(shared).get();
+      ConfigMap map =
+          planned(ConfigMap.class, namespace, shared)
+              .orElseGet(() -> client.configMaps().inNamespace(namespace).withName(shared).get());
       missing = map == null;
       if (map != null && map.getData() != null) {
         ports = SharedConfig.ports(map.getData(), set.getSpec().type());
@@ -59,9 +71,25 @@ public final class SetReferences {
     return new ObservedSet.References(secrets, ports, missing, hosts.of(nodes(set)), encrypted);
   }
 
+  private Optional<SecretKeys.Keys> keys(String namespace, String name, Duration good) {
+    return planned(Secret.class, namespace, name)
+        .map(SecretKeys::keysOf)
+        .or(() -> secretKeys.of(namespace, name, good));
+  }
+
+  private <T extends HasMetadata> Optional<T> planned(
+      Class<T> kind, String namespace, String name) {
+    return planned.reversed().stream()
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .filter(object -> namespace.equals(object.getMetadata().getNamespace()))
+        .filter(object -> name.equals(object.getMetadata().getName()))
+        .findFirst();
+  }
+
   private Set<String> encrypted(UnitSet set, Duration good) {
     return Optional.ofNullable(set.getSpec().secret())
-        .flatMap(secret -> secretKeys.of(set.getMetadata().getNamespace(), secret.name(), good))
+        .flatMap(secret -> keys(set.getMetadata().getNamespace(), secret.name(), good))
         .map(SecretKeys.Keys::encrypted)
         .orElse(Set.of());
   }
