@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:it takes the writes, or its topology knows no fencing",
+      "1:it takes the writes, its topology knows no fencing, or the time is over",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -26,7 +26,7 @@ final class FenceCommand implements Callable<Integer> {
   @Mixin private final Isolation isolation = new Isolation();
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     return isolation.set(true);
   }
 }

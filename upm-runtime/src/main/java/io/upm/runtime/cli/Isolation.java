@@ -3,6 +3,7 @@ package io.upm.runtime.cli;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.runtime.cli.TopologyFinder.Found;
 import java.io.PrintWriter;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -15,12 +16,13 @@ final class Isolation {
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(paramLabel = "UNIT", description = "Name of the unit.")
   @SuppressWarnings("NullAway.Init") // required
   private String unit;
 
-  int set(boolean isolated) {
+  int set(boolean isolated) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       var finder = new TopologyFinder(client, connection.namespace(client));
       Found topology = finder.with(unit);
@@ -36,7 +38,32 @@ final class Isolation {
               out.println(
                   "%s is paused: nothing is done before that ends".formatted(topology.about())));
       out.flush();
-      return ExitCodes.OK;
+      if (!waiting.waits() || TopologyText.paused(topology.object()).isPresent()) {
+        return ExitCodes.OK;
+      }
+      return await(
+          client,
+          () -> {
+            TopologyProgress progress = finder.progress(finder.again(topology));
+            return isolated ? progress.ofFence(unit) : progress.ofSpecChange();
+          });
+    }
+  }
+
+  private int await(KubernetesClient client, Supplier<Patience.Look<TopologyProgress>> looks)
+      throws InterruptedException {
+    PrintWriter err = spec.commandLine().getErr();
+    try (var changes = new ChangeSignal(client, connection.namespace(client))) {
+      var look = new Patience(changes::await, err).until(waiting.timeout(), looks);
+      if (look.done()) {
+        return ExitCodes.OK;
+      }
+      var topology = look.found().topology().getMetadata();
+      err.printf(
+          "upm: not done within %s; the change stays in the spec. See: upm topology %s -n %s%n",
+          Spans.of(waiting.timeout()), topology.getName(), topology.getNamespace());
+      err.flush();
+      return ExitCodes.TROUBLE;
     }
   }
 }

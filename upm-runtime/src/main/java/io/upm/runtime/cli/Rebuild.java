@@ -22,15 +22,15 @@ final class Rebuild {
    * @param from the unit that is copied; empty for the one that serves and takes no writes
    * @throws CliException when that would lose data, or there is nobody to copy
    */
-  static GrpcCall call(
-      GenericKubernetesResource topology, String engine, String unit, String from) {
+  static GrpcCall call(TopologyProgress progress, String engine, String unit, String from) {
+    GenericKubernetesResource topology = progress.topology();
     if (unit.equals(Fields.text(Fields.at(topology, "status", "source")))) {
       throw new CliException(
           ExitCodes.TROUBLE,
           "%s takes the writes, so others are made from it: upm switchover %s --to UNIT first"
               .formatted(unit, topology.getMetadata().getName()));
     }
-    String donor = from.isEmpty() ? donor(topology, unit) : from;
+    String donor = from.isEmpty() ? donor(progress, unit) : from;
     var parameters = JsonNodeFactory.instance.objectNode();
     parameters.put(ActionDescriptor.DONOR, donor).put(ActionDescriptor.OVERWRITE, "true");
     var call = new GrpcCall();
@@ -93,18 +93,24 @@ final class Rebuild {
             : "the data are there; %s starts with them".formatted(unit));
   }
 
-  /** One that takes no writes, if there is any: copying costs it something. */
-  private static String donor(GenericKubernetesResource topology, String unit) {
+  /**
+   * A ready replica if there is one, because copying causes load; else the source. A source that is
+   * only named in status is not enough: it may have come back without its data.
+   */
+  private static String donor(TopologyProgress progress, String unit) {
+    GenericKubernetesResource topology = progress.topology();
     String source = Fields.text(Fields.at(topology, "status", "source"));
     return Fields.entries(Fields.at(topology, "status", "topology")).entrySet().stream()
         .filter(node -> !node.getKey().equals(unit))
         .filter(node -> Boolean.TRUE.equals(node.getValue().get("ready")))
         .map(Map.Entry::getKey)
         .min(Comparator.comparing(source::equals))
+        .or(() -> Optional.of(source).filter(progress::servesWrites))
         .orElseThrow(() ->
             new CliException(
                 ExitCodes.TROUBLE,
-                "no other unit of %s serves that %s could be made from"
-                    .formatted(topology.getMetadata().getName(), unit)));
+                ("%s can't be rebuilt: no other unit of %s is ready or takes writes. If you know which"
+                        + " unit has the data, name it with --from")
+                    .formatted(unit, topology.getMetadata().getName())));
   }
 }

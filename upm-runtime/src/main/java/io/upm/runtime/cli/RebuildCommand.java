@@ -64,7 +64,7 @@ final class RebuildCommand implements Callable<Integer> {
       String engine = EngineContainer.of(target).map(EngineContainer::type).orElse("");
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.with(unit);
-      GrpcCall call = create(client, Rebuild.call(topology.object(), engine, unit, from));
+      GrpcCall call = create(client, Rebuild.call(finder.progress(topology), engine, unit, from));
       PrintWriter out = spec.commandLine().getOut();
       out.printf(
           "%s gets the data of %s: GrpcCall %s%n",

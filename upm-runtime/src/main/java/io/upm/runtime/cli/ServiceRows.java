@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The Services of what is shown, and where they lead. Pure. */
 final class ServiceRows {
-  private static final String SERVICE_NAME = "kubernetes.io/service-name";
+  static final String SERVICE_NAME = "kubernetes.io/service-name";
 
   private final Snapshot snapshot;
   private final Set<String> owners;
@@ -60,7 +60,7 @@ final class ServiceRows {
         service.getSpec().getType(),
         address(service),
         labels == null ? "" : labels.getOrDefault(Names.LABEL_UNIT, ""),
-        endpoints(name));
+        endpoints(snapshot.slices(), name));
   }
 
   private static String address(Service service) {
@@ -93,8 +93,9 @@ final class ServiceRows {
             "outside " + (ingress.getIp() == null ? ingress.getHostname() : ingress.getIp()));
   }
 
-  private List<String> endpoints(String service) {
-    return snapshot.slices().stream()
+  /** The ready endpoints of a Service: names of Pods, or else addresses. */
+  static List<String> endpoints(List<EndpointSlice> slices, String service) {
+    return slices.stream()
         .filter(slice -> service.equals(label(slice)))
         // Where there is none, the list is missing rather than empty.
         .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))

@@ -8,8 +8,6 @@ import io.upm.runtime.api.FailoverRecordSpec;
 import io.upm.runtime.api.FailoverRecordSpec.Result;
 import io.upm.runtime.cli.TopologyFinder.Found;
 import java.io.PrintWriter;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,7 +46,7 @@ final class TakeOver {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.named(name);
-      if (isDone(topology.object())) {
+      if (finder.progress(topology).isReadySource(to)) {
         tell("%s takes the writes already".formatted(to));
         return ExitCodes.OK;
       }
@@ -63,25 +61,20 @@ final class TakeOver {
       try (var changes = new ChangeSignal(client, namespace)) {
         var look =
             new Patience(changes::await, progress)
-                .until(
-                    waiting.timeout(),
-                    () -> {
-                      Found now = finder.again(topology);
-                      return look(
-                          now, isDone(now.object()) ? List.of() : finder.records(now), epoch);
-                    });
+                .until(waiting.timeout(), () -> look(finder, finder.again(topology), epoch));
         return look.done() ? ExitCodes.OK : late();
       }
     }
   }
 
   /** It has ended, too, when it was abandoned since. */
-  private Patience.Look<Found> look(Found now, List<FailoverRecord> records, long before) {
-    if (isDone(now.object())) {
-      return new Patience.Look<>(now, true, to + " takes the writes");
+  private Patience.Look<TopologyProgress> look(TopologyFinder finder, Found now, long before) {
+    Patience.Look<TopologyProgress> look = finder.progress(now).ofTakeOver(to);
+    if (look.done()) {
+      return look;
     }
     Optional<FailoverRecordSpec> abandoned =
-        records.stream()
+        finder.records(now).stream()
             .map(FailoverRecord::getSpec)
             .filter(record -> record.epoch() > before)
             .filter(record -> record.result() == Result.ABANDONED)
@@ -89,15 +82,7 @@ final class TakeOver {
     if (abandoned.isPresent()) {
       throw new CliException(ExitCodes.TROUBLE, abandoned.get().message());
     }
-    return new Patience.Look<>(now, false, TopologyText.awaited(now.object()));
-  }
-
-  private boolean isDone(GenericKubernetesResource topology) {
-    Map<?, ?> node =
-        Fields.entries(Fields.at(topology, "status", "topology")).getOrDefault(to, Map.of());
-    return to.equals(Fields.text(Fields.at(topology, "status", "source")))
-        && Fields.at(topology, "status", "intent") == null
-        && Boolean.TRUE.equals(node.get("ready"));
+    return look;
   }
 
   private static long epoch(GenericKubernetesResource topology) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.runtime.api.FailoverRecord;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +76,32 @@ final class TopologyFinder {
           known.kind().getKind(), known.object().getMetadata().getName(), namespace);
     }
     return new Found(known.kind(), now);
+  }
+
+  /** The topology, with the endpoints that its Services have now. */
+  TopologyProgress progress(Found topology) {
+    return new TopologyProgress(
+        topology.object(),
+        endpoints(topology, "readwriteService"),
+        endpoints(topology, "readonlyService"));
+  }
+
+  /** None if the user may not read EndpointSlices: then only the topology's status counts. */
+  private List<String> endpoints(Found topology, String statusField) {
+    String service = Fields.text(Fields.at(topology.object(), "status", statusField));
+    if (service.isEmpty()) {
+      return List.of();
+    }
+    try {
+      var slices = client.discovery().v1().endpointSlices().inNamespace(namespace);
+      return ServiceRows.endpoints(
+          slices.withLabel(ServiceRows.SERVICE_NAME, service).list().getItems(), service);
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return List.of();
+    }
   }
 
   /** Its records, the newest first. */

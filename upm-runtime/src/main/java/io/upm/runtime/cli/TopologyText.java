@@ -38,12 +38,6 @@ final class TopologyText {
     return new TopologyText(topology, records, now).draw();
   }
 
-  /** What it waits for, in a few words; its message when it waits for nothing. */
-  static String awaited(GenericKubernetesResource topology) {
-    String predicate = Fields.text(Fields.at(topology, "status", "waitingFor", "predicate"));
-    return predicate.isEmpty() ? Fields.text(Fields.at(topology, "status", "message")) : predicate;
-  }
-
   /** The condition that says that the runtime only looks on. */
   static Optional<Condition> paused(GenericKubernetesResource topology) {
     return Fields.conditions(topology).stream()

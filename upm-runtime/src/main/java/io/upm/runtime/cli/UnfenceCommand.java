@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:its topology knows no fencing",
+      "1:its topology knows no fencing, or the time is over",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -23,7 +23,7 @@ final class UnfenceCommand implements Callable<Integer> {
   @Mixin private final Isolation isolation = new Isolation();
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     return isolation.set(false);
   }
 }

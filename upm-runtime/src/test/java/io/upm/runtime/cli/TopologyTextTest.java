@@ -151,13 +151,15 @@ class TopologyTextTest {
         .contains("{\"op\":\"add\",\"path\":\"/spec/replica/1/isolated\",\"value\":false}");
     assertThatThrownBy(() -> TopologyEdit.isolation(topology, "db-0", true))
         .hasMessageContaining("upm switchover db --to UNIT");
-    assertThatThrownBy(() -> Rebuild.call(topology, "toy", "db-0", ""))
+    assertThatThrownBy(() ->
+            Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-0", ""))
         .hasMessageContaining("db-0 takes the writes");
   }
 
   @Test
   void copiesAUnitThatServesAndTakesNoWrites() {
-    GrpcCall call = Rebuild.call(topology, "toy", "db-2", "");
+    GrpcCall call =
+        Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
 
     assertThat(call.getSpec().parameterTree())
         .hasToString("{\"donor\":\"db-1\",\"overwrite\":\"true\"}");
@@ -166,7 +168,8 @@ class TopologyTextTest {
 
   @Test
   void aPluginWithoutThatActionIsNamedInsteadOfAField() {
-    GrpcCall call = Rebuild.call(topology, "toy", "db-2", "");
+    GrpcCall call =
+        Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
 
     assertThat(
             Rebuild.unknownAction(

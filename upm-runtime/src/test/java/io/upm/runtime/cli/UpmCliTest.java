@@ -29,6 +29,8 @@ class UpmCliTest {
         "restart           | Missing required parameter: 'NAME'",
         "stop x --wait=no  | 'no' is not a boolean",
         "logs x --of A/b   | --of: 'A/b' is neither engine, agent, all nor a log file's name",
+        "fence x --wait=false --kubeconfig /nowhere | --kubeconfig: there is no file",
+        "unfence x --wait=false --timeout 1m --kubeconfig /nowhere | --kubeconfig: there is no file",
         "logs x -f -p      | --follow and --previous exclude each other",
         "logs x --tail -1  | --tail: -1 is no number of lines: 0 or more",
         "get -w -o json    | --watch goes with text, wide and name",
@@ -79,6 +81,26 @@ class UpmCliTest {
   void wrongUseOfPlanIsNotTakenForChanges() {
     assertThat(execute("plan")).isEqualTo(1);
     assertThat(err.toString()).contains("Missing required option: '--filename=FILE'");
+  }
+
+  @Test
+  void aSyntaxErrorInAManifestNeedsNoCluster(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("a.yaml"), "metadata:\n\tname: a\n");
+
+    Path config =
+        Files.writeString(
+            folder.resolve("config"),
+            """
+            current-context: one
+            contexts: [{name: one, context: {cluster: c}}]
+            clusters: [{name: c, cluster: {server: "http://127.0.0.1:1"}}]
+            """);
+
+    assertThat(execute("plan", "-f", file.toString(), "--kubeconfig", config.toString()))
+        .isEqualTo(1);
+    assertThat(err.toString())
+        .startsWith("upm: %s, line 2, column 1: ".formatted(file))
+        .hasLineCount(1);
   }
 
   @Test
