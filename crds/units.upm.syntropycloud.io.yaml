@@ -4446,6 +4446,9 @@ spec:
               engineStarts:
                 description: Starts of the engine since its container started.
                 type: integer
+              failureCause:
+                description: "Why the engine doesn't run, for programs. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user may not write to the data volume. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. Missing for other causes."
+                type: string
               hostIP:
                 description: Address of that node.
                 type: string
@@ -4481,7 +4484,7 @@ spec:
                       description: Name of the claim.
                       type: string
                     phase:
-                      description: "Pending, Bound or Lost."
+                      description: "Pending, Bound or Lost; Terminating while the claim is being deleted."
                       type: string
                     volumeName:
                       description: Name of the volume that it is bound to.

@@ -1397,18 +1397,12 @@ spec:
                 properties:
                   limits:
                     additionalProperties:
-                      anyOf:
-                      - type: integer
-                      - type: string
-                      x-kubernetes-int-or-string: true
+                      x-kubernetes-preserve-unknown-fields: true
                     description: "Upper limits, such as cpu: \"2\" and memory: 4Gi."
                     type: object
                   requests:
                     additionalProperties:
-                      anyOf:
-                      - type: integer
-                      - type: string
-                      x-kubernetes-int-or-string: true
+                      x-kubernetes-preserve-unknown-fields: true
                     description: What is reserved on the node.
                     type: object
                 type: object
@@ -1650,6 +1644,9 @@ spec:
                 maximum: 999.0
                 minimum: 1.0
                 type: integer
+                x-kubernetes-validations:
+                - message: "a UnitSet needs at least one unit; to stop the database and keep its data, run: upm stop NAME"
+                  rule: self >= 1
               updateStrategy:
                 description: How changes reach running units.
                 properties:
@@ -1679,10 +1676,10 @@ spec:
                     type: string
                 type: object
               version:
-                description: "Engine version, such as \"8.0.41\". Another version is rolled out unit by unit."
+                description: "Engine version, as a string in quotes, such as \"8.0.41\". Another version is rolled out unit by unit."
                 maxLength: 63
                 minLength: 1
-                type: string
+                x-kubernetes-preserve-unknown-fields: true
               storage:
                 description: Former name of storages.
                 items:
@@ -1712,7 +1709,7 @@ spec:
           status:
             properties:
               conditions:
-                description: "Ready: all units and their topology. Progressing: changes are under way. Degraded: help is needed. Valid: the spec can be carried out."
+                description: "Ready: all units and their topology. Progressing: changes are under way. Degraded: help is needed. Valid: the spec can be carried out. IndependentUnits: only present while several units run without a topology."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1748,6 +1745,9 @@ spec:
               observedGeneration:
                 description: Generation of the spec that this status is about.
                 type: integer
+              pluginId:
+                description: Id of the plugin that manages the set.
+                type: string
               readyUnits:
                 description: Units whose engine serves clients.
                 type: integer

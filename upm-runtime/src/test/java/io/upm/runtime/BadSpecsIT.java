@@ -108,6 +108,15 @@ class BadSpecsIT {
   }
 
   @Test
+  void includeAnUnquotedVersionButNoUnquotedCpu() {
+    assertThat(admission.refusal("unitsets", true, tree(List.of("spec/version=1.20"))))
+        .contains("in quotes");
+    assertThat(
+            admission.refusal("unitsets", true, tree(List.of("spec/resources/requests/cpu=0.1"))))
+        .isEmpty();
+  }
+
+  @Test
   void changeNothingThatRunsAndHealWhenReverted() {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);

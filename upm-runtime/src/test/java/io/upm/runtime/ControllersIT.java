@@ -338,6 +338,7 @@ class ControllersIT {
     scene.awaitReady("db", 3);
 
     refused("spec.units", "db", "spec/units=0");
+    refused("upm stop", "db", "spec/units=0");
     refused("spec.type can't be changed", "db", "spec/type=other");
     refused("can't move a volume", "db", "spec/storages/0/storageClassName=fast");
     refused("must start with a letter", "1db");

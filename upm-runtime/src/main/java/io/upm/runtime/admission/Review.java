@@ -26,6 +26,7 @@ import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unitset.SetValidation;
+import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetNotes;
 import io.upm.runtime.validation.SetSubject;
 import io.upm.runtime.validation.SetSubject.Surroundings;
@@ -151,17 +152,44 @@ public final class Review {
   }
 
   private List<String> notes(JsonNode request) {
-    if (!isJudged(request) || !request.path("kind").path("kind").asText().equals("UnitSet")) {
+    if (!isJudged(request)) {
       return List.of();
     }
+    return switch (request.path("kind").path("kind").asText()) {
+      case "UnitSet" -> setNotes(request);
+      case "Scale" -> scaleNotes(request);
+      default -> List.of();
+    };
+  }
+
+  private List<String> setNotes(JsonNode request) {
     UnitSet set = serialization.convertValue(request.path("object"), UnitSet.class);
+    named(set.getMetadata(), request);
     var notes = new ArrayList<>(SetNotes.of(set));
     if (!FormerOperator.runs(set, List.of())
         && judgeSet(request, set, request.path("oldObject"))
             instanceof SetValidation.Verdict.Fine fine) {
       notes.addAll(SetValidation.warnings(fine.plan()));
     }
+    independentUnits(set, set.getSpec().units()).forEach(notes::add);
     return notes;
+  }
+
+  /** {@code kubectl scale} sends only the number of units, so the set is read. */
+  private List<String> scaleNotes(JsonNode request) {
+    int units = request.path("object").path("spec").path("replicas").asInt();
+    return sets
+        .find(new SetRef(request.path("namespace").asText(), request.path("name").asText()))
+        .stream()
+        .flatMap(set -> independentUnits(set, units))
+        .toList();
+  }
+
+  private Stream<String> independentUnits(UnitSet set, int units) {
+    return engines
+        .find(set.getSpec().type())
+        .flatMap(engine -> IndependentUnits.warning(set, units, engine))
+        .stream();
   }
 
   private static boolean isJudged(JsonNode request) {

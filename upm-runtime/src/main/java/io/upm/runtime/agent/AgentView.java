@@ -1,5 +1,6 @@
 package io.upm.runtime.agent;
 
+import io.upm.runtime.api.FailureCause;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -47,6 +48,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
    * @param tree what it runs from; empty when it can't be changed while its engine runs
    * @param run the engine's process; empty when there is none
    * @param fullVolumes volumes on which there is hardly any room left
+   * @param failureCause the reason, for programs; empty if it has no code, or the agent is older
    */
   public record Report(
       String agentVersion,
@@ -61,7 +63,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       Accounts accounts,
       Optional<Tree> tree,
       Optional<EngineRun> run,
-      List<FullVolume> fullVolumes) {
+      List<FullVolume> fullVolumes,
+      Optional<FailureCause> failureCause) {
     public Report {
       fullVolumes = List.copyOf(fullVolumes);
     }
@@ -91,7 +94,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
           accounts,
           Optional.empty(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          Optional.empty());
     }
   }
 

@@ -6,6 +6,7 @@ import io.upm.agent.protocol.v1.FullVolume;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.ProcessState;
+import io.upm.runtime.api.FailureCause;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -37,7 +38,16 @@ final class Reports {
             ? Optional.empty()
             : Optional.of(
                 new AgentView.EngineRun(said.getEnginePid(), said.getEngineStartedMillis())),
-        said.getFullVolumesList().stream().map(Reports::fullVolume).toList());
+        said.getFullVolumesList().stream().map(Reports::fullVolume).toList(),
+        failureCause(said));
+  }
+
+  private static Optional<FailureCause> failureCause(InstanceReport said) {
+    return switch (said.getFailureCause()) {
+      case ENGINE_KILLED -> Optional.of(FailureCause.ENGINE_KILLED);
+      case VOLUME_ACCESS_DENIED -> Optional.of(FailureCause.VOLUME_ACCESS_DENIED);
+      case FAILURE_CAUSE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
   }
 
   /** Whether anything but a gauge differs. */
@@ -71,7 +81,8 @@ final class Reports {
         report.accounts(),
         report.tree(),
         report.run(),
-        report.fullVolumes());
+        report.fullVolumes(),
+        report.failureCause());
   }
 
   private static AgentView.FullVolume fullVolume(FullVolume said) {

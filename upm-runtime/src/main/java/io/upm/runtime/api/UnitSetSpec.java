@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -47,8 +48,10 @@ public record UnitSetSpec(
         String type,
     @Required
         @Size(min = 1, max = 63)
+        @JsonDeserialize(using = VersionText.class)
         @JsonPropertyDescription(
-            "Engine version, such as \"8.0.41\". Another version is rolled out unit by unit.")
+            "Engine version, as a string in quotes, such as \"8.0.41\". Another version is rolled out"
+                + " unit by unit.")
         String version,
     @Size(max = 40)
         @JsonPropertyDescription(
@@ -58,6 +61,11 @@ public record UnitSetSpec(
     @Required
         @Min(1)
         @Max(999)
+        @ValidationRule(
+            value = "self >= 1",
+            message =
+                "a UnitSet needs at least one unit; to stop the database and keep its data, run:"
+                    + " upm stop NAME")
         @SpecReplicas
         @JsonPropertyDescription(
             "Number of units. Units are named <unitset>-0, <unitset>-1 and so on; those with the"

@@ -35,9 +35,11 @@ public record UnitSetStatus(
         @Nullable String selector,
     @JsonPropertyDescription("The external Service.") @Nullable ExternalService externalService,
     @JsonPropertyDescription("The Services of the units.") @Nullable UnitServices unitService,
+    @JsonPropertyDescription("Id of the plugin that manages the set.") @Nullable String pluginId,
     @JsonPropertyDescription(
             "Ready: all units and their topology. Progressing: changes are under way. Degraded: help"
-                + " is needed. Valid: the spec can be carried out.")
+                + " is needed. Valid: the spec can be carried out. IndependentUnits: only present"
+                + " while several units run without a topology.")
         List<Condition> conditions) {
 
   /** The external Service by name. */

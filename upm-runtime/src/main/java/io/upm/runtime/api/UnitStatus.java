@@ -23,6 +23,12 @@ public record UnitStatus(
             "State of the engine's process as its agent says: waiting, initializing, starting,"
                 + " running, stopping, stopped, crashed, blocked; unknown while the agent is silent.")
         @Nullable String processState,
+    @JsonPropertyDescription(
+            "Why the engine doesn't run, for programs. EngineKilled: it got SIGKILL, usually for"
+                + " lack of memory. VolumeAccessDenied: its user may not write to the data volume."
+                + " LimitRangeTooLow: the namespace's default limits are below the engine's"
+                + " minimum. Missing for other causes.")
+        @Nullable String failureCause,
     @JsonPropertyDescription("Role as the engine itself sees it.") @Nullable String role,
     @JsonPropertyDescription("Starts of the engine since its container started.")
         @Nullable Integer engineStarts,
@@ -91,7 +97,13 @@ public record UnitStatus(
           @Nullable String volumeName,
       @JsonPropertyDescription("Access modes.") List<String> accessModes,
       @JsonPropertyDescription("What it holds.") @Nullable ClaimCapacity capacity,
-      @JsonPropertyDescription("Pending, Bound or Lost.") @Nullable String phase) {
+      @JsonPropertyDescription(
+              "Pending, Bound or Lost; Terminating while the claim is being deleted.")
+          @Nullable String phase) {
+
+    /** The phase of a claim that is being deleted. */
+    public static final String TERMINATING = "Terminating";
+
     public ClaimStatus {
       accessModes = Lists.copy(accessModes);
     }

@@ -1,28 +1,39 @@
 package io.upm.runtime.cli;
 
+import io.upm.runtime.api.FailureCause;
 import io.upm.runtime.cli.Trouble.Subject;
 import io.upm.runtime.unit.EngineAdvice;
 import io.upm.runtime.unit.UnitConditions;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Chooses the {@link Remedy} for a condition, by its type, its reason, and what is said in it. */
+/**
+ * Chooses the {@link Remedy} for a condition, by its type, its reason and the fields of the
+ * object's status. Messages are only matched if they come from Kubernetes, or from an older agent
+ * or runtime.
+ */
 final class Advice {
   /** Reason of a Unit's Ready. */
   static final String NODE_LOST = "NodeNotReady";
 
-  /** As a plugin's fault names it, with its version. */
+  /** Finds the plugin where status has no id: with an older runtime, or without a UnitSet. */
   private static final Pattern PLUGIN = Pattern.compile("plugin ([\\w-]+)@");
 
   private Advice() {}
 
   static String about(Subject subject, String condition, String reason, String message) {
     if (condition.equals("VolumesKept")) {
-      return KeptVolume.advice(subject, message);
+      return KeptVolume.advice(subject);
     }
     if (condition.equals(EngineAdvice.TYPE)) {
       // Only the plugin knows its engine's commands.
       return "Do what it says. The unit serves meanwhile, if it is ready.";
+    }
+    Optional<Remedy> byCause =
+        subject.facts().failureCause().flatMap(cause -> of(cause, condition));
+    if (byCause.isPresent()) {
+      return byCause.get().about(subject);
     }
     Remedy remedy = reason.equals("PluginMissing") ? Remedy.INSTALL : of(condition, reason);
     return switch (remedy) {
@@ -35,12 +46,25 @@ final class Advice {
               Map.of(
                   "NAME",
                   subject.secret().isEmpty() ? "get secrets" : "edit secret " + subject.secret()));
-      case ROLLBACK -> remedy.about(subject, Map.of("NAME", plugin(message)));
+      case ROLLBACK -> remedy.about(subject, Map.of("NAME", plugin(subject, message)));
       default -> remedy.about(subject);
     };
   }
 
-  private static String plugin(String message) {
+  private static Optional<Remedy> of(FailureCause cause, String condition) {
+    boolean aboutEngine = condition.equals(UnitConditions.ENGINE_RUNNING);
+    boolean aboutConfig = condition.equals(UnitConditions.CONFIG_APPLIED);
+    return switch (cause) {
+      case ENGINE_KILLED -> Optional.of(Remedy.MEMORY).filter(_ -> aboutEngine);
+      case VOLUME_ACCESS_DENIED -> Optional.of(Remedy.VOLUME_OWNER).filter(_ -> aboutEngine);
+      case LIMIT_RANGE_TOO_LOW -> Optional.of(Remedy.SPEC).filter(_ -> aboutConfig);
+    };
+  }
+
+  private static String plugin(Subject subject, String message) {
+    if (!subject.facts().pluginId().isEmpty()) {
+      return subject.facts().pluginId();
+    }
     return PLUGIN.matcher(message).results().map(one -> one.group(1)).findFirst().orElse("--help");
   }
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,36 +25,33 @@ final class Causes {
           "ConfigApplied=",
           "EngineRunning=");
 
-  /** What a set says of a change that its unready unit holds up, and the unit doesn't. */
-  private static final String HALTED = "halted";
-
-  /** What a set says of a unit that it keeps for its claim's sake; the unit says what to do. */
-  private static final String LEAVING = "is being deleted";
-
   private static final Set<String> SUMMED_UP = Set.of("SyncTopologyWaiting", "SyncTopologyPending");
 
   private final List<Concern> all;
   private final Set<String> down;
-  private final String source;
-
-  private Causes(List<Concern> all, Set<String> unready, String source) {
-    this.all = all;
-    this.down =
-        unready.stream()
-            .filter(unit -> all.stream().anyMatch(one -> one.about().equals("Unit " + unit)))
-            .collect(Collectors.toSet());
-    this.source = source;
-  }
+  private final SetState set;
 
   /**
-   * The causes.
+   * The state of the set, as far as it tells causes from consequences.
    *
    * @param unready names of the units that aren't ready
-   * @param source the unit that takes the writes, or took them: what a topology waits for before
-   *     another one does is told; empty when there is none
+   * @param lastUnit the unit that a scale-in removes first
+   * @param pendingChanges whether a rollout or a change of size is unfinished
    */
-  static List<Concern> of(List<Concern> all, Set<String> unready, String source) {
-    var causes = new Causes(all, unready, source);
+  record SetState(Set<String> unready, String lastUnit, boolean pendingChanges) {}
+
+  private Causes(List<Concern> all, SetState set) {
+    this.all = all;
+    this.down =
+        set.unready().stream()
+            .filter(unit -> all.stream().anyMatch(one -> one.about().equals("Unit " + unit)))
+            .collect(Collectors.toSet());
+    this.set = set;
+  }
+
+  /** The causes. A topology's wait is always one: only its plugin knows what it follows from. */
+  static List<Concern> of(List<Concern> all, SetState set) {
+    var causes = new Causes(all, set);
     var left = new ArrayList<Concern>();
     for (String about : all.stream().map(Concern::about).distinct().toList()) {
       all.stream()
@@ -90,17 +86,14 @@ final class Causes {
       case "Degraded=True" ->
           says(one, "Valid=False", one.reason())
               || says(one, "Valid=Unknown", one.reason())
-              || (one.reason().equals("ScaleInRefused") && one.message().contains(LEAVING))
+              || (one.reason().equals("ScaleInRefused") && lastUnitLosesVolume())
               || (one.reason().equals("UnitNotReady")
-                  && !one.message().contains(HALTED)
-                  && isOfOneThatIsDown(one.message()));
+                  && !set.pendingChanges()
+                  && !down.isEmpty()
+                  && down.containsAll(set.unready()));
       case "TopologyReady=False" ->
           SUMMED_UP.contains(one.reason()) && (hasMore(one) || !down.isEmpty());
-      case Concern.WAITING ->
-          !one.advice().contains("upm ")
-              && isOfOneThatIsDown(one.reason())
-              && (source.isEmpty() || !down.contains(source));
-      case "" -> down.stream().anyMatch(unit -> one.about().endsWith(", node " + unit));
+      case "" -> one.node() != null && down.contains(one.node());
       default -> false;
     };
   }
@@ -111,7 +104,7 @@ final class Causes {
 
   /** A topology's nodes are its own. */
   private static boolean isOfSameObject(Concern one, Concern other) {
-    return other.about().equals(one.about()) || other.about().startsWith(one.about() + ", node ");
+    return other.belongsTo(one.about());
   }
 
   private boolean says(Concern one, String condition, String reason) {
@@ -122,11 +115,11 @@ final class Causes {
                 && other.reason().equals(reason));
   }
 
-  private boolean isOfOneThatIsDown(String sentence) {
-    return down.stream()
-        .anyMatch(unit ->
-            Pattern.compile("(?<![\\w.-])" + Pattern.quote(unit) + "(?![\\w-])")
-                .matcher(sentence)
-                .find());
+  /** The set keeps that unit, and the unit's own concern says what to do. */
+  private boolean lastUnitLosesVolume() {
+    return all.stream()
+        .anyMatch(one ->
+            one.about().equals("Unit " + set.lastUnit())
+                && one.condition().equals("VolumesKept=False"));
   }
 }

@@ -1,39 +1,30 @@
 package io.upm.runtime.cli;
 
+import io.upm.runtime.api.UnitStatus.ClaimStatus;
 import io.upm.runtime.cli.Trouble.Subject;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** How a unit keeps a volume whose claim is being deleted. Pure. */
+/** Advises how a unit keeps a volume whose PVC is being deleted. Pure. */
 final class KeptVolume {
-  private static final Pattern CLAIM = Pattern.compile("volume claim (\\S+) is being deleted");
-  private static final Pattern VOLUMES = Pattern.compile("kubectl patch pv (.+?) --patch");
-
   private KeptVolume() {}
 
-  /**
-   * What to do.
-   *
-   * @param message what the Unit says of its claims
-   */
-  static String advice(Subject subject, String message) {
-    return VOLUMES
-        .matcher(message)
-        .results()
-        .findFirst()
-        .map(volumes ->
-            Remedy.KEEP_VOLUME.about(
-                subject, Map.of("VOLUMES", volumes.group(1), "CLAIMS", claims(message))))
-        .orElseGet(() -> Remedy.NEW_CLAIM.about(subject));
-  }
-
-  private static String claims(String message) {
-    return CLAIM
-        .matcher(message)
-        .results()
-        .map((MatchResult claim) -> "pvc/" + claim.group(1))
-        .collect(Collectors.joining(" "));
+  /** Advises deleting the Pod only if status shows that none of the deleted PVCs has a volume. */
+  static String advice(Subject subject) {
+    List<ClaimStatus> deleted = subject.facts().deletedClaims();
+    if (deleted.isEmpty()) {
+      return Remedy.WAIT.about(subject);
+    }
+    String volumes =
+        deleted.stream()
+            .map(claim -> Fields.text(claim.volumeName()))
+            .filter(volume -> !volume.isEmpty())
+            .collect(Collectors.joining(" "));
+    String claims =
+        deleted.stream().map(claim -> "pvc/" + claim.name()).collect(Collectors.joining(" "));
+    return volumes.isEmpty()
+        ? Remedy.NEW_CLAIM.about(subject)
+        : Remedy.KEEP_VOLUME.about(subject, Map.of("VOLUMES", volumes, "CLAIMS", claims));
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.runtime.cli;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.runtime.cli.StatusView.Concern;
 import io.upm.runtime.cli.StatusView.UnitRow;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -54,16 +55,19 @@ final class ReadyWait {
     String units = view.units().stream().map(ReadyWait::tell).collect(Collectors.joining(", "));
     boolean all = view.subject().readyUnits() == view.subject().wantedUnits();
     String concern =
-        all && !view.concerns().isEmpty()
-            ? "; %s: %s"
-                .formatted(view.concerns().getFirst().about(), view.concerns().getFirst().message())
-            : "";
+        all && !view.concerns().isEmpty() ? "; " + tell(view.concerns().getFirst()) : "";
     return "%d of %d ready%s%s"
         .formatted(
             view.subject().readyUnits(),
             view.subject().wantedUnits(),
             units.isEmpty() ? "" : " (" + units + ")",
             concern);
+  }
+
+  private static String tell(Concern concern) {
+    return concern.condition().equals(Concern.WAITING)
+        ? "%s waits until %s".formatted(concern.about(), concern.reason())
+        : "%s: %s".formatted(concern.about(), concern.message());
   }
 
   private static String tell(UnitRow unit) {

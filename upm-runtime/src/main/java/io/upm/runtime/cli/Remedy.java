@@ -141,7 +141,7 @@ enum Remedy {
   private final @Nullable Pattern words;
   private final String advice;
 
-  /** One against what Kubernetes or the agent says in these words. */
+  /** One for these words from Kubernetes, or from an older agent that reports no cause. */
   Remedy(String words, String advice) {
     this.words = Pattern.compile(words);
     this.advice = advice;

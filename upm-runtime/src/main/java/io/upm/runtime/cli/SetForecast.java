@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.upm.runtime.api.Names;
 import io.upm.runtime.api.Unit;
+import io.upm.runtime.api.UnitSet;
 import io.upm.runtime.cli.PlanView.Fate;
 import io.upm.runtime.cli.PlanView.FileChange;
 import io.upm.runtime.cli.PlanView.UnitPlan;
@@ -18,6 +19,7 @@ import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitLabels;
 import io.upm.runtime.unit.UnitView;
 import io.upm.runtime.unitset.Forecast;
+import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.Sizes;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Impact;
@@ -79,6 +81,13 @@ final class SetForecast {
       notes.add("nothing is done: " + outcome.standstill());
       return notes;
     }
+    UnitSet set = world.view().set();
+    world
+        .view()
+        .engines()
+        .engine()
+        .flatMap(engine -> IndependentUnits.warning(set, set.getSpec().units(), engine))
+        .ifPresent(notes::add);
     if (!outcome.refusal().isEmpty()) {
       notes.add(outcome.refusal());
     }

@@ -43,13 +43,7 @@ final class StartingUnits {
   Concern spare(Concern concern) {
     return names.isEmpty() || !concern.advice().contains(LOSS)
         ? concern
-        : new Concern(
-            concern.about(),
-            concern.condition(),
-            concern.reason(),
-            concern.message(),
-            concern.since(),
-            concern.deadline(),
+        : concern.withAdvice(
             names.stream().collect(Collectors.joining(", ", "Wait for what starts: ", ".")));
   }
 

@@ -9,6 +9,8 @@ import io.upm.runtime.cli.StatusView.Concern;
 import io.upm.runtime.cli.StatusView.Subject;
 import io.upm.runtime.cli.StatusView.TopologyRow;
 import io.upm.runtime.cli.StatusView.UnitRow;
+import io.upm.runtime.kube.Conditions;
+import io.upm.runtime.validation.IndependentUnits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,9 @@ import java.util.stream.Stream;
 
 /** From what the API server said to what is shown. Pure. */
 final class StatusAssembly {
+  private static final Set<String> PENDING_CHANGES =
+      Set.of("RollingOut", "ScalingOut", "ScalingIn");
+
   private final Snapshot snapshot;
   private final List<UnitRow> units;
 
@@ -46,7 +51,8 @@ final class StatusAssembly {
         DeclaredRows.of(snapshot.attached()),
         CallRows.of(snapshot.attached().calls()),
         BackupRows.of(snapshot.attached().backups()),
-        concerns());
+        concerns(),
+        warnings());
   }
 
   private Subject subject(UnitSet set) {
@@ -128,7 +134,10 @@ final class StatusAssembly {
                   conditions(set),
                   explained || !Trouble.unseen(set, observed(set)).isEmpty()));
         });
-    return Causes.of(concerns, unready(), source());
+    return Causes.of(
+        concerns,
+        new Causes.SetState(
+            unready(), units.isEmpty() ? "" : units.getLast().name(), hasPendingChanges()));
   }
 
   private Set<String> unready() {
@@ -138,17 +147,30 @@ final class StatusAssembly {
         .collect(Collectors.toSet());
   }
 
-  /** Of the first topology that has one. */
-  private String source() {
-    return snapshot.topologies().stream()
-        .map(topology -> topologyRow(topology).source())
-        .filter(source -> !source.isEmpty())
-        .findFirst()
-        .orElse("");
+  /** Whether the set has changes that it can't roll out while a unit is not ready. */
+  private boolean hasPendingChanges() {
+    return snapshot
+        .set()
+        .flatMap(set -> Conditions.find(conditions(set), "Progressing"))
+        .filter(progressing -> PENDING_CHANGES.contains(Fields.text(progressing.getReason())))
+        .isPresent();
   }
 
-  private static List<Concern> concernsOf(GenericKubernetesResource topology) {
-    var subject = Trouble.Subject.of(topology);
+  /** Units are no longer independent once a topology object of the user's own names them. */
+  private List<String> warnings() {
+    return snapshot
+        .set()
+        .filter(_ -> snapshot.topologies().isEmpty())
+        .flatMap(set -> Conditions.find(conditions(set), IndependentUnits.CONDITION))
+        .map(condition -> Fields.text(condition.getMessage()))
+        .stream()
+        .toList();
+  }
+
+  private List<Concern> concernsOf(GenericKubernetesResource topology) {
+    var subject =
+        Trouble.Subject.of(topology)
+            .with(snapshot.set().map(StatusFacts::of).orElse(StatusFacts.NONE));
     var concerns =
         new ArrayList<>(
             Trouble.unseen(

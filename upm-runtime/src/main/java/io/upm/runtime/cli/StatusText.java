@@ -52,6 +52,7 @@ final class StatusText {
             calls(),
             backups(),
             pause(),
+            warnings(),
             concerns())
         .filter(part -> !part.isEmpty())
         .map(part -> String.join("\n", part) + "\n")
@@ -271,6 +272,10 @@ final class StatusText {
         : List.of();
   }
 
+  private List<String> warnings() {
+    return view.warnings().stream().flatMap(one -> wrapped("Warning: ", one).stream()).toList();
+  }
+
   private List<String> concerns() {
     if (view.healthy()) {
       return List.of(style.good("All is as it should be."));
@@ -290,7 +295,7 @@ final class StatusText {
     var headline = new StringBuilder(concern.about());
     switch (concern.condition()) {
       case "" -> {}
-      case Concern.WAITING -> headline.append(" waits: ").append(concern.reason());
+      case Concern.WAITING -> headline.append(" waits until ").append(concern.reason());
       default ->
           headline.append(" ").append(concern.condition()).append(", ").append(concern.reason());
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param calls what is being done beside the units, oldest first
  * @param backups the last ones, newest first
  * @param concerns what is not as it should be; empty when all is well
+ * @param warnings what is valid but may be unintended; it doesn't affect the exit code
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StatusView(
@@ -27,7 +28,8 @@ public record StatusView(
     List<DeclaredRow> declared,
     List<CallRow> calls,
     List<BackupRow> backups,
-    List<Concern> concerns) {
+    List<Concern> concerns,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
 
   /**
    * @param engine value of {@code spec.type}; empty for a topology by itself
@@ -154,6 +156,7 @@ public record StatusView(
    * @param since since when; null when not known
    * @param deadline when waiting ends; null when it doesn't
    * @param advice what to do
+   * @param node the node of a topology that it is about; null if it is about a whole object
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Concern(
@@ -163,11 +166,42 @@ public record StatusView(
       String message,
       @Nullable Instant since,
       @Nullable Instant deadline,
-      String advice) {
+      String advice,
+      @Nullable String node) {
+
     static final String WAITING = "waiting";
 
+    /** A concern about a whole object. */
+    public Concern(
+        String about,
+        String condition,
+        String reason,
+        String message,
+        @Nullable Instant since,
+        @Nullable Instant deadline,
+        String advice) {
+      this(about, condition, reason, message, since, deadline, advice, null);
+    }
+
+    static Concern ofNode(String topology, String node, String problem, String advice) {
+      return new Concern(aboutNode(topology, node), "", "", problem, null, null, advice, node);
+    }
+
+    private static String aboutNode(String topology, String node) {
+      return topology + ", node " + node;
+    }
+
+    /** Whether it is about this object, or about one of the object's nodes. */
+    boolean belongsTo(String object) {
+      return about.equals(node == null ? object : aboutNode(object, node));
+    }
+
+    Concern withAdvice(String other) {
+      return new Concern(about, condition, reason, message, since, deadline, other, node);
+    }
+
     Concern withMessage(String other) {
-      return new Concern(about, condition, reason, other, since, deadline, advice);
+      return new Concern(about, condition, reason, other, since, deadline, advice, node);
     }
   }
 
@@ -179,10 +213,12 @@ public record StatusView(
     topologies = List.copyOf(topologies);
     services = List.copyOf(services);
     concerns = List.copyOf(concerns);
+    warnings = List.copyOf(warnings);
   }
 
   StatusView withConcerns(List<Concern> others) {
-    return new StatusView(subject, units, topologies, services, declared, calls, backups, others);
+    return new StatusView(
+        subject, units, topologies, services, declared, calls, backups, others, warnings);
   }
 
   /** Whether all is as it should be. */

@@ -3,6 +3,7 @@ package io.upm.runtime.cli;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.upm.runtime.api.FailureCause;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.cli.StatusView.Concern;
 import io.upm.runtime.kube.Owners;
@@ -36,11 +37,17 @@ final class Trouble {
    * @param edited the object whose spec a user edits to change this one's, as kubectl takes it: a
    *     Unit's is put back by its UnitSet
    * @param secret name of the Secret with a Unit's passwords; empty when it has none
+   * @param facts the fields of its status that advice depends on
    */
-  record Subject(String kind, String namespace, String name, String edited, String secret) {
+  record Subject(
+      String kind, String namespace, String name, String edited, String secret, StatusFacts facts) {
     /** One whose spec is its user's own. */
     Subject(String kind, String namespace, String name) {
-      this(kind, namespace, name, reference(kind, name), "");
+      this(kind, namespace, name, reference(kind, name), "", StatusFacts.NONE);
+    }
+
+    Subject with(StatusFacts other) {
+      return new Subject(kind, namespace, name, edited, secret, other);
     }
 
     static Subject of(HasMetadata object) {
@@ -55,7 +62,8 @@ final class Trouble {
                   : Optional.<OwnerReference>empty())
               .map(set -> reference(set.getKind(), set.getName()))
               .orElse(reference(kind, name)),
-          object instanceof Unit unit ? secret(unit) : "");
+          object instanceof Unit unit ? secret(unit) : "",
+          StatusFacts.of(object));
     }
 
     private static String secret(Unit unit) {
@@ -105,7 +113,10 @@ final class Trouble {
       }
     }
     List<Condition> exact =
-        wrong.stream().filter(condition -> !condition.getType().equals(READY)).toList();
+        wrong.stream()
+            .filter(condition -> !condition.getType().equals(READY))
+            .filter(condition -> !repeatsLimitRange(subject, condition))
+            .toList();
     List<Condition> known =
         exact.stream().filter(condition -> !condition.getStatus().equals(UNKNOWN)).toList();
     List<Condition> told = known.isEmpty() ? exact : known;
@@ -113,6 +124,13 @@ final class Trouble {
       told = wrong;
     }
     return told.stream().map(condition -> concern(subject, condition)).toList();
+  }
+
+  /** ConfigApplied already says that the default limits are too low. */
+  private static boolean repeatsLimitRange(Subject subject, Condition condition) {
+    return condition.getType().equals("EngineRunning")
+        && "Blocked".equals(condition.getReason())
+        && subject.facts().failureCause().equals(Optional.of(FailureCause.LIMIT_RANGE_TOO_LOW));
   }
 
   /** What the runtime hasn't seen yet; empty when it has seen the newest generation. */
@@ -159,14 +177,7 @@ final class Trouble {
           String problem = Fields.text(node.get("problem"));
           if (!problem.isEmpty()) {
             concerns.add(
-                new Concern(
-                    subject.about() + ", node " + name,
-                    "",
-                    "",
-                    problem,
-                    null,
-                    null,
-                    nodeAdvice(subject, name, node)));
+                Concern.ofNode(subject.about(), name, problem, nodeAdvice(subject, name, node)));
           }
         });
     return concerns;

@@ -118,7 +118,7 @@ final class SchemaNarrowing {
     }
     Set<String> old = rules(before);
     for (JsonNode rule : after.path("x-kubernetes-validations")) {
-      if (!old.contains(rule.path("rule").asText())) {
+      if (!old.contains(rule.path("rule").asText()) && !repeatsMinimum(before, rule)) {
         found.add(
             "%s has another rule: %s"
                 .formatted(
@@ -132,6 +132,13 @@ final class SchemaNarrowing {
         && !before.path("x-kubernetes-embedded-resource").asBoolean()) {
       found.add("%s has to be a whole object now".formatted(named(path)));
     }
+  }
+
+  /** Such a rule only gives a better message for a value that was refused before. */
+  private static boolean repeatsMinimum(JsonNode before, JsonNode rule) {
+    JsonNode minimum = before.path("minimum");
+    return minimum.canConvertToExactIntegral()
+        && rule.path("rule").asText().equals("self >= " + minimum.asLong());
   }
 
   private static Set<String> rules(JsonNode schema) {

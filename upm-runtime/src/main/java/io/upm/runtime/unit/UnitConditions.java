@@ -201,10 +201,9 @@ public final class UnitConditions {
       return new Wanted(CONFIG_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "not known");
     }
     if (!report.get().config().refused().isEmpty()) {
-      return Wanted.not(
-          CONFIG_APPLIED,
-          "Refused",
-          "the last good configuration is in force: " + report.get().config().refused());
+      AgentView.Config config = report.get().config();
+      String kept = config.digest().isEmpty() ? "" : "the last good configuration is in force: ";
+      return Wanted.not(CONFIG_APPLIED, "Refused", kept + config.refused());
     }
     boolean handedOver =
         decision

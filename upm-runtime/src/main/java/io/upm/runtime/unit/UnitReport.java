@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.api.FailureCause;
 import io.upm.runtime.api.Unit;
 import io.upm.runtime.api.UnitStatus;
 import io.upm.runtime.api.UnitStatus.Phase;
@@ -49,12 +50,17 @@ final class UnitReport {
     Accessible.condition(view).ifPresent(wanted::add);
     EngineAdvice.condition(view).ifPresent(wanted::add);
     List<Condition> conditions =
-        Conditions.merge(last == null ? null : last.conditions(), wanted, generation, view.now());
+        Conditions.merge(
+            last == null ? null : last.conditions(),
+            DefaultLimits.explain(view, wanted),
+            generation,
+            view.now());
     FromAgent said = fromAgent();
     return new UnitStatus(
         generation,
         phase(conditions),
         said.process(),
+        failureCause(),
         said.role(),
         said.engineStarts(),
         node(),
@@ -69,6 +75,20 @@ final class UnitReport {
         said.agent(),
         waitingFor(conditions),
         conditions);
+  }
+
+  private @Nullable String failureCause() {
+    if (agentState == AgentState.AWAITED && last != null) {
+      return last.failureCause();
+    }
+    if (DefaultLimits.areTooLow(view)) {
+      return FailureCause.LIMIT_RANGE_TOO_LOW.value();
+    }
+    return report()
+        .filter(_ -> agentState == AgentState.REPORTING)
+        .flatMap(AgentView.Report::failureCause)
+        .map(FailureCause::value)
+        .orElse(null);
   }
 
   private record FromAgent(
@@ -192,7 +212,7 @@ final class UnitReport {
             : new UnitStatus.ClaimCapacity(capacity.get("storage")),
         live.getMetadata().getDeletionTimestamp() == null
             ? live.getStatus().getPhase()
-            : "Terminating");
+            : UnitStatus.ClaimStatus.TERMINATING);
   }
 
   private UnitStatus.AgentStatus agent(AgentView.Report report) {

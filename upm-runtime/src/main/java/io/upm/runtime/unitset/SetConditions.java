@@ -8,6 +8,7 @@ import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitConditions;
+import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetNotes;
 import io.upm.spi.Problem;
 import java.time.Duration;
@@ -46,7 +47,21 @@ final class SetConditions {
   }
 
   List<Wanted> wanted(List<String> failures) {
-    return List.of(ready(), progressing(), degraded(failures), valid());
+    var wanted = new ArrayList<>(List.of(ready(), progressing(), degraded(failures), valid()));
+    independentUnits(view)
+        .map(warning -> Wanted.is(IndependentUnits.CONDITION, "NoTopology", warning))
+        .ifPresent(wanted::add);
+    return wanted;
+  }
+
+  private static Optional<String> independentUnits(ObservedSet view) {
+    // A mode that came from a label stays when the label is removed.
+    boolean hasMode = view.units().stream().anyMatch(unit -> Conventions.had(unit).isPresent());
+    return view.engines()
+        .engine()
+        .filter(_ -> !hasMode)
+        .flatMap(
+            engine -> IndependentUnits.warning(view.set(), view.set().getSpec().units(), engine));
   }
 
   /** Conditions whose changes are worth an Event. */

@@ -22,17 +22,19 @@ final class SetFault {
   static Optional<UnitSetStatus> status(UnitSet set, Throwable failure, Instant now) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof PluginFault fault) {
-        return Optional.of(status(set, String.valueOf(fault.getMessage()), now));
+        return Optional.of(withFault(set, fault, now));
       }
     }
     return Optional.empty();
   }
 
-  private static UnitSetStatus status(UnitSet set, String message, Instant now) {
+  private static UnitSetStatus withFault(UnitSet set, PluginFault fault, Instant now) {
+    String message = String.valueOf(fault.getMessage());
     UnitSetStatus last =
         set.getStatus() != null
             ? set.getStatus()
-            : new UnitSetStatus(null, 0, 0, null, null, null, null, null, null, null, List.of());
+            : new UnitSetStatus(
+                null, 0, 0, null, null, null, null, null, null, null, null, List.of());
     var conditions = new ArrayList<Condition>(last.conditions());
     conditions.removeIf(one -> SetConditions.DEGRADED.equals(one.getType()));
     conditions.addAll(
@@ -52,6 +54,7 @@ final class SetFault {
         last.selector(),
         last.externalService(),
         last.unitService(),
+        fault.key().id(),
         conditions);
   }
 }

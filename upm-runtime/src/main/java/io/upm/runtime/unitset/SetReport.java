@@ -60,6 +60,7 @@ final class SetReport {
         Names.LABEL_SET + "=" + name,
         has(Names.service(name)) ? new UnitSetStatus.ExternalService(Names.service(name)) : null,
         unitServices(),
+        view.engines().engine().map(engine -> engine.plugin().id()).orElse(null),
         Conditions.merge(
             last == null ? null : last.conditions(),
             new SetConditions(view, decision).wanted(failures),

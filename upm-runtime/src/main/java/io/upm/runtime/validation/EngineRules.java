@@ -2,6 +2,7 @@ package io.upm.runtime.validation;
 
 import io.upm.runtime.api.SetTopologySpec;
 import io.upm.runtime.api.UnitSetSpec;
+import io.upm.runtime.api.VersionText;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ParameterCatalog;
@@ -115,7 +116,15 @@ public final class EngineRules {
   }
 
   private static void version(SetSubject subject, Engine engine, List<Problem> problems) {
-    if (subject.served().isEmpty()) {
+    Optional<String> unquoted = VersionText.unquoted(subject.spec().version());
+    if (unquoted.isPresent()) {
+      problems.add(
+          new Problem(
+              "spec.version",
+              unquoted.get(),
+              "a string; put the version in quotes, because YAML reads an unquoted 17.10 as the"
+                  + " number 17.1"));
+    } else if (subject.served().isEmpty()) {
       problems.add(versionProblem("spec.version", subject.spec().version(), engine.descriptor()));
     }
     subject.served().flatMap(served -> path(subject, served)).ifPresent(problems::add);

@@ -3,6 +3,7 @@ package io.upm.runtime.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -60,6 +61,10 @@ class CrdsTest {
           "imagePullSecrets", List.of("name"),
           "resizePolicy", List.of("resourceName"),
           "topologySpreadConstraints", List.of("topologyKey", "whenUnsatisfiable"));
+
+  /** The objects whose field "resources" is a {@link ResourceSpec}. */
+  private static final List<String> RESOURCE_SPECS =
+      List.of("/spec", "/spec/properties/verify", "/spec/properties/backup/properties/verify");
 
   private static final Map<String, String> CONDITION =
       Map.of(
@@ -161,9 +166,26 @@ class CrdsTest {
       }
     });
     FormerFields.keep(kind, properties);
+    if (kind == UnitSet.class) {
+      removeType(properties.at("/spec/properties/version"));
+      // The generator finds the rule of a record component twice: on the field and on the accessor.
+      ((ArrayNode) properties.at("/spec/properties/units/x-kubernetes-validations")).remove(1);
+    }
+    for (String owner : RESOURCE_SPECS) {
+      for (JsonNode amounts : properties.at(owner + "/properties/resources/properties")) {
+        removeType(amounts.path("additionalProperties"));
+      }
+    }
     describe("spec", properties.path("spec"), "");
     describe("status", properties.path("status"), "");
     return crd;
+  }
+
+  /** For fields whose deserializer reads any value, so that our validation can explain it. */
+  private static void removeType(JsonNode field) {
+    ((ObjectNode) field)
+        .remove(List.of("type", "anyOf", "x-kubernetes-int-or-string"))
+        .put("x-kubernetes-preserve-unknown-fields", true);
   }
 
   /**

@@ -81,8 +81,7 @@ class AdviceTest {
       VolumesSized        | Full               |                    | raise the size in spec.storages: kubectl -n shop edit unitset orders
       VolumesSized        | NotExpandable      |                    | allowVolumeExpansion
       VolumesSized        | Growing            |                    | Wait a moment
-      VolumesKept         | BeingDeleted       | volume claim c-0 is being deleted; kubectl patch pv v-0 --patch x | wait --for=delete pvc/c-0 --timeout=5m; kubectl patch pv v-0 --type json
-      VolumesKept         | BeingDeleted       | volume claim c-0 is being deleted; there is no volume yet | delete pod orders-1
+      VolumesKept         | BeingDeleted       | no claim is known to be deleted | Wait a moment
       Degraded            | InvalidSpec        |                    | edit unitset orders
       Degraded            | Failed             | exceeded quota: q, | edit resourcequota q
       Degraded            | UnitNotReady       | InvalidImageName   | spec.imagePullSecrets
@@ -123,7 +122,8 @@ class AdviceTest {
   @ParameterizedTest
   @MethodSource("rows")
   void namesWhatTheUserCanChange(Row row) {
-    var unit = new Subject("Unit", "shop", "orders-1", "unitset orders", "passwords");
+    var unit =
+        new Subject("Unit", "shop", "orders-1", "unitset orders", "passwords", StatusFacts.NONE);
 
     assertThat(Advice.about(unit, row.condition(), row.reason(), row.message()))
         .contains(row.advice())

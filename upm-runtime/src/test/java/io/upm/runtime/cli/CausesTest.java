@@ -17,8 +17,8 @@ class CausesTest {
     Concern refused = concern("Unit a-0", "Updated=False", "Failed", "exceeded quota", "");
     Concern without = concern("Unit a-0", "AgentConnected=False", "NoPod", "no address yet", "");
 
-    assertThat(causes("", without, refused)).containsExactly(refused);
-    assertThat(causes("", without)).containsExactly(without);
+    assertThat(causes(without, refused)).containsExactly(refused);
+    assertThat(causes(without)).containsExactly(without);
   }
 
   @Test
@@ -26,7 +26,7 @@ class CausesTest {
     Concern degraded = concern("UnitSet a", "Degraded=True", "InvalidSpec", "nothing is done", "");
     Concern invalid = concern("UnitSet a", "Valid=False", "InvalidSpec", "spec.x", "");
 
-    assertThat(causes("", degraded, invalid)).containsExactly(invalid);
+    assertThat(causes(degraded, invalid)).containsExactly(invalid);
   }
 
   @Test
@@ -34,8 +34,8 @@ class CausesTest {
     Concern older = concern("Unit a-0", "Updated=False", "OlderTemplate", "kept", "upm restart");
     Concern leaving = concern("Unit a-0", "VolumesKept=False", "BeingDeleted", "claim", "");
 
-    assertThat(causes("", older, leaving)).containsExactly(leaving);
-    assertThat(causes("", older)).containsExactly(older);
+    assertThat(causes(older, leaving)).containsExactly(leaving);
+    assertThat(causes(older)).containsExactly(older);
   }
 
   @Test
@@ -43,7 +43,7 @@ class CausesTest {
     Concern crashed = concern("Unit a-0", "EngineRunning=False", "Crashed", "it ended", "");
     Concern full = concern("Unit a-0", "VolumesSized=False", "Full", "full", "");
 
-    assertThat(causes("", crashed, full)).containsExactly(full, crashed);
+    assertThat(causes(crashed, full)).containsExactly(full, crashed);
   }
 
   @Test
@@ -52,47 +52,53 @@ class CausesTest {
     Concern older = concern("Unit a-0", "ConfigApplied=False", "HandingOver", "older", "");
     Concern without = concern("Unit a-0", "AgentConnected=False", "NoPod", "no address yet", "");
 
-    assertThat(causes("", older, blocked)).containsExactly(blocked);
-    assertThat(causes("", older, without)).as("never nothing at all").isNotEmpty();
+    assertThat(causes(older, blocked)).containsExactly(blocked);
+    assertThat(causes(older, without)).as("never nothing at all").isNotEmpty();
   }
 
   @Test
-  void aTopologyThatMissesAStoppedUnitSaysNothingNew() {
+  void aTopologyThatMissesAStoppedUnitOnlyAddsWhatItWaitsFor() {
     Concern waits = concern("Replication a", "waiting", "a-1 can be reached", "", "bring it back");
-    Concern node = concern("Replication a, node a-1", "", "", "nobody listens there", "");
+    Concern node = Concern.ofNode("Replication a", "a-1", "nobody listens there", "");
     Concern whole =
         concern("Replication a", "TopologyReady=False", "SyncTopologyWaiting", "a-1: unknown", "");
 
-    assertThat(causes("a-0", STOPPED, waits, node, whole)).containsExactly(STOPPED);
-    assertThat(causes("a-1", STOPPED, waits, node, whole))
-        .as("it says when another one takes over")
-        .containsExactly(STOPPED, waits);
-    assertThat(causes("a-0", waits, node, whole)).containsExactly(waits, node);
+    assertThat(causes(STOPPED, waits, node, whole)).containsExactly(STOPPED, waits);
+    assertThat(causes(waits, node, whole)).containsExactly(waits, node);
+    assertThat(causes(node, whole)).containsExactly(node);
   }
 
   @Test
   void aDecisionThatIsTheUsersIsAlwaysTold() {
     Concern waits =
         concern("Replication a", "waiting", "a-1 can be reached", "", "or upm promote a --to a-0");
-    Concern other = concern("Replication a, node a-10", "", "", "refuses connections", "");
+    Concern other = Concern.ofNode("Replication a", "a-10", "refuses connections", "");
 
-    assertThat(causes("a-0", STOPPED, waits, other)).containsExactly(STOPPED, waits, other);
+    assertThat(causes(STOPPED, waits, other)).containsExactly(STOPPED, waits, other);
   }
 
   @Test
   void aHaltedRollOutIsToldBesideTheUnitThatHaltsIt() {
-    String late = "a-1 is not ready for more than 5 minutes: it is to be stopped";
-    Concern slow = concern("UnitSet a", "Degraded=True", "UnitNotReady", late, "");
-    Concern halted =
-        concern(
-            "UnitSet a", "Degraded=True", "UnitNotReady", late + "; the roll-out is halted", "");
+    Concern slow = concern("UnitSet a", "Degraded=True", "UnitNotReady", "any words", "");
+    var rollingOut = new Causes.SetState(Set.of("a-1"), "a-1", true);
 
-    assertThat(causes("", STOPPED, slow)).containsExactly(STOPPED);
-    assertThat(causes("", STOPPED, halted)).containsExactly(STOPPED, halted);
+    assertThat(causes(STOPPED, slow)).containsExactly(STOPPED);
+    assertThat(causes(slow)).containsExactly(slow);
+    assertThat(Causes.of(List.of(STOPPED, slow), rollingOut)).containsExactly(STOPPED, slow);
   }
 
-  private static List<Concern> causes(String source, Concern... all) {
-    return Causes.of(Stream.of(all).toList(), Set.of("a-1"), source);
+  @Test
+  void aScaleInThatWaitsForADeletedClaimIsExplainedByItsUnit() {
+    Concern refused = concern("UnitSet a", "Degraded=True", "ScaleInRefused", "any words", "");
+    Concern last = concern("Unit a-1", "VolumesKept=False", "BeingDeleted", "claim", "");
+    Concern first = concern("Unit a-0", "VolumesKept=False", "BeingDeleted", "claim", "");
+
+    assertThat(causes(last, refused)).containsExactly(last);
+    assertThat(causes(first, refused)).containsExactly(first, refused);
+  }
+
+  private static List<Concern> causes(Concern... all) {
+    return Causes.of(Stream.of(all).toList(), new Causes.SetState(Set.of("a-1"), "a-1", false));
   }
 
   private static Concern concern(

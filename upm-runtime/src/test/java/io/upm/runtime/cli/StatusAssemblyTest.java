@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.runtime.cli.StatusView.Concern;
 import io.upm.runtime.cli.StatusView.ServiceRow;
 import io.upm.runtime.cli.StatusView.UnitRow;
@@ -87,7 +88,9 @@ class StatusAssemblyTest {
 
     assertThat(view.concerns())
         .extracting(Concern::about, Concern::condition, Concern::reason)
-        .containsExactly(tuple("Unit orders-1", "EngineRunning=False", "Crashed"));
+        .containsExactly(
+            tuple("Unit orders-1", "EngineRunning=False", "Crashed"),
+            tuple("Replication orders", Concern.WAITING, "orders-1 answers"));
     assertThat(view.concerns().getFirst().advice()).contains("upm logs orders-1 -n shop");
     assertThat(view.units().get(1).state()).isEqualTo("crashed");
   }
@@ -165,6 +168,21 @@ class StatusAssemblyTest {
         .singleElement()
         .satisfies(
             concern -> assertThat(concern.reason()).isEqualTo("the runtime sees generation 3"));
+  }
+
+  @Test
+  void independentUnitsAreAWarningAndNoTrouble() {
+    var set = Snapshots.set("set.yaml");
+    Condition independent = set.getStatus().conditions().getLast();
+    independent.setType("IndependentUnits");
+    independent.setStatus("True");
+    independent.setMessage("nothing is replicated");
+
+    StatusView view = StatusAssembly.assemble(Snapshots.of(set));
+
+    assertThat(view.healthy()).isTrue();
+    assertThat(StatusText.draw(view, new StatusText.Options(false, Style.PLAIN, Instant.EPOCH)))
+        .contains("Warning: nothing is replicated");
   }
 
   @Test

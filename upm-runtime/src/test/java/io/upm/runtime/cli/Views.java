@@ -61,6 +61,7 @@ final class Views {
                 50_000_000L,
                 "True",
                 "s3://backups/engine/shop/orders/20261121T020000Z-orders-2/")),
+        List.of(),
         List.of());
   }
 
@@ -102,7 +103,8 @@ final class Views {
                 "the connection is refused",
                 null,
                 null,
-                "See that orders-2 runs and is reached at orders-2.orders-headless-svc:3306.")));
+                "See that orders-2 runs and is reached at orders-2.orders-headless-svc:3306.")),
+        List.of());
   }
 
   static StatusView withoutUnits() {
@@ -113,6 +115,7 @@ final class Views {
             external("db2", "Replica", "db2.example.com:3306")),
         List.of(),
         List.of(service("legacy-readwrite", "10.80.12.8:3306", "db1")),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

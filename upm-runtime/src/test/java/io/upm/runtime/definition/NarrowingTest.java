@@ -39,6 +39,7 @@ class NarrowingTest {
         "{'type':'integer'} | {'type':'integer','minimum':0} | size had minimum none and has 0",
         "{'type':'integer','maximum':9} | {'type':'integer','maximum':8} | size had maximum 9 and has 8",
         "{'type':'integer','minimum':1} | {'type':'integer','minimum':1,'exclusiveMinimum':true} | size had minimum 1 and has 1, exclusive",
+        "{'type':'integer','minimum':1} | {'type':'integer','x-kubernetes-validations':[{'rule':'self >= 2'}]} | size has another rule: self >= 2",
         "{'type':'string'} | {'type':'string','minLength':1} | size had minLength 0 and has 1",
         "{'type':'array'} | {'type':'array','maxItems':3} | size had maxItems none and has 3",
         "{'type':'integer','multipleOf':3} | {'type':'integer','multipleOf':2} | size has to be a multiple of 2",
@@ -67,6 +68,8 @@ class NarrowingTest {
       quoteCharacter = '`',
       value = {
         "{'type':'integer'} | {'type':'number'}",
+        "{'type':'integer','minimum':1.0} | {'type':'integer','minimum':1.0,'x-kubernetes-validations':[{'rule':'self >= 1'}]}",
+        "{'type':'string'} | {'x-kubernetes-preserve-unknown-fields':true}",
         "{'type':'integer'} | {'x-kubernetes-int-or-string':true}",
         "{'type':'string','enum':['a']} | {'type':'string','enum':['b','a']}",
         "{'type':'string','enum':['a']} | {'type':'string'}",

@@ -46,7 +46,8 @@ final class FakeAgents implements Agents {
             AgentView.Accounts.TAKEN,
             Optional.empty(),
             run,
-            List.of());
+            List.of(),
+            Optional.empty());
     views.put(unit, new AgentView(true, Instant.now(), "", Optional.of(report)));
     listeners.forEach(listener -> listener.accept(unit));
   }

@@ -40,7 +40,8 @@ final class SeenEnginesTest {
             AgentView.Accounts.TAKEN,
             Optional.empty(),
             there ? Optional.of(new AgentView.EngineRun(7, 1000)) : Optional.empty(),
-            List.of());
+            List.of(),
+            Optional.empty());
     assertThat(SeenEngines.phase(Optional.of(report))).isEqualTo(expected);
   }
 

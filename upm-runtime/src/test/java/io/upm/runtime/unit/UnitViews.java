@@ -234,7 +234,8 @@ final class UnitViews {
                         report.accounts(),
                         tree,
                         Optional.empty(),
-                        full))));
+                        full,
+                        Optional.empty()))));
   }
 
   AgentView.Report report(AgentView.Process process, boolean ready) {

@@ -214,6 +214,7 @@ final class SetWorld {
         ready ? UnitStatus.Phase.READY : UnitStatus.Phase.RUNNING,
         ready ? "running" : "crashed",
         null,
+        null,
         1,
         "node-a",
         "True",

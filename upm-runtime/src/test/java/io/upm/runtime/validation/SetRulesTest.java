@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each bad spec gets one sentence with field, value and what is allowed. */
 class SetRulesTest {
@@ -52,6 +53,27 @@ class SetRulesTest {
   @MethodSource("io.upm.runtime.validation.GoodSets#all")
   void findsNothingWrongWithWhatIsAllowed(List<String> changes) {
     assertThat(check(changes.toArray(String[]::new))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.20", "2", "true", "{a: b}", "[1]"})
+  void aVersionThatIsNoStringIsRefusedWithTheAdviceToQuoteIt(String version) {
+    assertThat(check("spec/version=" + version))
+        .singleElement()
+        .satisfies(problem -> assertThat(problem.sentence()).contains("spec.version", "in quotes"));
+  }
+
+  @Test
+  void cpuMayBeAFraction() {
+    assertThat(check("spec/resources/requests/cpu=0.1", "spec/resources/limits/cpu=1.5")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"''", "true", "{a: b}", "[1]", "-0.5", "1.0e+300"})
+  void anyOtherValueOfCpuIsReadAndRefused(String cpu) {
+    assertThat(check("spec/resources/requests/cpu=" + cpu))
+        .extracting(Problem::field)
+        .containsExactly("spec.resources.requests.cpu");
   }
 
   @Test

@@ -1,0 +1,66 @@
+package io.upm.runtime.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.runtime.api.UnitSet;
+import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.testing.AcmeEngine;
+import io.upm.runtime.testing.TestManifests;
+import io.upm.runtime.validation.SetSubject.Surroundings;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Warnings when a set without a topology gets several units. */
+class ReviewWarningsTest {
+  private final Review review =
+      new Review(
+          TestManifests.SERIALIZATION,
+          new AcmeEngine(),
+          (kind, spec) -> Optional.empty(),
+          Set::of,
+          new SetLookup() {
+            @Override
+            public Surroundings holdings(SetRef set) {
+              return Surroundings.UNKNOWN;
+            }
+
+            @Override
+            public Optional<UnitSet> find(SetRef set) {
+              return Optional.of(TestManifests.set("spec/units=1"))
+                  .filter(_ -> set.equals(new SetRef("demo", "db")));
+            }
+          });
+
+  @Test
+  void warnsWhenTheSpecChanges() {
+    ObjectNode request = TestManifests.tree("kind: {kind: UnitSet}");
+    request.set("object", TestManifests.tree(TestManifests.SET));
+
+    assertThat(review.judge(request).warnings())
+        .singleElement()
+        .asString()
+        .contains("3 units and no spec.topology");
+  }
+
+  @Test
+  void warnsWhenTheSetIsScaled() {
+    Review.Verdict verdict =
+        review.judge(
+            TestManifests.tree(
+                """
+                kind: {kind: Scale}
+                namespace: demo
+                name: db
+                object: {spec: {replicas: 2}}
+                oldObject: {spec: {replicas: 1}}
+                """));
+
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.warnings())
+        .singleElement()
+        .asString()
+        .contains("2 units and no spec.topology");
+  }
+}
