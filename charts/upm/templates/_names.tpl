@@ -8,9 +8,14 @@ app.kubernetes.io/name: upm-runtime
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 
+{{/* A version as a label value: at most 63 characters, no "+", and a letter or digit at the end. */}}
+{{- define "upm.labelValue" -}}
+{{ . | replace "+" "_" | trunc 63 | trimAll "-_." | quote }}
+{{- end -}}
+
 {{- define "upm.labels" -}}
 {{ include "upm.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/version: {{ include "upm.labelValue" .Chart.AppVersion }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
+helm.sh/chart: {{ include "upm.labelValue" (printf "%s-%s" .Chart.Name .Chart.Version) }}
 {{- end -}}

@@ -30,6 +30,24 @@ webhooks:
       # What the runtime writes itself it has judged already.
       - name: not-by-the-runtime
         expression: request.userInfo.username != "system:serviceaccount:{{ .Release.Namespace }}:{{ include "upm.name" . }}"
+  # Only warns: "kubectl scale" doesn't pass the webhook above.
+  - name: scale.upm.syntropycloud.io
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Ignore
+    timeoutSeconds: 5
+    clientConfig:
+      service:
+        name: {{ include "upm.name" . }}-webhook
+        namespace: {{ .Release.Namespace }}
+        path: /validate
+        port: 443
+    rules:
+      - apiGroups: [upm.syntropycloud.io]
+        apiVersions: ["*"]
+        operations: [UPDATE]
+        resources: [unitsets/scale]
+        scope: Namespaced
   # Before the unit that takes the writes is evicted, another one takes them. Any Pod is evicted at once while the runtime is away.
   - name: evict.upm.syntropycloud.io
     admissionReviewVersions: [v1]
