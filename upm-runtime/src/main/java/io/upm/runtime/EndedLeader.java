@@ -1,6 +1,7 @@
 package io.upm.runtime;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -98,6 +99,7 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
   static boolean isLeftOver(Lease lease, Pod pod) {
     boolean its = pod.getMetadata().getName().equals(lease.getSpec().getHolderIdentity());
     return its
+        && lease.getSpec().getRenewTime() != null
         && ended(pod)
             .filter(end -> lease.getSpec().getRenewTime().toInstant().isBefore(end.plus(PRECISION)))
             .isPresent();
@@ -105,12 +107,23 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
 
   /** When the Pod's latest process that is over ended. */
   private static Optional<Instant> ended(Pod pod) {
+    if (pod.getStatus() == null) {
+      return Optional.empty();
+    }
     return pod.getStatus().getContainerStatuses().stream()
         .filter(container -> container.getName().equals(CONTAINER))
         .flatMap(EndedLeader::states)
-        .filter(state -> state.getTerminated() != null)
-        .map(state -> Instant.parse(state.getTerminated().getFinishedAt()))
+        .map(ContainerState::getTerminated)
+        .filter(EndedLeader::wasSeenToEnd)
+        .map(end -> Instant.parse(end.getFinishedAt()))
         .max(Comparator.naturalOrder());
+  }
+
+  /** A kubelet also reports a container that it has lost as terminated, usually without times. */
+  private static boolean wasSeenToEnd(@Nullable ContainerStateTerminated end) {
+    return end != null
+        && end.getFinishedAt() != null
+        && !"ContainerStatusUnknown".equals(end.getReason());
   }
 
   private static Stream<ContainerState> states(ContainerStatus container) {

@@ -35,6 +35,20 @@ class EndedLeaderTest {
         .isFalse();
   }
 
+  @Test
+  void aContainerThatTheKubeletHasLostProvesNothingAndHidesNothing() {
+    ContainerState lost =
+        new ContainerStateBuilder()
+            .withNewTerminated()
+            .withReason("ContainerStatusUnknown")
+            .endTerminated()
+            .build();
+
+    assertThat(EndedLeader.isLeftOver(lease("a", "10:00:03"), pod("a", lost, RUNS))).isFalse();
+    assertThat(EndedLeader.isLeftOver(lease("a", "10:00:03"), pod("a", ended("10:00:05"), lost)))
+        .isTrue();
+  }
+
   private static Lease lease(String holder, String renewed) {
     return new LeaseBuilder()
         .withNewSpec()

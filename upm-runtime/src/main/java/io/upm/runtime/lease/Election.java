@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -36,12 +35,13 @@ public final class Election implements AutoCloseable {
   private static final int CONFLICT = 409;
 
   /** So many times in the time of one lease: renewed, read by a standby, the clock looked at. */
-  private static final int RENEWALS = 5;
+  static final int RENEWALS = 5;
 
   private static final int READS = 10;
   private static final int LOOKS = 20;
 
-  private final KubernetesClient client;
+  private final LeaseStore store;
+  private final LeaseWriter writer;
   private final String namespace;
   private final String instance;
   private final Term term;
@@ -71,12 +71,16 @@ public final class Election implements AutoCloseable {
    * @param instance name of this process among its replicas
    */
   public Election(KubernetesClient client, String namespace, String instance, Term term) {
-    var settings =
-        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
-            .withRequestTimeout(Math.toIntExact(patience(term).toMillis()))
-            .withRequestRetryBackoffLimit(0)
-            .build();
-    this.client = client.newClient(settings).adapt(KubernetesClient.class);
+    this(
+        new ApiLeaseStore(client, namespace, LeaseWriter.longestLease(term.lease())),
+        namespace,
+        instance,
+        term);
+  }
+
+  Election(LeaseStore store, String namespace, String instance, Term term) {
+    this.store = store;
+    this.writer = new LeaseWriter(store, term, requests);
     this.namespace = namespace;
     this.instance = instance;
     this.term = term;
@@ -130,8 +134,7 @@ public final class Election implements AutoCloseable {
     long began = term.now();
     long read = term.lease().dividedBy(READS).toNanos();
     try {
-      Lease lease =
-          held == null ? ask(client.leases().inNamespace(namespace).withName(LEASE)::get) : held;
+      Lease lease = held == null ? read() : held;
       held = null;
       long left = won ? 0 : standBy(lease);
       if (left > 0) {
@@ -158,12 +161,14 @@ public final class Election implements AutoCloseable {
       term.end("the lease is lost: another process has taken it");
       return;
     }
-    Lease wanted = ours(lease);
-    var next = client.leases().inNamespace(namespace).resource(wanted);
-    long sent = term.now();
-    held = ask(() -> lease == null ? next.create() : next.update());
-    transitions = wanted.getSpec().getLeaseTransitions();
-    term.renewed(sent);
+    LeaseWriter.Written written = writer.write(duration -> ours(lease, duration));
+    held = written.lease();
+    transitions = written.lease().getSpec().getLeaseTransitions();
+    if (!won && term.now() - written.sent() > Term.acting(written.duration()).toNanos()) {
+      // Too late to act on. It stands by until a renewal is answered in time.
+      return;
+    }
+    term.renewed(written.sent(), written.duration());
     won = true;
     leader = instance;
     trouble = "";
@@ -178,16 +183,17 @@ public final class Election implements AutoCloseable {
         : !holder.equals(instance);
   }
 
-  /** So short that a request which is lost can be repeated before the lease ends. */
-  private static Duration patience(Term term) {
-    return term.lease().multipliedBy(3).dividedBy(RENEWALS);
+  static boolean isConflict(RuntimeException failure) {
+    return failure instanceof KubernetesClientException e && e.getCode() == CONFLICT;
   }
 
   /** The client's own timer may be held up by the retry of a write, which waits for this answer. */
-  private @Nullable Lease ask(Callable<@Nullable Lease> request) throws InterruptedException {
+  private @Nullable Lease read() throws InterruptedException {
+    Callable<@Nullable Lease> request = store::read;
     Future<@Nullable Lease> answer = requests.submit(request);
     try {
-      return answer.get(patience(term).toNanos(), TimeUnit.NANOSECONDS);
+      Duration timeout = term.lease().multipliedBy(3).dividedBy(RENEWALS);
+      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw KubernetesClientException.launderThrowable(e.getCause());
     } catch (TimeoutException e) {
@@ -197,7 +203,7 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  private Lease ours(@Nullable Lease lease) {
+  private Lease ours(@Nullable Lease lease, Duration duration) {
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
     var next = lease == null ? new LeaseBuilder() : new LeaseBuilder(lease);
     LeaseSpec spec = Objects.requireNonNullElseGet(next.buildSpec(), LeaseSpec::new);
@@ -206,14 +212,14 @@ public final class Election implements AutoCloseable {
       spec.setAcquireTime(now);
       spec.setLeaseTransitions(Objects.requireNonNullElse(spec.getLeaseTransitions(), -1) + 1);
     }
-    spec.setLeaseDurationSeconds(Math.toIntExact(term.lease().toSeconds()));
+    spec.setLeaseDurationSeconds(Math.toIntExact(duration.toSeconds()));
     spec.setRenewTime(now);
     return next.withSpec(spec).editOrNewMetadata().withName(LEASE).endMetadata().build();
   }
 
   /** The same trouble is told once. */
   private void failed(RuntimeException failure) {
-    if (closed || (failure instanceof KubernetesClientException e && e.getCode() == CONFLICT)) {
+    if (closed || isConflict(failure)) {
       return;
     }
     vacancy.troubled(term.now());

@@ -35,8 +35,19 @@ public final class Term {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private volatile State state = State.STANDS_BY;
-  private volatile long renewed;
+  private volatile Grant grant;
   private int steps;
+
+  /** No other process leads for that long after the request was sent. */
+  private record Grant(long sent, Duration duration) {
+    long actsUntil() {
+      return sent + acting(duration).toNanos();
+    }
+
+    long endsAt() {
+      return sent + duration.multipliedBy(2).toNanos();
+    }
+  }
 
   /** Something that changes a database, and goes on by itself once it has begun. */
   public interface Step extends AutoCloseable {
@@ -47,7 +58,7 @@ public final class Term {
   /**
    * The term of a process that stands by.
    *
-   * @param lease how long after a renewal another process may lead
+   * @param lease how long after a renewal another process may lead, unless the API server is slow
    * @param nanos a clock that nobody sets, as {@link System#nanoTime}
    * @param over told once why this process must never act again
    */
@@ -55,6 +66,7 @@ public final class Term {
     this.lease = lease;
     this.nanos = nanos;
     this.over = over;
+    this.grant = new Grant(0, lease);
   }
 
   /** That of a process which ends at once: an orderly end would do what the next leader does. */
@@ -126,8 +138,8 @@ public final class Term {
   }
 
   /** The rest of the lease is for a request on its way, and for a late look at the clock. */
-  private Duration acting() {
-    return lease.multipliedBy(4).dividedBy(5);
+  static Duration acting(Duration duration) {
+    return duration.multipliedBy(4).dividedBy(5);
   }
 
   long now() {
@@ -135,16 +147,30 @@ public final class Term {
   }
 
   /**
+   * A renewal is about to be sent. It may be applied though no answer comes, so one that shortens
+   * the lease counts at once.
+   */
+  void requested(long sent, Duration duration) {
+    var next = new Grant(sent, duration);
+    locked(() -> {
+      if (next.actsUntil() - grant.actsUntil() < 0) {
+        grant = next;
+      }
+    });
+  }
+
+  /**
    * The lease is this process's.
    *
    * @param sent when it was asked for: it lasts from then, however late the answer came
+   * @param duration as it is written in the Lease
    */
-  void renewed(long sent) {
+  void renewed(long sent, Duration duration) {
     locked(() -> {
       if (pauses()) {
         LOG.warn("the lease was renewed late: this process had paused");
       }
-      renewed = sent;
+      grant = new Grant(sent, duration);
       if (state == State.STANDS_BY) {
         state = State.LEADS;
       }
@@ -156,7 +182,7 @@ public final class Term {
     locked(() -> {
       if (pauses() && steps > 0) {
         end("the lease could not be renewed in time, and a step is under way");
-      } else if (isOlderThan(lease.multipliedBy(2))) {
+      } else if (leadsPast(grant.endsAt())) {
         end("the lease could not be renewed in time");
       }
     });
@@ -177,11 +203,11 @@ public final class Term {
   }
 
   private boolean pauses() {
-    return isOlderThan(acting());
+    return leadsPast(grant.actsUntil());
   }
 
-  private boolean isOlderThan(Duration age) {
-    return state == State.LEADS && now() - renewed > age.toNanos();
+  private boolean leadsPast(long time) {
+    return state == State.LEADS && now() - time > 0;
   }
 
   private void locked(Runnable change) {

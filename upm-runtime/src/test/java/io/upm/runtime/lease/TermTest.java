@@ -21,7 +21,7 @@ class TermTest {
   @Test
   void actsForAsLongAsTheLeaseIsRenewed() {
     for (int i = 0; i < 20; i++) {
-      term.renewed(now.get());
+      term.renewed(now.get(), term.lease());
       try (Term.Step _ = term.step()) {
         pass(Duration.ofSeconds(4));
       }
@@ -33,13 +33,13 @@ class TermTest {
 
   @Test
   void pausesUntilALateRenewal() {
-    term.renewed(now.get());
+    term.renewed(now.get(), term.lease());
     term.step().close();
     pass(Duration.ofMillis(4001));
 
     FutureTask<Boolean> step = waiting(() -> term.step().close());
     pass(Duration.ofSeconds(5));
-    term.renewed(now.get());
+    term.renewed(now.get(), term.lease());
 
     assertThat(step).succeedsWithin(SOON);
     assertThat(ends).isEmpty();
@@ -49,7 +49,7 @@ class TermTest {
   void countsFromWhenTheLeaseWasAskedFor() {
     long sent = now.get();
     pass(Duration.ofMillis(4001));
-    term.renewed(sent);
+    term.renewed(sent, term.lease());
 
     FutureTask<Boolean> write = waiting(term::await);
     term.leave();
@@ -59,7 +59,7 @@ class TermTest {
 
   @Test
   void endsBeforeAnotherOneLeadsWhenAStepIsUnderWay() {
-    term.renewed(now.get());
+    term.renewed(now.get(), term.lease());
 
     try (Term.Step _ = term.step()) {
       pass(Duration.ofMillis(4001));
@@ -71,13 +71,13 @@ class TermTest {
 
   @Test
   void endsForGoodAfterALongPause() {
-    term.renewed(now.get());
+    term.renewed(now.get(), term.lease());
     pass(Duration.ofSeconds(10));
     FutureTask<Boolean> write = waiting(term::await);
     assertThat(ends).isEmpty();
 
     pass(Duration.ofMillis(1));
-    term.renewed(now.get());
+    term.renewed(now.get(), term.lease());
     pass(Duration.ofHours(1));
 
     assertThat(ends).hasSize(1);
@@ -89,12 +89,38 @@ class TermTest {
   void neitherHoldsUpNorEndsWhoDoesNotLead() {
     pass(Duration.ofHours(1));
     term.await();
-    term.renewed(now.get());
+    term.renewed(now.get(), term.lease());
     term.leave();
 
     pass(Duration.ofHours(1));
 
     assertThat(ends).isEmpty();
+  }
+
+  @Test
+  void actsForALongerLeaseOnlyOnceThatIsConfirmed() {
+    term.renewed(now.get(), Duration.ofSeconds(15));
+    try (Term.Step _ = term.step()) {
+      pass(Duration.ofSeconds(12));
+      assertThat(ends).isEmpty();
+
+      term.requested(now.get(), Duration.ofSeconds(15));
+      pass(Duration.ofMillis(1));
+    }
+
+    assertThat(ends).hasSize(1);
+  }
+
+  @Test
+  void goesByAShorterLeaseAsSoonAsThatIsRequested() {
+    term.renewed(now.get(), Duration.ofSeconds(15));
+    term.requested(now.get(), Duration.ofSeconds(5));
+
+    try (Term.Step _ = term.step()) {
+      pass(Duration.ofMillis(4001));
+    }
+
+    assertThat(ends).hasSize(1);
   }
 
   private static FutureTask<Boolean> waiting(Runnable work) {
