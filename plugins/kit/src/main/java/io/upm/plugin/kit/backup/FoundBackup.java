@@ -61,12 +61,13 @@ public record FoundBackup(
   public static FoundBackup of(
       Place place, BackupManifest manifest, ObjectStore store, ActionContext context) {
     String id = manifest.keyId();
-    Optional<EncryptionKey> key = id.isEmpty() ? Optional.empty() : Place.encryptionKey(context);
-    if (!key.map(EncryptionKey::id).orElse("").equals(id)) {
+    Optional<EncryptionKey> key =
+        id.isEmpty() ? Optional.empty() : Place.decryptionKey(id, context);
+    if (!id.isEmpty() && key.isEmpty()) {
+      String current = Place.encryptionKey(context).map(EncryptionKey::id).orElse("missing");
       throw PluginException.user(
-          "spec.secretRef: the backup %s is encrypted with the key %s; %s of the Secret is %s"
-              .formatted(
-                  place, id, Place.ENCRYPTION_KEY, key.map(EncryptionKey::id).orElse("missing")));
+          "spec.secretRef: the backup %s is encrypted with the key %s (add it as %s); %s of the Secret is %s"
+              .formatted(place, id, Place.PREVIOUS_KEYS, Place.ENCRYPTION_KEY, current));
     }
     return new FoundBackup(place, manifest, store, key);
   }

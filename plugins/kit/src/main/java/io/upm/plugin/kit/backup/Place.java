@@ -35,6 +35,11 @@ public record Place(String bucket, String prefix) {
   public static final String AUTHORITY = "ca.crt";
   public static final String ENCRYPTION_KEY = "encryptionKey";
 
+  /** Where the Secret keeps earlier encryption keys, as messages name it. */
+  public static final String PREVIOUS_KEYS = "one of encryptionKey.1 to encryptionKey.99";
+
+  private static final int MAX_PREVIOUS_KEYS = 99;
+
   private static final DateTimeFormatter FOLDER =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -163,13 +168,27 @@ public record Place(String bucket, String prefix) {
 
   /** The user's key, if the Secret has one. */
   public static Optional<EncryptionKey> encryptionKey(ActionContext context) {
+    return key(ENCRYPTION_KEY, context);
+  }
+
+  /** The key with an id: the Secret's current one, or {@link #PREVIOUS_KEYS}. */
+  public static Optional<EncryptionKey> decryptionKey(String id, ActionContext context) {
+    for (int number = 0; number <= MAX_PREVIOUS_KEYS; number++) {
+      Optional<EncryptionKey> key =
+          key(number == 0 ? ENCRYPTION_KEY : ENCRYPTION_KEY + "." + number, context);
+      if (key.isPresent() && key.get().id().equals(id)) {
+        return key;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<EncryptionKey> key(String name, ActionContext context) {
     try {
-      return context.secret(ENCRYPTION_KEY).map(EncryptionKey::of);
+      return context.secret(name).map(EncryptionKey::of);
     } catch (IllegalArgumentException e) {
       throw PluginException.user(
-          "spec.secretRef: key %s of the Secret is not %s"
-              .formatted(ENCRYPTION_KEY, e.getMessage()),
-          e);
+          "spec.secretRef: key %s of the Secret is not %s".formatted(name, e.getMessage()), e);
     }
   }
 

@@ -104,6 +104,20 @@ class BackupFrameTest {
   }
 
   @Test
+  void backupIsReadWithAPreviousKeyOfTheSecret() {
+    String previous = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+    bucket.secrets.put(Place.ENCRYPTION_KEY, previous);
+    make("AES256", backup -> {});
+    bucket.secrets.put(Place.ENCRYPTION_KEY, previous.replace("AAEC", "BBEC"));
+    assertThatThrownBy(() -> FoundBackup.find(FIRST, ENGINE, bucket))
+        .hasMessageContaining("encryptionKey.1");
+
+    bucket.secrets.put("encryptionKey.7", previous);
+    FoundBackup found = FoundBackup.find(FIRST, ENGINE, bucket);
+    assertThat(found.key().orElseThrow().id()).isEqualTo(found.manifest().keyId());
+  }
+
+  @Test
   void whatCanNotBeReadIsRefusedInOneSentence() {
     assertThatThrownBy(() -> FoundBackup.find(FIRST, ENGINE, bucket))
         .hasMessageEndingWith("a complete backup, which has an object manifest.json");
