@@ -86,7 +86,7 @@ public final class PostgresPlugin implements EnginePlugin {
         new DumpRestore(),
         new VerifyBase(),
         new CheckRelations(),
-        new DiscardBase(),
+        new DiscardBase(context.clock()),
         new ApplyPostgresDatabase(),
         new DropPostgresDatabase(),
         new ApplyPostgresUser(),

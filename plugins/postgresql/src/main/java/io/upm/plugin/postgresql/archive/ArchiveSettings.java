@@ -76,6 +76,10 @@ public record ArchiveSettings(Instance instance) {
     return WantedEncoding.of(value(COMPRESSION), value(ENCRYPTION), new Mounted(this, agent));
   }
 
+  ActionContext mountedSecret(AgentContext agent) {
+    return new Mounted(this, agent);
+  }
+
   /** The kit's sentences name the Secret as a call does. */
   static String reworded(String message) {
     return message.replace("spec.secretRef", "spec.env." + SECRET);

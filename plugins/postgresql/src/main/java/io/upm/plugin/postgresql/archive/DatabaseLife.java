@@ -19,16 +19,24 @@ public final class DatabaseLife {
   public static final String NOTE = "upm.life";
   static final String CONTROL = "global/pg_control";
 
+  private static final String UNREADABLE = "the data directory can't be read";
+
   private DatabaseLife() {}
 
   public static String of(Path data) {
-    return FileWork.get(
-        "the data directory can't be read",
-        () -> {
-          Path note = data.resolve(NOTE);
-          return identifier(data)
-              + (Files.exists(note) ? "-" + Files.readString(note).strip() : "");
-        });
+    return of(data, FileWork.get(UNREADABLE, () -> identifier(data)));
+  }
+
+  static String of(Path data, long systemIdentifier) {
+    Path note = data.resolve(NOTE);
+    return name(
+        systemIdentifier,
+        FileWork.get(UNREADABLE, () -> Files.exists(note) ? Files.readString(note) : ""));
+  }
+
+  /** The name for a system identifier and the content of {@link #NOTE}, which may be empty. */
+  public static String name(long systemIdentifier, String note) {
+    return Long.toUnsignedString(systemIdentifier) + (note.isBlank() ? "" : "-" + note.strip());
   }
 
   /** Begins another one, in data that nobody uses yet. */
@@ -37,13 +45,13 @@ public final class DatabaseLife {
   }
 
   /** The first field of ControlFileData in pg_control.h, in every series. */
-  private static String identifier(Path data) throws IOException {
+  private static long identifier(Path data) throws IOException {
     try (InputStream control = Files.newInputStream(data.resolve(CONTROL))) {
       byte[] first = control.readNBytes(Long.BYTES);
       if (first.length < Long.BYTES) {
         throw new IOException("pg_control is empty");
       }
-      return Long.toUnsignedString(ByteBuffer.wrap(first).order(ByteOrder.nativeOrder()).getLong());
+      return ByteBuffer.wrap(first).order(ByteOrder.nativeOrder()).getLong();
     }
   }
 }

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -34,9 +35,13 @@ public record ReadyWal(Path data) {
    * a rewind nor a new copy has to wait for the store.
    */
   public static List<ReadyWal> aside(Instance instance) {
-    if (!new ArchiveSettings(instance).isOn()) {
-      return List.of();
-    }
+    return new ArchiveSettings(instance).isOn()
+        ? replaced(instance).stream().filter(one -> !one.names().isEmpty()).toList()
+        : List.of();
+  }
+
+  /** Those of all data that were moved aside, the oldest first. */
+  static List<ReadyWal> replaced(Instance instance) {
     return FileWork.get(
         "the volume can't be read",
         () -> {
@@ -45,7 +50,6 @@ public record ReadyWal(Path data) {
                 .filter(Files::isDirectory)
                 .sorted()
                 .map(one -> of(instance).within(one))
-                .filter(one -> !one.names().isEmpty())
                 .toList();
           }
         });
@@ -76,7 +80,10 @@ public record ReadyWal(Path data) {
         Files.copy(data.resolve(name), copy.data.resolve(name));
       }
     }
-    for (String name : names) {
+    // The history files say which life a timeline belongs to.
+    var needed = new TreeSet<>(new LocalWal(data).historyFiles());
+    needed.addAll(names);
+    for (String name : needed) {
       Files.copy(file(name), copy.file(name));
     }
     // A mark says that its file is whole.

@@ -1,7 +1,12 @@
 package io.upm.plugin.postgresql.archive;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A file such as {@code 00000003.history}, whose form timeline.c describes. Pure.
@@ -11,6 +16,9 @@ import java.util.Locale;
  */
 public record TimelineHistory(long timeline, String text) {
   public static final String SUFFIX = ".history";
+
+  /** Starts the reason in the entry that a restore adds. The life of the restored data follows. */
+  private static final String RESTORED_AS = "upm.life=";
 
   /** Where an ancestor was left. */
   public record Fork(long parent, long lsn) {}
@@ -25,10 +33,57 @@ public record TimelineHistory(long timeline, String text) {
 
   /** The oldest first. */
   public List<Fork> forks() {
+    return entries().stream().map(Entry::fork).toList();
+  }
+
+  /**
+   * Corrects the history that a point-in-time recovery has just written, and records the new life
+   * in it. PostgreSQL names the target timeline as the parent, even if the recovery stopped before
+   * that timeline began. The WAL summarizer and pg_rewind then look for WAL that never existed.
+   */
+  public TimelineHistory afterRestore(String life) {
+    var entries = new ArrayList<>(entries());
+    Entry last = entries.removeLast();
+    long parent = last.fork().parent();
+    while (!entries.isEmpty() && entries.getLast().fork().lsn() > last.fork().lsn()) {
+      parent = entries.removeLast().fork().parent();
+    }
+    entries.add(
+        new Entry(new Fork(parent, last.fork().lsn()), RESTORED_AS + life + " " + last.reason()));
+    return new TimelineHistory(
+        timeline, entries.stream().map(Entry::line).collect(Collectors.joining()));
+  }
+
+  /** The {@link DatabaseLife} that the last restore among its ancestors recorded. */
+  Optional<String> restoredLife() {
+    return entries().reversed().stream()
+        .map(Entry::reason)
+        .filter(reason -> reason.startsWith(RESTORED_AS))
+        .map(reason -> reason.substring(RESTORED_AS.length()).split(" ", 2)[0])
+        .findFirst();
+  }
+
+  /** In a history that was not corrected: the last ancestor that ends before it begins. */
+  OptionalLong lastUnreachedTimeline() {
+    List<Fork> forks = forks();
+    return IntStream.range(1, forks.size())
+        .filter(index -> forks.get(index).lsn() < forks.get(index - 1).lsn())
+        .mapToLong(index -> forks.get(index).parent())
+        .max();
+  }
+
+  private record Entry(Fork fork, String reason) {
+    String line() {
+      return fork.parent() + "\t" + BasePoint.text(fork.lsn()) + "\t" + reason + "\n";
+    }
+  }
+
+  private List<Entry> entries() {
     return text.lines()
         .map(line -> line.split("\t", 3))
         .filter(fields -> fields.length == 3 && fields[0].matches("\\d+"))
-        .map(fields -> new Fork(Long.parseLong(fields[0]), BasePoint.lsn(fields[1])))
+        .map(fields ->
+            new Entry(new Fork(Long.parseLong(fields[0]), BasePoint.lsn(fields[1])), fields[2]))
         .toList();
   }
 }

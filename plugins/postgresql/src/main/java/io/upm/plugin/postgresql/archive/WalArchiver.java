@@ -6,19 +6,22 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
-import io.upm.spi.store.ObjectStore;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Archives a unit's WAL on a thread of its own, also while the server is stopped, and looks now and
@@ -28,10 +31,14 @@ public final class WalArchiver implements AutoCloseable {
   /** Fact of a unit's health: what is wrong with archiving, and what to do. */
   public static final String FACT = Health.ADVICE + "walArchive";
 
+  private static final Logger LOG = LoggerFactory.getLogger(WalArchiver.class);
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Duration RETRY = Duration.ofSeconds(5);
   private static final Duration AUDIT = Duration.ofMinutes(10);
   private static final Duration AUDIT_AGAIN = Duration.ofMinutes(1);
+
+  /** Half of the time that a Pod's grace period leaves after the server has stopped. */
+  private static final Duration FINAL_SHIPMENT = Duration.ofSeconds(10);
 
   private final AgentContext agent;
   private final AtomicLong failures = new AtomicLong();
@@ -45,6 +52,11 @@ public final class WalArchiver implements AutoCloseable {
 
   private Instant nextAttempt = Instant.MIN;
   private Instant nextAudit = Instant.MIN;
+  private Instant nextChangeCheck = Instant.MIN;
+  private String auditedKey = "";
+
+  /** The newest segment that this agent has released, or that was released at the last audit. */
+  private String knownRelease = "";
 
   public WalArchiver(AgentContext agent) {
     this.agent = agent;
@@ -74,10 +86,8 @@ public final class WalArchiver implements AutoCloseable {
       if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
         finding = null;
         nextAudit = Instant.MIN;
-      } else if (agent.clock().instant().isAfter(nextAudit)) {
-        String found = audit(settings, DatabaseLife.of(ready.data()));
-        nextAudit = agent.clock().instant().plus(found.isEmpty() ? AUDIT : AUDIT_AGAIN);
-        finding = found;
+      } else if (agent.clock().instant().isAfter(nextAudit) || hasChanged(settings, ready)) {
+        audit(settings, ready);
       }
       failure = "";
     } catch (RuntimeException e) {
@@ -99,22 +109,32 @@ public final class WalArchiver implements AutoCloseable {
         return false;
       }
       failure = "";
+      if (name.matches(LocalWal.SEGMENT) && ready.equals(ReadyWal.of(settings.instance()))) {
+        knownRelease = name;
+      }
     }
     return true;
   }
 
-  private String audit(ArchiveSettings settings, String life) {
-    ObjectStore store = settings.store(agent);
-    var shelf = new WalShelf(settings.set(), life, store);
-    return BaseBackups.of(settings.set(), life, store)
-        .findFirst()
-        .map(newest -> shelf.route(newest.point()).gap())
-        .orElseGet(
-            () -> Optional.of("%s has no base backup of these data".formatted(settings.set())))
-        .map(why ->
-            "the present can't be restored, as %s: make %sa physical-backup"
-                .formatted(why, why.endsWith(WalShelf.STRAY) ? "a switchover, and then " : ""))
-        .orElse("");
+  /** Another key, or a segment that somebody else has released, calls for an audit at once. */
+  private boolean hasChanged(ArchiveSettings settings, ReadyWal ready) {
+    Instant now = agent.clock().instant();
+    if (!"".equals(finding) || now.isBefore(nextChangeCheck)) {
+      return false;
+    }
+    nextChangeCheck = now.plus(RETRY);
+    return !settings.encoding(agent).keyId().equals(auditedKey)
+        || new LocalWal(ready.data()).newestDone().compareTo(knownRelease) > 0;
+  }
+
+  private void audit(ArchiveSettings settings, ReadyWal ready) {
+    String key = settings.encoding(agent).keyId();
+    String released = new LocalWal(ready.data()).newestDone();
+    String found = new ArchiveAudit(settings, agent).run(ready);
+    auditedKey = key;
+    knownRelease = released;
+    nextAudit = agent.clock().instant().plus(found.isEmpty() ? AUDIT : AUDIT_AGAIN);
+    finding = found;
   }
 
   /** With {@link #FACT} where something is wrong. */
@@ -149,13 +169,34 @@ public final class WalArchiver implements AutoCloseable {
     return figures;
   }
 
-  /** What is under way is given up; its file stays ready. */
+  /**
+   * A server completes its last WAL file when it shuts down, and the volume may be deleted next. So
+   * a stopped server's files get a last attempt. Whatever is given up stays ready.
+   */
   @Override
   public synchronized void close() {
-    closed = true;
-    if (thread != null) {
+    if (thread != null && !closed) {
+      shipAfterShutdown(thread, new ArchiveSettings(Objects.requireNonNull(instance)));
       thread.shutdownNow();
       thread.close();
+    }
+    closed = true;
+  }
+
+  private void shipAfterShutdown(ScheduledExecutorService executor, ArchiveSettings settings) {
+    ReadyWal ready = ReadyWal.of(settings.instance());
+    if (!settings.isOn() || Files.exists(ready.data().resolve("postmaster.pid"))) {
+      return;
+    }
+    try {
+      executor
+          .submit(() -> ship(settings, ready))
+          .get(FINAL_SHIPMENT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn(
+          "the last WAL files stay on the volume, as they were not archived: {}", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }

@@ -80,23 +80,36 @@ public record WalRoute(
     return segment(Math.max(0, files - 1)) * base.segmentBytes();
   }
 
-  private String name(long index) {
-    long perHigh = (1L << 32) / base.segmentBytes();
-    long segment = segment(index);
+  /** The name of a segment after the last one of the route, counted from 0. */
+  public String nameAfterEnd(long distance) {
+    return name(files + distance);
+  }
+
+  /** The file name for a segment's number. */
+  public static String segmentName(long timeline, long segment, long segmentBytes) {
+    long perHigh = (1L << 32) / segmentBytes;
     return String.format(
-        Locale.ROOT, "%08X%08X%08X", timeline(index), segment / perHigh, segment % perHigh);
+        Locale.ROOT, "%08X%08X%08X", timeline, segment / perHigh, segment % perHigh);
+  }
+
+  /** The name of a segment, counted from the one in which the backup ends. */
+  public String name(long index) {
+    return segmentName(timeline(index), segment(index), base.segmentBytes());
   }
 
   private long segment(long index) {
     return base.lsn() / base.segmentBytes() + index;
   }
 
-  /** The file in which a timeline begins has a copy of its parent's part. */
+  /**
+   * The file in which a timeline begins has a copy of its parent's part. The history is read from
+   * its end, as the server does: after a restore, its earlier entries may have later positions.
+   */
   private long timeline(long index) {
-    return history.map(TimelineHistory::forks).orElse(List.of()).stream()
-        .filter(fork -> segment(index) < fork.lsn() / base.segmentBytes())
+    return history.map(TimelineHistory::forks).orElse(List.of()).reversed().stream()
+        .takeWhile(fork -> segment(index) < fork.lsn() / base.segmentBytes())
         .map(TimelineHistory.Fork::parent)
-        .findFirst()
+        .reduce((_, earlier) -> earlier)
         .orElse(lastTimeline());
   }
 

@@ -6,9 +6,13 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +35,14 @@ public final class WalShelf {
   private static final String TIMELINES = "timelines";
   private static final String OPENED = "opened";
   private static final String INDEX = "index";
+  private static final String KEYS = "keys";
 
   private final Place place;
   private final ObjectStore store;
   private @Nullable Place listedGroup;
   private List<String> listed = List.of();
   private @Nullable Place indexedGroup;
+  private final Set<String> recordedKeys = new HashSet<>(Set.of(""));
 
   /**
    * Of a life of a set. It is beside the set's backups, which are listed often; no set has an
@@ -45,8 +51,13 @@ public final class WalShelf {
    * @param set place of those backups
    */
   public WalShelf(Place set, String life, ObjectStore store) {
-    this.place = new Place(set.bucket(), set.prefix().replaceFirst("/$", "_wal/")).below(life);
+    this.place = archives(set).below(life);
     this.store = store;
+  }
+
+  /** The folder with all archives of a set. */
+  static Place archives(Place set) {
+    return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_wal/"));
   }
 
   public Place place() {
@@ -55,7 +66,8 @@ public final class WalShelf {
 
   /**
    * What goes on from a backup of this life, along the timelines that were {@link #opened}. Any
-   * higher one is a gap: the archive can't tell whether that or its parent has the present.
+   * higher one with WAL is a gap: the archive can't tell whether that or its parent has the
+   * present.
    */
   public WalRoute route(BasePoint base) {
     // First: what is archived meanwhile must not look as if it lay beyond a gap.
@@ -69,7 +81,8 @@ public final class WalShelf {
     long opened = highest(OPENED);
     listedGroup = null;
     WalRoute route = WalRoute.find(base, histories(opened), newest, name -> variants(name).size());
-    return highest > Math.max(opened, base.timeline())
+    long followed = Math.max(opened, base.timeline());
+    return highest > followed && !newest.isEmpty() && LocalWal.timeline(newest) > followed
         ? new WalRoute(
             base, route.history(), route.files(), Optional.of("timeline " + highest + " " + STRAY))
         : route;
@@ -96,6 +109,35 @@ public final class WalShelf {
   /** How many later files waited to be archived when a file of a route was. */
   public long backlog(String name) {
     return Long.parseLong(manifest(folder(name)).position().getOrDefault(BACKLOG, "0"));
+  }
+
+  /** The ids of the keys that the files of a route are encrypted with. */
+  Set<String> keyIds(WalRoute route) {
+    var ids = new TreeSet<String>();
+    if (route.files() == 0) {
+      return ids;
+    }
+    ids.add(manifest(folder(route.name(0))).keyId());
+    ids.add(manifest(folder(route.lastName())).keyId());
+    for (String id : published(place.below(KEYS), "")) {
+      String lastUse = manifest(place.below(KEYS).below(id)).objects().getFirst().key();
+      if (lastUse.compareTo(route.name(0)) >= 0) {
+        ids.add(id);
+      }
+    }
+    ids.remove("");
+    return ids;
+  }
+
+  boolean isEmpty() {
+    return published(place.below(INDEX), "").isEmpty() && highest(TIMELINES) == 0;
+  }
+
+  /** When a server last began to archive WAL files here. */
+  public Optional<Instant> lastWrite() {
+    return published(place.below(INDEX), "").reversed().stream()
+        .findFirst()
+        .map(group -> Instant.parse(manifest(place.below(INDEX).below(group)).ended()));
   }
 
   private Place folder(String name) {
@@ -127,6 +169,9 @@ public final class WalShelf {
     if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
       store.publish(place.below(INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
       indexedGroup = group(name);
+    }
+    if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {
+      store.publish(place.below(KEYS).below(manifest.keyId()).prefix(), manifest);
     }
     String content = manifest.objects().getFirst().sha256().substring(0, 16);
     store.publish(group(name).below(name + "-" + content).prefix(), manifest);

@@ -57,7 +57,7 @@ final class WalShipment {
         && Files.exists(ready.file(name))) {
       if (!ready.isStandby()) {
         store(name);
-      } else if (!shelf.has(name)) {
+      } else if (isOfOwnLife(name) && !shelf.has(name)) {
         if (ready.waited(name, clock.instant()).compareTo(PATIENCE) < 0) {
           return false;
         }
@@ -67,6 +67,20 @@ final class WalShipment {
     checkLife();
     ready.release(name);
     return true;
+  }
+
+  /**
+   * After a restore in place, a standby that still has the old data may reconnect and receive the
+   * restored primary's timelines. They don't belong in the old archive. Neither does the
+   * placeholder for a skipped timeline, which has no entries.
+   */
+  private boolean isOfOwnLife(String name) throws IOException {
+    return new LocalWal(ready.data())
+        .history(LocalWal.timeline(name))
+        .map(history ->
+            !(name.equals(history.name()) && history.forks().isEmpty())
+                && history.restoredLife().orElse(life).equals(life))
+        .orElse(true);
   }
 
   private void store(String name) throws IOException {

@@ -118,6 +118,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
     if (incremental && PostgresEngine.major(instance) < 17) {
       throw Place.wrong("backupType", wanted.backupType(), "full before PostgreSQL 17");
     }
+    BackupSource.requireCurrentData(context);
     try (NewBackup backup = begin(wanted.common(), context);
         PostgresSession session =
             PostgresSession.beside(instance, context.accounts(), Duration.ofMinutes(1))) {

@@ -8,6 +8,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -63,7 +64,9 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
 
   @Override
   public ActionResult run(Wanted wanted, ActionContext context) {
+    BackupSource.requireCurrentData(context);
     Map<String, String> database = describe(wanted.database(), context);
+    String omitted = unloggedTablesOnStandby(wanted.database(), context);
     var common =
         new BackupParameters(
             wanted.destination(),
@@ -76,7 +79,27 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
       Feed dump = Feed.of(BackupClient.spec(context, "pg_dump", wanted.database(), arguments));
       backup.put(DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumps")));
       backup.publish(database);
-      return backup.result(Map.of("database", wanted.database()));
+      if (omitted.equals("0")) {
+        return backup.result(Map.of("database", wanted.database()));
+      }
+      ActionResult result =
+          backup.result(Map.of("database", wanted.database(), "emptyUnloggedTables", omitted));
+      return new ActionResult(
+          "%s; it lacks the rows of %s unlogged tables, which only the primary has"
+              .formatted(result.message(), omitted),
+          result.values());
+    }
+  }
+
+  /** On a standby, pg_dump leaves out their rows without a warning. */
+  private static String unloggedTablesOnStandby(String database, ActionContext context) {
+    PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
+    try (PostgresSession session =
+        PostgresSession.open(login.in(database), Duration.ofMinutes(1))) {
+      return session.value(
+          "SELECT count(*) FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' AND pg_is_in_recovery()");
+    } catch (SQLException e) {
+      throw PostgresFailure.unanswered(e);
     }
   }
 

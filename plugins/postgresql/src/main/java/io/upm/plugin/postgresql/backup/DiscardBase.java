@@ -3,19 +3,18 @@ package io.upm.plugin.postgresql.backup;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.postgresql.archive.ArchivePruner;
 import io.upm.plugin.postgresql.archive.BaseBackups;
-import io.upm.plugin.postgresql.archive.WalShelf;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Removes a backup, and with a base backup the WAL that none of the others goes on through. */
 public final class DiscardBase implements AgentAction<SourceParameters> {
@@ -23,6 +22,12 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
       new DiscardBackup(
           DiscardBase::isPart,
           (full, store) -> claimant(full, store).or(() -> increment(full, store)));
+
+  private final InstantSource clock;
+
+  public DiscardBase(InstantSource clock) {
+    this.clock = clock;
+  }
 
   @Override
   public ActionDescriptor<SourceParameters> descriptor() {
@@ -38,10 +43,20 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
   public ActionResult run(SourceParameters wanted, ActionContext context) {
     Place place = Place.of("source", wanted.source());
     ObjectStore store = context.store(place.location(wanted.endpoint(), wanted.region(), context));
-    Optional<String> life = life(place, store);
+    Optional<BackupManifest> base =
+        store.manifest(place.prefix()).filter(one -> one.method().equals(BaseBackups.METHOD));
     ActionResult result = discard.run(wanted, context);
-    life.ifPresent(one -> prune(place.parent(), one, store));
-    return result;
+    var users = new ArchiveUsers(place.parent(), store, context, clock.instant());
+    var pruner = new ArchivePruner(place.parent(), store, users::isInUse);
+    pruner.pruneKept();
+    return base.filter(one -> one.position().containsKey("life"))
+            .map(pruner::afterRemoving)
+            .orElse(false)
+        ? new ActionResult(
+            result.message()
+                + "; its WAL archive has no base backup left, but is kept as it may be in use",
+            result.values())
+        : result;
   }
 
   private static boolean isPart(String name) {
@@ -70,26 +85,5 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
         .filter(one -> BaseFiles.base(one.place(), one.manifest()).equals(Optional.of(full)))
         .map(BaseBackups.Listed::place)
         .findFirst();
-  }
-
-  private static void prune(Place set, String life, ObjectStore store) {
-    // Asked first: one that is published in between is then among those that are kept.
-    boolean underWay = isUnderWay(set, store);
-    var shelf = new WalShelf(set, life, store);
-    OptionalLong oldest =
-        BaseBackups.of(set, life, store).mapToLong(one -> one.point().lsn()).min();
-    if (oldest.isPresent()) {
-      shelf.removeBefore(oldest.getAsLong());
-    } else if (!underWay) {
-      store.remove(shelf.place().prefix());
-    }
-  }
-
-  private static boolean isUnderWay(Place set, ObjectStore store) {
-    List<String> unfinished = store.unfinished(set.prefix());
-    Set<String> keys = Set.copyOf(store.list(set.prefix()));
-    return Stream.concat(unfinished.stream(), keys.stream())
-        .filter(key -> key.endsWith("/" + BaseBackup.DATA))
-        .anyMatch(key -> !keys.contains(key.replaceFirst("[^/]+$", BackupManifest.NAME)));
   }
 }

@@ -12,11 +12,8 @@ import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.DatabaseLife;
 import io.upm.plugin.postgresql.archive.ReadyWal;
+import io.upm.plugin.postgresql.archive.UnarchivedWal;
 import io.upm.plugin.postgresql.archive.WalRoute;
-import io.upm.plugin.postgresql.client.OwnRoles;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
-import io.upm.plugin.postgresql.config.SettingsFile;
-import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -27,13 +24,10 @@ import io.upm.spi.action.AgentAction;
 import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +96,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     RecoveryTarget target = target(wanted, files);
     // What the archive lacks now may be on its way, and is waited for.
     if (owed(files, context.instance()) == 0) {
-      route(files, target);
+      route(files, target, context.instance());
     }
     exchange.checkRoom(files.room());
   }
@@ -134,34 +128,56 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     if (!target.text().isEmpty()) {
       awaitOwnWal(files, target, context);
     }
-    WalRoute route = route(files, target);
-    long backlog = target.isLatest() ? files.shelf().backlog(route.lastName()) : 0;
+    WalRoute route = route(files, target, context.instance());
+    UnarchivedWal own = ownWal(route, target, context.instance());
+    long waiting =
+        target.isLatest() && route.files() > 0 ? files.shelf().backlog(route.lastName()) : 0;
+    long backlog = Math.max(0, waiting - own.files().size());
     return exchange.replace(
         DataExchange.REPLACED,
         files.room(),
         clock,
         (made, staging) -> {
-          files.unpack(made, staging, context);
-          PrivateRecovery.Reached reached =
-              new PrivateRecovery(made, staging, context).run(route, files.shelf(), target);
-          adopt(made, context);
-          var values =
-              new HashMap<>(
-                  Map.of("lsn", BasePoint.text(reached.lsn()), "life", DatabaseLife.of(made)));
-          reached.lastCommit().ifPresent(time -> values.put("lastCommit", time));
-          return new ActionResult(sentence(files, target, reached, backlog), values);
+          RestoredData.Outcome outcome =
+              new RestoredData(files, route, own, context).build(target, made, staging);
+          return new ActionResult(sentence(files, target, outcome, backlog), values(outcome, made));
         });
   }
 
+  private static Map<String, String> values(RestoredData.Outcome outcome, Path made) {
+    var values = new HashMap<String, String>();
+    values.put("lsn", BasePoint.text(outcome.reached().lsn()));
+    values.put("life", DatabaseLife.of(made));
+    outcome.reached().lastCommit().ifPresent(time -> values.put("lastCommit", time));
+    if (!outcome.invalidDatabases().isEmpty()) {
+      values.put("invalidDatabases", String.join(", ", outcome.invalidDatabases()));
+    }
+    return values;
+  }
+
   private static String sentence(
-      BaseFiles files, RecoveryTarget target, PrivateRecovery.Reached reached, long backlog) {
+      BaseFiles files, RecoveryTarget target, RestoredData.Outcome outcome, long backlog) {
     return "backup %s is restored".formatted(files.backup().place())
         + (target.text().isEmpty() ? "" : " up to " + target.text())
-        + reached.lastCommit().map(time -> " (last commit: " + time + ")").orElse("")
+        + outcome.reached().lastCommit().map(time -> " (last commit: " + time + ")").orElse("")
+        + (outcome.invalidDatabases().isEmpty()
+            ? ""
+            : "; DROP DATABASE had already begun for %s, which can't be used"
+                .formatted(String.join(", ", outcome.invalidDatabases())))
         + (backlog == 0
             ? ""
             : "; the archive was behind, so it lacks at least %d of the original's WAL files"
                 .formatted(backlog));
+  }
+
+  private static UnarchivedWal ownWal(WalRoute route, RecoveryTarget target, Instance instance) {
+    UnarchivedWal own =
+        target.text().isEmpty() ? UnarchivedWal.NONE : UnarchivedWal.after(route, instance);
+    if (target.isLatest() && own.gap().isPresent()) {
+      throw Place.wrong(
+          "until", target.text(), "a point before the gap, or a later backup: " + own.gap().get());
+    }
+    return own;
   }
 
   private static BaseFiles find(Wanted wanted, ActionContext context) {
@@ -193,7 +209,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     return RecoveryTarget.of(WantedEncoding.said(wanted.until(), ""), files.point());
   }
 
-  private static WalRoute route(BaseFiles files, RecoveryTarget target) {
+  private static WalRoute route(BaseFiles files, RecoveryTarget target, Instance instance) {
     if (target.text().isEmpty()) {
       return WalRoute.none(files.point());
     }
@@ -204,7 +220,9 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
           target.text(),
           "a point before the gap, or a later backup: " + route.gap().get());
     }
-    if (target.isLatest() && route.files() == 0) {
+    if (target.isLatest()
+        && route.files() == 0
+        && UnarchivedWal.after(route, instance).files().isEmpty()) {
       throw Place.wrong(
           "until",
           target.text(),
@@ -239,39 +257,5 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
           "this unit has WAL that is not archived yet, which a restore until latest would lack",
           null);
     }
-  }
-
-  /**
-   * Makes the data this set's. That start also proves that the set's parameters have room for their
-   * prepared transactions.
-   */
-  private static void adopt(Path made, ActionContext context) throws IOException {
-    Instance instance = context.instance();
-    var statements = new ArrayList<>(OwnRoles.statements(instance, context.accounts()));
-    // They would take changes from a slot that the original's subscription still needs.
-    statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
-    Map<String, String> own = SettingsFile.read(PostgresLayout.of(instance).configuration());
-    var arguments =
-        new ArrayList<>(
-            List.of(
-                "--single",
-                "-D",
-                made.toString(),
-                "--config_file=/dev/null",
-                "--exit_on_error=on"));
-    arguments.addAll(
-        List.of("--shared_buffers=16MB", "--huge_pages=off", "--log_min_error_statement=panic"));
-    StandbyStart.CAPACITY.keySet().stream()
-        .filter(own::containsKey)
-        .forEach(name -> arguments.add("--" + name + "=" + own.get(name)));
-    arguments.add("postgres");
-    PostgresPrograms.of(instance)
-        .run(
-            context.processes(),
-            "postgres",
-            arguments,
-            String.join("\n", statements) + "\n",
-            PrivateRecovery.ENDLESS);
-    DatabaseLife.begin(made);
   }
 }

@@ -1,12 +1,16 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.archive.WalRoute;
 import io.upm.plugin.postgresql.archive.WalShelf;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -40,6 +44,9 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
 
   private static final int AHEAD = 4;
 
+  /** The WAL may need more replication origins than the set does today, and they cost little. */
+  private static final int MINIMUM_ORIGINS = 1024;
+
   /** Run in the data directory. Failing tells the server that the archive has no such file. */
   private static final String RESTORE_COMMAND =
       "while test -e ../due/%f; do sleep 0.02; done; test -e ../fetched/%f && mv ../fetched/%f %p";
@@ -47,10 +54,14 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
   /**
    * Where it ended.
    *
-   * @param lsn at which it has begun a new timeline
+   * @param history of the timeline that it has begun there
    * @param lastCommit time of the last one that it has replayed, in UTC
    */
-  record Reached(long lsn, Optional<String> lastCommit) {}
+  record Reached(TimelineHistory history, Optional<String> lastCommit) {
+    long lsn() {
+      return history.forks().getLast().lsn();
+    }
+  }
 
   Reached run(WalRoute route, WalShelf shelf, RecoveryTarget target) throws IOException {
     prepare(route);
@@ -76,14 +87,16 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
         server.cancel(true);
       }
     }
-    long reached = newHistory().forks().getLast().lsn();
+    var reached = new Reached(newHistory(), lastCommit);
     // Without a target the server takes a record that it can't read for the end.
-    if (target.isLatest() && reached < route.lastFileBegins()) {
+    if (target.isLatest() && reached.lsn() < route.lastFileBegins()) {
       throw PluginException.user(
           "the archived WAL can't be read beyond %s, though there is more: restore until that position"
-              .formatted(BasePoint.text(reached)));
+              .formatted(BasePoint.text(reached.lsn())));
     }
-    return new Reached(reached, lastCommit);
+    Directories.delete(staging.resolve("fetched"));
+    Directories.delete(staging.resolve("due"));
+    return reached;
   }
 
   private static Optional<String> lastCommit(String log) {
@@ -110,6 +123,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
 
   private Map<String, String> settings(WalRoute route, RecoveryTarget target) {
     var settings = new TreeMap<>(target.settings());
+    settings.putAll(settingsOfSet());
     settings.put("config_file", staging.resolve("postgresql.conf").toString());
     settings.put("hba_file", staging.resolve("pg_hba.conf").toString());
     settings.put("ident_file", "/dev/null");
@@ -131,6 +145,22 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
         "recovery_target_timeline",
         route.history().map(to -> String.valueOf(to.timeline())).orElse("current"));
     return settings;
+  }
+
+  /** Too few replication origins make the server panic. Commit times are dropped unless tracked. */
+  private Map<String, String> settingsOfSet() {
+    Map<String, String> configured =
+        SettingsFile.read(PostgresLayout.of(context.instance()).configuration());
+    String origins =
+        PostgresEngine.major(context.instance()) >= 18
+            ? "max_active_replication_origins"
+            : "max_replication_slots";
+    int count = Math.max(MINIMUM_ORIGINS, Integer.decode(configured.getOrDefault(origins, "0")));
+    return Map.of(
+        origins,
+        String.valueOf(count),
+        "track_commit_timestamp",
+        configured.getOrDefault("track_commit_timestamp", "off"));
   }
 
   /** Where the WAL raises a limit, the server notes that in its control file before it fails. */

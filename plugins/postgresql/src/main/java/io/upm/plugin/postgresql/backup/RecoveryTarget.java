@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Map;
 
@@ -51,10 +50,9 @@ record RecoveryTarget(String text, Map<String, String> settings) {
       boolean after = Long.compareUnsigned(BasePoint.lsn(text), base.lsn()) >= 0;
       require(after, text, BasePoint.text(base.lsn()) + " or later, where this backup ends");
       // What pg_current_wal_lsn() tells is where the next record begins, which is not wanted.
-      return new RecoveryTarget(
-          text, Map.of("recovery_target_lsn", text, "recovery_target_inclusive", "off"));
+      return new RecoveryTarget(text, Map.of()).beforeRecordAt(BasePoint.lsn(text));
     }
-    OffsetDateTime time = time(text).withOffsetSameInstant(ZoneOffset.UTC);
+    OffsetDateTime time = TargetTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC);
     require(
         !time.toInstant().isBefore(base.time()),
         text,
@@ -62,20 +60,29 @@ record RecoveryTarget(String text, Map<String, String> settings) {
     return new RecoveryTarget(text, Map.of("recovery_target_time", TIME.format(time)));
   }
 
-  /** As ISO 8601 has it, or as psql shows it. */
-  private static OffsetDateTime time(String text) {
-    try {
-      return OffsetDateTime.parse(
-          text.replaceFirst(" ", "T").replace(" UTC", "Z").replace(" ", ""));
-    } catch (DateTimeParseException e) {
-      throw Place.wrong("until", text, FORMS);
-    }
-  }
-
   private static void require(boolean holds, String text, String allowed) {
     if (!holds) {
       throw Place.wrong("until", text, allowed);
     }
+  }
+
+  /** The same request, to end just before the WAL record at a position. */
+  RecoveryTarget beforeRecordAt(long lsn) {
+    return new RecoveryTarget(
+        text,
+        Map.of("recovery_target_lsn", BasePoint.text(lsn), "recovery_target_inclusive", "off"));
+  }
+
+  /**
+   * The same request, to end just after the WAL record at a position. With an inclusive target, the
+   * server would not log that record's time as that of the last completed transaction.
+   */
+  RecoveryTarget throughRecordAt(long lsn) {
+    return beforeRecordAt(lsn + 1);
+  }
+
+  boolean isTime() {
+    return settings.containsKey("recovery_target_time");
   }
 
   boolean isLatest() {

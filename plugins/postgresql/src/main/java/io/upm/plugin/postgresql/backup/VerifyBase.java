@@ -4,7 +4,12 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.ReadyWal;
+import io.upm.plugin.postgresql.archive.ReleasedWal;
 import io.upm.plugin.postgresql.archive.WalRoute;
 import io.upm.plugin.postgresql.archive.WalShelf;
 import io.upm.spi.PluginException;
@@ -13,7 +18,9 @@ import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.instance.Instance;
 import java.util.HashMap;
+import java.util.Optional;
 
 /** Reads a backup, and of a base backup all else that a restore would. */
 public final class VerifyBase implements AgentAction<SourceParameters> {
@@ -39,18 +46,32 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
     BaseFiles files = BaseFiles.of(backup, context);
     files.full().ifPresent(full -> full.check(bytes -> {}));
     WalShelf shelf = files.shelf();
+    Optional<ReleasedWal> released = releasedInto(files, context.instance());
     WalRoute route = shelf.route(files.point());
     long done = 0;
     for (String name : route.names()) {
       context.progress(new Progress(done++, route.files(), "reads WAL files"));
       shelf.file(name, context).check(bytes -> {});
     }
-    if (route.gap().isPresent()) {
+    Optional<String> gap = route.gap().or(() -> released.flatMap(wal -> wal.missingAfter(route)));
+    if (gap.isPresent()) {
       throw PluginException.user(
-          "%s, but doesn't lead to the present: %s".formatted(result.message(), route.gap().get()));
+          "%s, but doesn't lead to the present: %s".formatted(result.message(), gap.get()));
     }
     var values = new HashMap<>(result.values());
     values.put("walFiles", String.valueOf(route.files()));
     return new ActionResult(result.message(), values);
+  }
+
+  /** Known only if this unit's server archives into the backup's archive. */
+  private static Optional<ReleasedWal> releasedInto(BaseFiles files, Instance instance) {
+    var settings = new ArchiveSettings(instance);
+    ReadyWal ready = ReadyWal.of(instance);
+    return settings.isOn()
+            && settings.set().equals(files.backup().place().parent())
+            && PostgresLayout.of(instance).exchange().hasData()
+            && DatabaseLife.of(ready.data()).equals(files.point().life())
+        ? Optional.of(ReleasedWal.of(ready))
+        : Optional.empty();
   }
 }

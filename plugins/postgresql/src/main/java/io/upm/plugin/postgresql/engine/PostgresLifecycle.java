@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.engine;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.live.RolePasswords;
@@ -29,6 +30,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final AgentContext context;
   private final PostgresProbe probe;
   private final WalArchiver archiver;
+  private final SummarizerWatch summarizer;
   private final PostgresMetrics metrics;
   private final ServerUpkeep upkeep;
   private final RolePasswords passwords;
@@ -36,6 +38,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   public PostgresLifecycle(AgentContext context) {
     this.context = context;
     this.archiver = new WalArchiver(context);
+    this.summarizer = new SummarizerWatch(context);
     this.probe = new PostgresProbe(context);
     this.metrics = new PostgresMetrics(context, archiver::figures);
     this.upkeep = new ServerUpkeep(context.accounts(), metrics);
@@ -102,8 +105,8 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     archiver.follow(instance);
-    return archiver.tell(
-        upkeep.tell(instance, new Preparation(instance).tell(probe.run(instance))));
+    Health health = upkeep.tell(instance, new Preparation(instance).tell(probe.run(instance)));
+    return archiver.tell(summarizer.report(instance, health));
   }
 
   @Override
@@ -129,6 +132,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public void close() {
     archiver.close();
+    summarizer.close();
     metrics.close();
     probe.close();
   }

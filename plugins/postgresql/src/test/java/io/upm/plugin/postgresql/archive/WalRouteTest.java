@@ -67,6 +67,38 @@ class WalRouteTest {
   }
 
   @Test
+  void followsAHistoryWhosePositionsFallAtARestore() {
+    var sixth = new TimelineHistory(6, "2\t0/9000000\ta\n4\t0/643FD90\trestore\n5\t0/80000A0\tb\n");
+    var restored = new BasePoint("life", 5, BasePoint.lsn("0/7000120"), Instant.EPOCH, 16 << 20);
+    WalRoute route = route(restored, Optional.of(sixth), "5 0 7", "6 0 8", "6 0 9");
+    assertThat(route.names()).containsExactlyElementsOf(names("5 0 7", "6 0 8", "6 0 9"));
+    assertThat(route.gap()).isEmpty();
+  }
+
+  @Test
+  void restoreLeavesAHistoryOfTheTimelinesThatItPassed() {
+    var written =
+        new TimelineHistory(
+            5, "1\t0/4000000\ta\n\n2\t0/9000000\tb\n\n3\t0/D0000A0\tc\n\n4\t0/643FD90\td\n");
+    assertThat(written.lastUnreachedTimeline()).hasValue(4);
+
+    TimelineHistory corrected = written.afterRestore("7-ab");
+    assertThat(corrected.text()).isEqualTo("1\t0/4000000\ta\n2\t0/643FD90\tupm.life=7-ab d\n");
+    assertThat(corrected.restoredLife()).contains("7-ab");
+    assertThat(corrected.lastUnreachedTimeline()).isEmpty();
+  }
+
+  @Test
+  void archiveMustHaveAllThatTheServerReleased() {
+    WalRoute route = route(BASE, Optional.empty(), "1 0 3");
+    List<String> files = names("1 0 3", "1 0 4", "1 0 5");
+    assertThat(new ReleasedWal(files.get(1), files.get(0)).missingAfter(route)).isEmpty();
+    assertThat(new ReleasedWal(files.get(1), files.get(1)).missingAfter(route)).isPresent();
+    assertThat(new ReleasedWal(files.get(2), "").missingAfter(route).orElseThrow())
+        .contains(files.get(1));
+  }
+
+  @Test
   void namesWhatIsMissing() {
     assertThat(route(BASE, Optional.empty(), "1 0 3", "1 0 5").gap().orElseThrow())
         .contains(names("1 0 4"));

@@ -131,6 +131,32 @@ class WalShelfTest {
   }
 
   @Test
+  void historyFileWithoutAnyWalOfItsTimelineIsNoGap() {
+    archive("000000010000000000000003", "a");
+    archive("00000005.history", "a", Map.of(WalShelf.HISTORY, "1\t0/3000100\trestore\n"));
+
+    assertThat(from("0/3000028").files()).isOne();
+    assertThat(from("0/3000028").gap()).isEmpty();
+  }
+
+  @Test
+  void archiveWithoutABackupIsRemovedOnlyOnceItIsNoLongerInUse() {
+    var set = Place.of("set", "s3://backups/shop/pg/");
+    var base = new BasePoint("7-ab", 1, 0, Instant.EPOCH, 16 << 20);
+    BackupManifest backup = archive("000000010000000000000003", "a", base.position());
+    var serving = new WalShelf(set, base.life(), store());
+    serving.publish("000000010000000000000003", backup);
+
+    var inUse = new ArchivePruner(set, store(), _ -> true);
+    assertThat(inUse.afterRemoving(backup)).isTrue();
+    inUse.pruneKept();
+    assertThat(serving.has("000000010000000000000003")).isTrue();
+
+    new ArchivePruner(set, store(), _ -> false).pruneKept();
+    assertThat(manifests.keySet()).isNotEmpty().noneMatch(key -> key.contains(base.life()));
+  }
+
+  @Test
   void backupOnTheHighestTimelineNeedsNobodyToHaveOpenedIt() {
     archive("00000002.history", "a", Map.of(WalShelf.HISTORY, "1\t0/4000100\twhy\n"));
     archive("000000020000000000000004", "a");

@@ -124,6 +124,39 @@ class WalShipmentTest implements AgentContext {
     assertThat(DatabaseLife.of(copy.data())).isEqualTo(DatabaseLife.of(ready.data()));
   }
 
+  @Test
+  void standbyWithOldDataArchivesNothingOfARestoredPrimary() throws IOException {
+    Files.createFile(ready.data().resolve("standby.signal"));
+    Files.writeString(ready.file("00000004.history"), "# skipped\n");
+    Files.writeString(
+        ready.file("00000005.history"),
+        new TimelineHistory(5, "1\t0/3000100\twhy\n").afterRestore("0-other").text());
+    Files.writeString(ready.file("000000050000000000000003"), "restored");
+
+    for (String name :
+        List.of("00000004.history", "00000005.history", "000000050000000000000003")) {
+      Files.createFile(ready.file("archive_status").resolve(name + ".ready"));
+      assertThat(shipment.ship(name)).isTrue();
+    }
+    assertThat(asked).isEmpty();
+    assertThat(ready.names()).containsExactly(NAME);
+  }
+
+  @Test
+  void lastFileOfAStoppedServerIsArchivedBeforeTheAgentEnds() {
+    try (var archiver = new WalArchiver(this)) {
+      // The failure delays the next regular attempt beyond the end of the agent.
+      whileStoring =
+          () -> {
+            throw new IllegalStateException("unavailable");
+          };
+      archiver.follow(instance);
+      await().until(() -> "1".equals(archiver.figures(instance).get("failures")));
+      whileStoring = () -> {};
+    }
+    assertThat(ready.names()).isEmpty();
+  }
+
   @Override
   public ObjectStore store(StoreLocation location) {
     return (ObjectStore)

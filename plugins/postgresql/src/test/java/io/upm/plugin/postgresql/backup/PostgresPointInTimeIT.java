@@ -208,7 +208,7 @@ class PostgresPointInTimeIT {
     await().atMost(PostgresUnit.PATIENCE).until(() -> ReadyWal.aside(former.instance()).isEmpty());
   }
 
-  private static PostgresUnit replica(PostgresUnit unit, PostgresUnit primary) {
+  static PostgresUnit replica(PostgresUnit unit, PostgresUnit primary) {
     unit.configure();
     Path passwords = Passfile.write(unit.instance(), unit.agent().accounts());
     String from =
@@ -354,7 +354,7 @@ class PostgresPointInTimeIT {
     }
   }
 
-  private static void assertRestoredRows(PostgresUnit unit, String target, String expected) {
+  static void assertRestoredRows(PostgresUnit unit, String target, String expected) {
     String found = rows(unit);
     DataSafety.verify(
         "the restore has exactly the rows up to " + target,

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /** Servers of one image, and a real store that the real mover carries their data to. */
 final class StoreBench implements AutoCloseable {
   static final String DESTINATION = "s3://backups/postgresql/";
+  static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
   private final Map<String, String> secret = new HashMap<>(S3Server.KEYS);
   private final List<PostgresUnit> units = new ArrayList<>();
@@ -41,7 +42,7 @@ final class StoreBench implements AutoCloseable {
   StoreBench(String image, Path directory) {
     this.image = image;
     this.server = new S3Server(directory);
-    secret.put("encryptionKey", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
+    secret.put("encryptionKey", KEY);
   }
 
   /** With an empty volume. */
@@ -75,6 +76,12 @@ final class StoreBench implements AutoCloseable {
         () ->
             Files.writeString(
                 Files.createDirectories(unit.box().root().resolve("secret")).resolve(key), value));
+  }
+
+  /** Changes a key of the Secret, for actions and for the unit's mount. */
+  void setSecret(PostgresUnit unit, String key, String value) {
+    secret.put(key, value);
+    mount(unit, key, value);
   }
 
   String endpoint(PostgresUnit unit) {

@@ -1,0 +1,34 @@
+package io.upm.plugin.postgresql.archive;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The WAL that a primary considers archived. An archive without a gap can still end too early, for
+ * example when an {@code archive_command} marks the files as done before the agent sees them.
+ *
+ * @param newestWritten the segment that the server has last written to, or empty text
+ * @param newestDone the newest segment that is marked as archived, or empty text
+ */
+public record ReleasedWal(String newestWritten, String newestDone) {
+  private static final ReleasedWal UNKNOWN = new ReleasedWal("", "");
+
+  /** Call this before listing the archive. While files wait to be archived, nothing is claimed. */
+  public static ReleasedWal of(ReadyWal ready) {
+    var local = new LocalWal(ready.data());
+    List<String> written = local.writtenSegments();
+    String done = local.newestDone();
+    return written.isEmpty() || ready.isStandby() || !ready.names().isEmpty()
+        ? UNKNOWN
+        : new ReleasedWal(written.getLast(), done);
+  }
+
+  /** Says what the archive lacks at its end, if the route stops before the released WAL does. */
+  public Optional<String> missingAfter(WalRoute route) {
+    String next = route.nameAfterEnd(0);
+    return next.compareTo(newestWritten) < 0 || next.compareTo(newestDone) <= 0
+        ? Optional.of(
+            "the server has released the WAL file %s without archiving it".formatted(next))
+        : Optional.empty();
+  }
+}

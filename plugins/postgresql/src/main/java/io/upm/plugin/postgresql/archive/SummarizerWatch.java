@@ -1,0 +1,117 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the WAL summarizer of PostgreSQL 17 and later. While it fails, checkpoints remove no WAL.
+ *
+ * <p>It repairs one cause. After a restore to a point before a failover, a timeline history can
+ * name a switch point that the server never reached. The summarizer starts at the oldest timeline
+ * that has a segment, and can't read up to that point. It recovers when those segments are deleted.
+ */
+public final class SummarizerWatch implements AutoCloseable {
+  public static final String FACT = Health.ADVICE + "walSummarizer";
+
+  private static final Logger LOG = LoggerFactory.getLogger(SummarizerWatch.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The summarizer waits ten seconds after each error. A single error is not reported. */
+  private static final int FAILURES_TO_REPORT = 2;
+
+  private static final String TIMELINE_IF_FAILING =
+      """
+      SELECT timeline_id FROM pg_control_checkpoint() WHERE EXISTS (SELECT FROM pg_stat_activity
+        WHERE backend_type = 'walsummarizer' AND wait_event = 'WalSummarizerError')
+      """;
+
+  private static final String ADVICE =
+      "the WAL summarizer keeps failing, so no WAL is removed and the volume fills up: the server's"
+          + " log has the error; re-clone this unit, after a switchover if it is the primary, or"
+          + " make a physical-backup and restore that";
+
+  private final AgentContext agent;
+  private @Nullable Thread checking;
+  private Instant nextCheck = Instant.MIN;
+  private volatile int failures;
+
+  public SummarizerWatch(AgentContext agent) {
+    this.agent = agent;
+  }
+
+  /** Adds the result of the last check. Checks run in the background, as a probe must not wait. */
+  public synchronized Health report(Instance instance, Health health) {
+    Instant now = agent.clock().instant();
+    if (health.ready()
+        && PostgresEngine.major(instance) >= 17
+        && (checking == null || !checking.isAlive())
+        && !now.isBefore(nextCheck)) {
+      nextCheck = now.plus(INTERVAL);
+      checking = Thread.ofVirtual().name("wal-summarizer").start(() -> check(instance));
+    }
+    return health.ready() && failures >= FAILURES_TO_REPORT
+        ? health.withFact(FACT, ADVICE)
+        : health;
+  }
+
+  private void check(Instance instance) {
+    try (var session = PostgresSession.beside(instance, agent.accounts(), QUERY_TIMEOUT)) {
+      String timeline = session.value(TIMELINE_IF_FAILING);
+      int before = failures;
+      failures = timeline.isEmpty() ? 0 : before + 1;
+      if (!timeline.isEmpty()) {
+        deleteSegmentsFromBeforeRestore(ReadyWal.of(instance), Long.parseLong(timeline));
+      }
+    } catch (SQLException | IOException | PluginException e) {
+      LOG.debug("the WAL summarizer was not checked: {}", e.getMessage());
+    }
+  }
+
+  /**
+   * Crash recovery starts on the timeline of the last checkpoint, so it needs none of these. They
+   * stay while one of them waits to be archived.
+   */
+  static void deleteSegmentsFromBeforeRestore(ReadyWal ready, long checkpointTimeline)
+      throws IOException {
+    var local = new LocalWal(ready.data());
+    OptionalLong unreached =
+        local
+            .history(checkpointTimeline)
+            .map(TimelineHistory::lastUnreachedTimeline)
+            .orElse(OptionalLong.empty());
+    List<String> obsolete =
+        local.segments().stream()
+            .filter(name -> LocalWal.timeline(name) <= unreached.orElse(0))
+            .toList();
+    if (ready.names().stream().anyMatch(obsolete::contains)) {
+      return;
+    }
+    for (String name : obsolete) {
+      LOG.warn("deleting WAL file {}: it is from before a restore and blocks the summarizer", name);
+      Files.deleteIfExists(local.file(name));
+      Files.deleteIfExists(local.file("archive_status").resolve(name + ".done"));
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (checking != null) {
+      checking.interrupt();
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether a WAL archive is still in use. Any unit may be asked to discard a backup, also
+ * one with other data than the primary or one of another set. In doubt, the archive is in use.
+ *
+ * @param set where the backups of the archive's set are
+ */
+record ArchiveUsers(Place set, ObjectStore store, ActionContext context, Instant now) {
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * A unit of another set can't ask the servers, and goes by the time of the last archived file.
+   */
+  private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+
+  private static final String IDENTITY =
+      "SELECT system_identifier, pg_read_file('%s', 0, 99, true) AS note FROM pg_control_system()"
+          .formatted(DatabaseLife.NOTE);
+
+  boolean isInUse(String life) {
+    return isBackupRunning() || (isOwnSet() ? isWrittenByOwnSet(life) : wasWrittenRecently(life));
+  }
+
+  private boolean isOwnSet() {
+    return set.equals(set.parent().parent().of(context.instance().identity()));
+  }
+
+  private boolean isWrittenByOwnSet(String life) {
+    Instance instance = context.instance();
+    var settings = new ArchiveSettings(instance);
+    if (!settings.isOn() || !settings.set().equals(set)) {
+      return false;
+    }
+    PostgresLayout layout = PostgresLayout.of(instance);
+    return (layout.exchange().hasData() && DatabaseLife.of(layout.data()).equals(life))
+        || instance.peers().stream()
+            .filter(peer -> peer.ordinal() != instance.identity().ordinal())
+            .anyMatch(peer -> mayHave(peer, life));
+  }
+
+  private boolean mayHave(Peer peer, String life) {
+    PostgresLogin own = PostgresLogin.administrator(context.instance(), context.accounts());
+    var login = new PostgresLogin(peer.host(), own.port(), own.user(), own.password());
+    try (PostgresSession session = PostgresSession.open(login, PEER_TIMEOUT)) {
+      Map<String, String> row = session.row(IDENTITY).orElseThrow();
+      return life.equals(
+          DatabaseLife.name(
+              Long.parseLong(row.get("system_identifier")), row.getOrDefault("note", "")));
+    } catch (SQLException unreachable) {
+      return true;
+    }
+  }
+
+  private boolean wasWrittenRecently(String life) {
+    return new WalShelf(set, life, store)
+        .lastWrite()
+        .filter(time -> time.isAfter(now.minus(ABANDONED_AFTER)))
+        .isPresent();
+  }
+
+  private boolean isBackupRunning() {
+    List<String> unfinished = store.unfinished(set.prefix());
+    Set<String> keys = Set.copyOf(store.list(set.prefix()));
+    return Stream.concat(unfinished.stream(), keys.stream())
+        .filter(key -> key.endsWith("/" + BaseBackup.DATA))
+        .anyMatch(key -> !keys.contains(key.replaceFirst("[^/]+$", BackupManifest.NAME)));
+  }
+}

@@ -1,0 +1,134 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.BasePoint;
+import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.TimelineHistory;
+import io.upm.plugin.postgresql.archive.UnarchivedWal;
+import io.upm.plugin.postgresql.archive.WalRoute;
+import io.upm.plugin.postgresql.client.OwnRoles;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Builds a data directory from a base backup and WAL.
+ *
+ * <p>For a target time, PostgreSQL replays everything up to the first commit after that time. But
+ * {@code DROP DATABASE} invalidates the database and deletes its files before it commits. If the
+ * result has such a database, the recovery is repeated up to the last transaction before the time.
+ *
+ * @param own the WAL on this unit's volume that follows the route
+ */
+record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionContext context) {
+  private static final String INVALID_DATABASES =
+      "COPY (SELECT datname FROM pg_catalog.pg_database WHERE datconnlimit = -2 OR dattablespace = 1663"
+          + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL ORDER BY 1) TO %s";
+
+  /** Besides {@link StandbyStart#CAPACITY}, a server needs these to keep all of the data. */
+  private static final List<String> DATA_SETTINGS =
+      List.of("max_replication_slots", "max_active_replication_origins", "track_commit_timestamp");
+
+  /**
+   * What the data directory contains.
+   *
+   * @param invalidDatabases those that were being dropped where the recovery ended
+   */
+  record Outcome(PrivateRecovery.Reached reached, List<String> invalidDatabases) {}
+
+  Outcome build(RecoveryTarget target, Path made, Path staging) throws IOException {
+    Outcome atTime = recover(target, made, staging);
+    if (atTime.invalidDatabases().isEmpty() || !target.isTime()) {
+      return atTime;
+    }
+    String invalid = String.join(", ", atTime.invalidDatabases());
+    context.log("recovering again, to stop before DROP DATABASE of " + invalid);
+    Directories.delete(made);
+    Path scanned = Files.createDirectory(staging.resolve("scanned"));
+    OptionalLong last =
+        new LastTransaction(route, files.shelf(), own, context)
+            .before(atTime.reached().lsn(), scanned);
+    Directories.delete(scanned);
+    Outcome earlier =
+        recover(
+            last.isPresent()
+                ? target.throughRecordAt(last.getAsLong())
+                : target.beforeRecordAt(route.base().lsn()),
+            made,
+            staging);
+    boolean sameTransactions = earlier.reached().lastCommit().equals(atTime.reached().lastCommit());
+    if (!earlier.invalidDatabases().isEmpty() || !sameTransactions) {
+      throw Place.wrong(
+          "until",
+          target.text(),
+          "an earlier time, as DROP DATABASE had already begun for %s; or %s to restore without it"
+              .formatted(invalid, BasePoint.text(atTime.reached().lsn())));
+    }
+    return earlier;
+  }
+
+  private Outcome recover(RecoveryTarget target, Path made, Path staging) throws IOException {
+    files.unpack(made, staging, context);
+    Path wal = made.resolve("pg_wal");
+    // The server reads pg_wal where the archive ends.
+    for (Path segment : own.files()) {
+      Files.copy(segment, wal.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+    }
+    PrivateRecovery.Reached reached =
+        new PrivateRecovery(made, staging, context).run(route, files.shelf(), target);
+    DatabaseLife.begin(made);
+    TimelineHistory history = reached.history().afterRestore(DatabaseLife.of(made));
+    Directories.write(wal.resolve(history.name()), history.text());
+    return new Outcome(reached, adopt(made, staging.resolve("invalid-databases")));
+  }
+
+  /**
+   * Makes the data this set's, and returns the names of their invalid databases. That start also
+   * proves that the set's parameters allow for their prepared transactions and replication origins.
+   */
+  private List<String> adopt(Path made, Path answer) throws IOException {
+    Instance instance = context.instance();
+    var statements = new ArrayList<>(OwnRoles.statements(instance, context.accounts()));
+    // They would take changes from a slot that the original's subscription still needs.
+    statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
+    statements.add(INVALID_DATABASES.formatted(Quoted.literal(answer.toString())));
+    Map<String, String> configured = SettingsFile.read(PostgresLayout.of(instance).configuration());
+    var arguments =
+        new ArrayList<>(
+            List.of(
+                "--single",
+                "-D",
+                made.toString(),
+                "--config_file=/dev/null",
+                "--exit_on_error=on"));
+    arguments.addAll(
+        List.of("--shared_buffers=16MB", "--huge_pages=off", "--log_min_error_statement=panic"));
+    Stream.concat(StandbyStart.CAPACITY.keySet().stream(), DATA_SETTINGS.stream())
+        .filter(configured::containsKey)
+        .forEach(name -> arguments.add("--" + name + "=" + configured.get(name)));
+    arguments.add("postgres");
+    PostgresPrograms.of(instance)
+        .run(
+            context.processes(),
+            "postgres",
+            arguments,
+            String.join("\n", statements) + "\n",
+            PrivateRecovery.ENDLESS);
+    return new String(Files.readAllBytes(answer), StandardCharsets.UTF_8).lines().toList();
+  }
+}
