@@ -23,6 +23,7 @@ import io.upm.plugin.postgresql.replication.RestartAsStandby;
 import io.upm.plugin.postgresql.upgrade.DataFitting;
 import io.upm.plugin.postgresql.upgrade.Preparation;
 import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
+import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -92,6 +93,7 @@ public final class PostgresPlugin implements EnginePlugin {
         new ApplyPostgresUser(),
         new DropPostgresUser(),
         new PrepareUpgrade(),
+        new RebuildIndexes(),
         new DiscardOnceArchived(new DiscardReplaced(Preparation.FOLDERS)));
   }
 

@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.live.RolePasswords;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.plugin.postgresql.upgrade.DataFitting;
 import io.upm.plugin.postgresql.upgrade.Preparation;
+import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -69,6 +70,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
             context.clock(),
             (made, _) -> {
               Initdb.make(instance, context.processes(), context.accounts(), made);
+              DataFitting.recordSortRules(instance, context, made);
               if (PostgresEngine.replicates(instance.mode())) {
                 StandbyStart.mark(made, StandbyStart.BLANK);
               }
@@ -106,7 +108,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     archiver.follow(instance);
     Health health = upkeep.tell(instance, new Preparation(instance).tell(probe.run(instance)));
-    return archiver.tell(summarizer.report(instance, health));
+    return archiver.tell(summarizer.report(instance, RebuildIndexes.report(instance, health)));
   }
 
   @Override

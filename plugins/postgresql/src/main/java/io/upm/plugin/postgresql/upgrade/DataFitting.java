@@ -63,6 +63,12 @@ public final class DataFitting {
         .filter(_ -> to.at(0) > from.at(0));
   }
 
+  /** Records the image's collation libraries in a data directory that was just initialised. */
+  public static void recordSortRules(Instance instance, AgentContext context, Path data)
+      throws IOException {
+    SortRules.present(new ImageTools(instance, context.processes())).note(data);
+  }
+
   /**
    * May take hours. Nothing holds the data directory's lock.
    *
@@ -148,17 +154,19 @@ public final class DataFitting {
     if (former.equals(Optional.of(present))) {
       return;
     }
-    if (former.isPresent() && !isStandby()) {
+    if (former.isEmpty() && (isStandby() || PostgresEngine.replicates(instance.mode()))) {
+      // Only the topology may let these data change. RebuildIndexes reports them once promoted.
+      return;
+    }
+    if (!isStandby()) {
       Path programs = PostgresPrograms.of(instance).folder();
       present.rebuild(
-          former.get(),
+          former.orElse(SortRules.UNKNOWN),
           tools,
           new ImageTools.Server(programs, layout.data(), layout.configuration()));
       return;
     }
-    if (former.isPresent()) {
-      awaitPrimary(former.get(), present);
-    }
+    awaitPrimary(former.orElseThrow(), present);
     present.note(layout.data());
   }
 

@@ -53,7 +53,7 @@ record SortRules(String libc, String icu) {
             WHERE attrelid = r.oid AND (typtype = 'c' OR typname = 'jsonb'))))\
       """;
 
-  private static final String REFRESH =
+  static final String REFRESH =
       """
       SELECT format('ALTER DATABASE %I REFRESH COLLATION VERSION', datname) FROM pg_database
       WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)
@@ -79,7 +79,7 @@ record SortRules(String libc, String icu) {
     return parse(Files.readString(known));
   }
 
-  /** Those that the data were sorted by; empty for new data. */
+  /** Those that the data were sorted by; empty for data from a server outside of UPM. */
   static Optional<SortRules> of(Path data) throws IOException {
     Path note = data.resolve(NOTE);
     return Files.exists(note) ? Optional.of(parse(Files.readString(note))) : Optional.empty();
@@ -127,13 +127,18 @@ record SortRules(String libc, String icu) {
             new String(database, StandardCharsets.UTF_8),
             former,
             this);
-        statements.add(each("SELECT 'REINDEX INDEX ' || %s::regclass".formatted(index[0])));
+        statements.add(reindex(Long.parseLong(index[0])));
       }
       statements.addAll(List.of("SET search_path = pg_catalog", each(REFRESH)));
       UNKNOWN.note(server.data());
       tools.alone(server, database, statements);
     }
     note(server.data());
+  }
+
+  /** A statement that rebuilds the index with an OID. */
+  static String reindex(long oid) {
+    return each("SELECT 'REINDEX INDEX ' || " + oid + "::regclass");
   }
 
   /** A statement that runs those which a query gives. */

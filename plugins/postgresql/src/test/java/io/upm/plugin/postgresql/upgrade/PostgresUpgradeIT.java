@@ -297,6 +297,25 @@ class PostgresUpgradeIT {
                 .startsWith("the failover slots feed can't be read"));
   }
 
+  @Test
+  void indexesOfForeignDataAreRebuiltOnlineOrBeforeTheStart() throws IOException {
+    PostgresUnit unit = unit(PostgresUnit.IMAGES.all().getFirst()).start();
+    unit.sql("CREATE EXTENSION amcheck");
+    Path note = unit.layout().data().resolve(SortRules.NOTE);
+    missort(unit);
+    Files.delete(note);
+    assertThat(unit.probe().facts().get(RebuildIndexes.FACT)).contains(RebuildIndexes.NAME);
+    unit.run(RebuildIndexes.NAME, new RebuildIndexes.Wanted());
+    assertThat(unit.value(CHECK)).isEmpty();
+    assertThat(unit.probe().facts()).doesNotContainKey(RebuildIndexes.FACT);
+
+    unit.sql("DROP COLLATION shifting CASCADE", "DROP TABLE words");
+    missort(unit);
+    Files.delete(note);
+    unit.stop();
+    assertThat(unit.start().value(CHECK)).isEmpty();
+  }
+
   private PostgresUnit member(String image, int ordinal) {
     units.add(new PostgresUnit(image, PostgresEngine.SYNC, ordinal, 0));
     return units.getLast();

@@ -1,0 +1,110 @@
+package io.upm.plugin.postgresql.upgrade;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Rebuilds the indexes that depend on the image's collation libraries, on a running primary. Data
+ * from a server outside of UPM need that. If they start as a standby and are promoted, {@link
+ * DataFitting} has no chance to do it before the start.
+ */
+public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> {
+  static final String NAME = "rebuild-indexes";
+  static final String FACT = Health.ADVICE + "collation";
+
+  private static final Duration TIMEOUT = Duration.ofDays(7);
+
+  /** It takes no parameters. */
+  public record Wanted() {}
+
+  /** Advises this action on a primary whose data were sorted by unknown libraries. */
+  public static Health report(Instance instance, Health health) {
+    Path note = PostgresLayout.of(instance).data().resolve(SortRules.NOTE);
+    return health.ready() && health.role().equals("primary") && !Files.exists(note)
+        ? health.withFact(
+            FACT,
+            "the data come from a server whose collation libraries are unknown, so text indexes may"
+                + " miss rows: run the action %s on this unit".formatted(NAME))
+        : health;
+  }
+
+  @Override
+  public ActionDescriptor<Wanted> descriptor() {
+    return new ActionDescriptor<>(NAME, Wanted.class, false, Engine.RUNNING, true);
+  }
+
+  @Override
+  public String description() {
+    return "Rebuilds the indexes that depend on the C library or ICU; locks one table at a time.";
+  }
+
+  @Override
+  public ActionResult run(Wanted wanted, ActionContext context) {
+    Instance instance = context.instance();
+    PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
+    var tools = new ImageTools(instance, context.processes());
+    SortRules present = FileWork.get("the image can't be examined", () -> SortRules.present(tools));
+    int rebuilt = 0;
+    try {
+      for (Map<String, String> database : databases(login)) {
+        rebuilt += rebuild(login.in(database.getOrDefault("datname", "")), present, context);
+      }
+    } catch (SQLException e) {
+      throw PluginException.user("the indexes were not rebuilt: " + PostgresFailure.sentence(e), e);
+    }
+    FileWork.run(
+        "the collation libraries can't be recorded",
+        () -> present.note(PostgresLayout.of(instance).data()));
+    return new ActionResult(
+        "%d indexes are rebuilt with %s".formatted(rebuilt, present),
+        Map.of("indexes", String.valueOf(rebuilt)));
+  }
+
+  private static List<Map<String, String>> databases(PostgresLogin login) throws SQLException {
+    try (PostgresSession session = PostgresSession.open(login, DataFitting.ASKING)) {
+      if (session.inRecovery()) {
+        throw PluginException.user("this unit is a standby: run %s on the primary".formatted(NAME));
+      }
+      return session.rows(
+          "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2");
+    }
+  }
+
+  private static int rebuild(PostgresLogin login, SortRules present, ActionContext context)
+      throws SQLException {
+    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
+      List<Map<String, String>> indexes =
+          session.rows(
+              "SELECT name::oid AS id FROM (%s) i".formatted(present.indexes(SortRules.UNKNOWN)));
+      // Before 17, the functions of an index expression use the session's search path.
+      session.run("SET search_path = pg_catalog, public");
+      long done = 0;
+      for (Map<String, String> index : indexes) {
+        context.progress(
+            new Progress(done++, indexes.size(), "rebuilds indexes of " + login.database()));
+        session.run(SortRules.reindex(Long.parseLong(index.get("id"))));
+      }
+      session.run("SET search_path = pg_catalog");
+      session.run(SortRules.each(SortRules.REFRESH));
+      return indexes.size();
+    }
+  }
+}
