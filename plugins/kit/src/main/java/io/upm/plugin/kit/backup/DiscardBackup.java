@@ -54,8 +54,8 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
 
   @Override
   public ActionResult run(SourceParameters wanted, ActionContext context) {
-    Place place = Place.of("source", wanted.source());
-    ObjectStore store = context.store(place.location(wanted.endpoint(), wanted.region(), context));
+    ObjectStore store = wanted.store(context);
+    Place place = Place.ofBackup("source", wanted.source(), store);
     List<String> keys = store.list(place.prefix());
     if (keys.isEmpty()) {
       return new ActionResult("there is no backup %s any more".formatted(place), Map.of());

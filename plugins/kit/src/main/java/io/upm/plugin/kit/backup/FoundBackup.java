@@ -37,8 +37,8 @@ public record FoundBackup(
    */
   public static FoundBackup find(
       SourceParameters wanted, EngineDescriptor engine, ActionContext context) {
-    Place place = Place.of("source", wanted.source());
-    ObjectStore store = context.store(place.location(wanted.endpoint(), wanted.region(), context));
+    ObjectStore store = wanted.store(context);
+    Place place = Place.ofBackup("source", wanted.source(), store);
     BackupManifest manifest =
         store
             .manifest(place.prefix())

@@ -53,8 +53,9 @@ public final class NewBackup implements AutoCloseable {
     this.encoding = WantedEncoding.of(wanted.compression(), wanted.encryption(), context);
     this.began = maker.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Instance.Identity who = context.instance().identity();
-    Place folder = below.apply(Place.of("destination", wanted.destination()).of(who));
-    this.store = context.store(folder.location(wanted.endpoint(), wanted.region(), context));
+    Place destination = Place.of("destination", wanted.destination());
+    this.store = context.store(destination.location(wanted.endpoint(), wanted.region(), context));
+    Place folder = below.apply(Place.ofSet("destination", wanted.destination(), who, store));
     this.place = free(folder, began, who, store);
     Leftovers.remove(folder, began, store, context);
   }

@@ -6,6 +6,7 @@ import io.upm.spi.Problem;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.EncryptionKey;
+import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import java.net.URI;
 import java.time.Instant;
@@ -68,12 +69,56 @@ public record Place(String bucket, String prefix) {
   private static final Pattern PLACE = Pattern.compile(FORM);
 
   /**
-   * Reads a place.
+   * Reads a place. Doubled slashes count as single ones.
    *
    * @param field name of the parameter
    * @throws PluginException of kind USER when it is none
    */
   public static Place of(String field, @Nullable String text) {
+    Place written = asWritten(field, text);
+    return new Place(written.bucket, written.prefix.replaceAll("/+", "/").replaceFirst("^/", ""));
+  }
+
+  /**
+   * Reads the place of a stored backup. Earlier versions kept doubled slashes in keys, so the text
+   * is taken literally if the store has objects there.
+   *
+   * @throws PluginException of kind USER when it is no place
+   */
+  public static Place ofBackup(String field, @Nullable String text, ObjectStore store) {
+    return literalIfUsed(asWritten(field, text), of(field, text), store);
+  }
+
+  /**
+   * Reads a destination, and returns where the backups of a unit's set are. A set that has backups
+   * below doubled slashes stays there, because its logs and incremental backups continue from them.
+   *
+   * @throws PluginException of kind USER when it is no place
+   */
+  public static Place ofSet(
+      String field, @Nullable String text, Instance.Identity who, ObjectStore store) {
+    return literalIfUsed(asWritten(field, text).of(who), of(field, text).of(who), store);
+  }
+
+  private static Place literalIfUsed(Place literal, Place normal, ObjectStore store) {
+    if (literal.equals(normal)) {
+      return normal;
+    }
+    try {
+      // A store that collapses slashes answers with other keys.
+      boolean used =
+          store.list(literal.prefix).stream().anyMatch(key -> key.startsWith(literal.prefix));
+      return used ? literal : normal;
+    } catch (PluginException e) {
+      if (e.kind() != PluginException.Kind.USER) {
+        throw e;
+      }
+      // Some stores refuse such keys, and so have none.
+      return normal;
+    }
+  }
+
+  private static Place asWritten(String field, @Nullable String text) {
     Matcher form = PLACE.matcher(text == null ? "" : text);
     if (!form.matches()) {
       throw wrong(field, text, WORDS);

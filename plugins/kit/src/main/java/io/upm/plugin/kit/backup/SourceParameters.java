@@ -1,6 +1,8 @@
 package io.upm.plugin.kit.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.store.ObjectStore;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,4 +22,9 @@ public record SourceParameters(
         @Nullable String endpoint,
     @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region) {
   public static final String SOURCE = "Place of the backup, as its action told it.";
+
+  /** The store that holds the backup. */
+  public ObjectStore store(ActionContext context) {
+    return context.store(Place.of("source", source).location(endpoint, region, context));
+  }
 }

@@ -150,11 +150,42 @@ class BackupFrameTest {
     assertThat(discard.run(FIRST, bucket).message()).startsWith("there is no backup");
   }
 
+  @Test
+  void doubledSlashesNameTheSamePlace() {
+    assertThat(make("s3://bucket//a//", "none", backup -> {}).values())
+        .containsEntry("backup", "s3://bucket/a/" + FOLDER);
+
+    var doubled = new SourceParameters("s3://bucket//a//" + FOLDER, null, null);
+    assertThat(FoundBackup.find(doubled, ENGINE, bucket).place().prefix()).isEqualTo("a/" + FOLDER);
+  }
+
+  @Test
+  void backupsThatAreStoredBelowDoubledSlashesStayUsable() {
+    make();
+    String old = "/a//" + FOLDER;
+    bucket.keys.add(old + "one");
+    bucket.publish(old, bucket.manifest(FOLDER).orElseThrow());
+    var source = new SourceParameters("s3://bucket/" + old, null, null);
+
+    new VerifyBackup(ENGINE).run(source, bucket);
+    assertThat(bucket.read).containsExactly(old + "one");
+    assertThat(make("s3://bucket//a//", "none", backup -> {}).values())
+        .as("it is beside those that it may continue from")
+        .containsEntry("backup", "s3://bucket//a//shop/a/20261122T101501Z-a-0/");
+
+    new DiscardBackup("one"::equals).run(source, bucket);
+    assertThat(bucket.list(old)).isEmpty();
+  }
+
   private ActionResult make() {
     return make("none", backup -> {});
   }
 
   private ActionResult make(String encryption, Consumer<NewBackup> more) {
+    return make("s3://bucket", encryption, more);
+  }
+
+  private ActionResult make(String destination, String encryption, Consumer<NewBackup> more) {
     return new BackupAction<>(ENGINE, "copy", BackupParameters.class, InstantSource.fixed(NOW)) {
       @Override
       public ActionResult run(BackupParameters wanted, ActionContext context) {
@@ -165,7 +196,7 @@ class BackupFrameTest {
           return backup.result(Map.of("at", "7"));
         }
       }
-    }.run(new BackupParameters("s3://bucket", null, null, null, encryption), bucket);
+    }.run(new BackupParameters(destination, null, null, null, encryption), bucket);
   }
 
   private static void put(NewBackup backup, String name) {

@@ -23,6 +23,8 @@ class PlaceTest {
     "s3://backups, backups, ''",
     "s3://backups/, backups, ''",
     "s3://backups/mysql, backups, mysql/",
+    "s3://backups//, backups, ''",
+    "s3://backups//a///b/, backups, a/b/",
     "s3://acme_backups/mysql, acme_backups, mysql/",
     "s3://my-backups.example/mysql/of/a team/, my-backups.example, mysql/of/a team/"
   })

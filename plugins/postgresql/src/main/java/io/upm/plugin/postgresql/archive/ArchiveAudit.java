@@ -18,12 +18,12 @@ record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
     ReleasedWal released = ReleasedWal.of(ready);
     String life = DatabaseLife.of(ready.data());
     ObjectStore store = settings.store(agent);
-    Optional<BaseBackups.Listed> newest = BaseBackups.of(settings.set(), life, store).findFirst();
+    Place set = settings.set(store);
+    Optional<BaseBackups.Listed> newest = BaseBackups.of(set, life, store).findFirst();
     if (newest.isEmpty()) {
-      return NOT_RESTORABLE.formatted(
-          settings.set() + " has no base backup of these data", BACK_UP);
+      return NOT_RESTORABLE.formatted(set + " has no base backup of these data", BACK_UP);
     }
-    var shelf = new WalShelf(settings.set(), life, store);
+    var shelf = new WalShelf(set, life, store);
     WalRoute route = shelf.route(newest.get().point());
     return route
         .gap()

@@ -64,6 +64,11 @@ public record ArchiveSettings(Instance instance) {
     return Place.of("destination", value(DESTINATION)).of(instance.identity());
   }
 
+  /** The same, or the place with doubled slashes where the set already has backups. */
+  public Place set(ObjectStore store) {
+    return Place.ofSet("destination", value(DESTINATION), instance.identity(), store);
+  }
+
   ObjectStore store(AgentContext agent) {
     try {
       return agent.store(set().location(value(ENDPOINT), value(REGION), new Mounted(this, agent)));

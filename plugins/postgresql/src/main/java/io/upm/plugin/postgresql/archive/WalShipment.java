@@ -44,7 +44,7 @@ final class WalShipment {
     this.life = DatabaseLife.of(ready.data());
     this.store = settings.store(agent);
     this.encoding = settings.encoding(agent);
-    this.shelf = new WalShelf(settings.set(), life, store);
+    this.shelf = new WalShelf(settings.set(store), life, store);
   }
 
   /** Returns false when it is left for later, with all that follow it. */

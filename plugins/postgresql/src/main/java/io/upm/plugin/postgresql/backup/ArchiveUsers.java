@@ -49,7 +49,7 @@ record ArchiveUsers(Place set, ObjectStore store, ActionContext context, Instant
   private boolean isWrittenByOwnSet(String life) {
     Instance instance = context.instance();
     var settings = new ArchiveSettings(instance);
-    if (!settings.isOn() || !settings.set().equals(set)) {
+    if (!settings.isOn() || !settings.set(store).equals(set)) {
       return false;
     }
     PostgresLayout layout = PostgresLayout.of(instance);

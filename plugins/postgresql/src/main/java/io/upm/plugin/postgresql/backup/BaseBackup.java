@@ -245,7 +245,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
     private String archive(String life) {
       var settings = new ArchiveSettings(context.instance());
       Place set = backup.place().parent();
-      if (settings.isOn() && settings.set().equals(set)) {
+      if (settings.isOn() && settings.set(backup.store()).equals(set)) {
         return new WalShelf(set, life, backup.store()).place().toString();
       }
       context.log(

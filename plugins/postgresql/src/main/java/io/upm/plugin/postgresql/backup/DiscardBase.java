@@ -41,8 +41,8 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
 
   @Override
   public ActionResult run(SourceParameters wanted, ActionContext context) {
-    Place place = Place.of("source", wanted.source());
-    ObjectStore store = context.store(place.location(wanted.endpoint(), wanted.region(), context));
+    ObjectStore store = wanted.store(context);
+    Place place = Place.ofBackup("source", wanted.source(), store);
     Optional<BackupManifest> base =
         store.manifest(place.prefix()).filter(one -> one.method().equals(BaseBackups.METHOD));
     ActionResult result = discard.run(wanted, context);

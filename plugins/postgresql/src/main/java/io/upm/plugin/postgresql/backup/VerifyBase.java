@@ -68,7 +68,7 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
     var settings = new ArchiveSettings(instance);
     ReadyWal ready = ReadyWal.of(instance);
     return settings.isOn()
-            && settings.set().equals(files.backup().place().parent())
+            && settings.set(files.backup().store()).equals(files.backup().place().parent())
             && PostgresLayout.of(instance).exchange().hasData()
             && DatabaseLife.of(ready.data()).equals(files.point().life())
         ? Optional.of(ReleasedWal.of(ready))
