@@ -98,6 +98,29 @@ class SlowApiServerTest {
   }
 
   @Test
+  void aStandbyWaitsUntilALeaderWithALongerLeaseHasEnded() throws Exception {
+    var leader = new Replica("a");
+    leader.nextWrite().completeAfter(3000);
+    leader.nextWrite().complete();
+    leader.nextWrite();
+    var unused = leader.term.step();
+    var standby = new Replica("b");
+    standby.awaitReads();
+
+    // The Lease says 12 s. The unanswered renewal asks for 11 s, and the leader goes by that.
+    at(3000 + 8800);
+    assertThat(leader.ends).isEmpty();
+    at(3000 + 11_999);
+    standby.awaitReads();
+    assertThat(leader.ends).hasSize(1);
+    assertThat(standby.writes).isEmpty();
+
+    at(3000 + 12_000);
+    standby.nextWrite().complete();
+    await().atMost(SOON).until(standby.term::leads);
+  }
+
+  @Test
   void theLeaseReturnsToTheConfiguredOneAndNeverExceedsThatOfOlderStandbys() {
     Duration usual = Term.USUAL_LEASE;
     Duration quick = Duration.ofMillis(10);
@@ -205,6 +228,11 @@ class SlowApiServerTest {
           return next;
         }
       }
+    }
+
+    void awaitReads() {
+      int before = reads.get();
+      await().atMost(SOON).until(() -> reads.get() >= before + 2);
     }
   }
 }
