@@ -1,5 +1,10 @@
 package io.upm.plugin.redis.backup;
 
+import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.client.RedisLogin;
+import io.upm.spi.PluginException;
+import java.time.Duration;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -24,6 +29,7 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
   public static final String DATA = "dump.rdb";
 
   private static final String OWN = ".backup.rdb";
+  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   public RedisBackup(InstantSource clock) {
     super(RedisEngine.DESCRIPTOR, "backup", BackupParameters.class, clock);
@@ -36,6 +42,7 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
 
   @Override
   public ActionResult run(BackupParameters wanted, ActionContext context) {
+    refuseBlankReplica(context);
     try (NewBackup backup = begin(wanted, context)) {
       Info info = RedisSnapshot.write(context);
       FileWork.run("the snapshot can't be read", () -> store(backup, context.instance()));
@@ -46,6 +53,21 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
               "offset", info.get("master_repl_offset"),
               "keys", keys));
       return backup.result(Map.of("keys", keys));
+    }
+  }
+
+  /** Its backup would pass verification, be the newest one, and restore an empty database. */
+  private static void refuseBlankReplica(ActionContext context) {
+    RedisLogin login = RedisLogin.administrator(context.instance(), context.accounts());
+    try (RedisSession session = RedisSession.open(login, LIMIT)) {
+      Info info = session.info();
+      if (!info.isPlaced() && info.keys() == 0) {
+        throw PluginException.user(
+            "unit %s has no keys and isn't connected to a source, so its backup would be empty: back up another unit"
+                .formatted(context.instance().identity().unit()));
+      }
+    } catch (RedisFailure e) {
+      throw e.unanswered("server");
     }
   }
 

@@ -41,6 +41,11 @@ public final class LiveSettings implements LiveParameters {
    */
   private static final Set<String> OTHERS = Set.of("maxclients", "cluster-preferred-endpoint-type");
 
+  private static final String MAX_CLIENTS = "maxclients";
+
+  /** Probes, metrics, the runtime and replicas keep theirs open, and a change needs one more. */
+  private static final int MIN_CLIENTS = 10;
+
   private final Accounts accounts;
 
   public LiveSettings(Accounts accounts) {
@@ -87,6 +92,7 @@ public final class LiveSettings implements LiveParameters {
       return;
     }
     try (RedisSession session = open(instance, CHANGE)) {
+      refuseLockout(session, changes);
       seeToFiles(instance, session, command);
       if (command.size() > 2) {
         session.call(command.toArray(String[]::new));
@@ -96,6 +102,20 @@ public final class LiveSettings implements LiveParameters {
           ? PluginException.user(
               "all settings have their former values: " + e.sentence().replaceFirst("^ERR ", ""), e)
           : e.unanswered("server");
+    }
+  }
+
+  /** UPM could not connect to revert such a change. Raising a low limit is always allowed. */
+  private static void refuseLockout(RedisSession session, List<ParameterChange> changes) throws RedisFailure {
+    for (ParameterChange change : changes) {
+      if (change.name().equals(MAX_CLIENTS) && change.after().matches("\\d{1,9}")) {
+        long present = Long.parseLong(session.pairs("CONFIG", "GET", MAX_CLIENTS).getOrDefault(MAX_CLIENTS, "0"));
+        if (Long.parseLong(change.after()) < Math.min(MIN_CLIENTS, present)) {
+          throw PluginException.user(
+              "all settings have their former values: maxclients is %s, but UPM and replication need at least %d connections"
+                  .formatted(change.after(), MIN_CLIENTS));
+        }
+      }
     }
   }
 

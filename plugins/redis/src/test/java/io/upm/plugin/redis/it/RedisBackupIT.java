@@ -86,6 +86,18 @@ final class RedisBackupIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("images")
+  void refusesAReplicaThatHasNothingAndReceivesNothing(String image) {
+    try (RedisUnit unit = RedisUnit.running(image, "replication", 1)) {
+      ActionContext context = new RedisUnitContext(unit).withStore(new FolderStore(unit.box()));
+      var parameters = new BackupParameters("s3://bucket/here", null, null, "none", null);
+
+      assertThatThrownBy(() -> new RedisBackup(Clock.systemUTC()).run(parameters, context))
+          .hasMessageContaining("has no keys and isn't connected to a source");
+    }
+  }
+
   /** The clock is read last before the renames: a cancel from then on is too late. */
   private static Instant cancelled() {
     Thread.currentThread().interrupt();

@@ -170,6 +170,15 @@ final class ServerIT {
   }
 
   @Test
+  void aClientLimitThatCouldNotBeRevertedIsRefused() {
+    var change = new ParameterChange("maxclients", "", "1", Impact.DYNAMIC);
+
+    assertThatThrownBy(() -> unit.lifecycle().live().orElseThrow().apply(unit.instance(), List.of(change)))
+        .hasMessageEndingWith("UPM and replication need at least 10 connections");
+    assertThat(unit.call("PING")).isEqualTo("PONG");
+  }
+
+  @Test
   void usersMayDoWhatTheyAreFor() throws RedisFailure {
     try (RedisSession application = unit.session("default")) {
       application.call("SET", "k", "v");
