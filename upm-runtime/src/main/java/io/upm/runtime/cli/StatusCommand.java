@@ -86,7 +86,8 @@ final class StatusCommand implements Callable<Integer> {
       StatusView view =
           new LastWords(client).in(StatusAssembly.assemble(snapshot), snapshot.units());
       print(view);
-      return view.healthy() ? ExitCodes.OK : ExitCodes.TROUBLE;
+      boolean well = patience == null ? view.healthy() : view.readyDespiteWarnings();
+      return well ? ExitCodes.OK : ExitCodes.TROUBLE;
     }
   }
 

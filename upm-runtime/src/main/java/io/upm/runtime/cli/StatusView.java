@@ -1,6 +1,7 @@
 package io.upm.runtime.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.upm.runtime.unit.EngineAdvice;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -224,5 +225,14 @@ public record StatusView(
   /** Whether all is as it should be. */
   public boolean healthy() {
     return subject.ready() && concerns.isEmpty();
+  }
+
+  /**
+   * Whether it is ready, with nothing but its engine's warnings. Those may be about settings that
+   * the user chose on purpose, so waiting doesn't end them.
+   */
+  boolean readyDespiteWarnings() {
+    return subject.ready()
+        && concerns.stream().allMatch(one -> one.condition().equals(EngineAdvice.TYPE + "=False"));
   }
 }

@@ -49,6 +49,17 @@ class ReadyWaitTest {
   }
 
   @Test
+  void doesNotWaitForAWarningOfTheEngineToEnd() throws InterruptedException {
+    Snapshot warned = Snapshots.withEngineWarning();
+    var looks = looks(warned, Snapshots.healthy());
+
+    Snapshot last = ReadyWait.await(patience, Duration.ofMinutes(1), "orders", looks::removeFirst);
+
+    assertThat(last).isSameAs(warned);
+    assertThat(StatusAssembly.assemble(last).healthy()).as("status still shows it").isFalse();
+  }
+
+  @Test
   void givesWhatItSawLastWhenTheTimeIsOver() throws InterruptedException {
     Snapshot crashed = Snapshots.crashed();
     var looks = looks(crashed);

@@ -26,6 +26,11 @@ final class Snapshots {
     return of("set.yaml", List.of("unit-1.yaml", "unit-0.yaml"), List.of("topology.yaml"));
   }
 
+  /** Ready, while the engine of one unit warns of a setting. */
+  static Snapshot withEngineWarning() {
+    return of("set.yaml", List.of("unit-1.yaml", "unit-0-warns.yaml"), List.of("topology.yaml"));
+  }
+
   static Snapshot crashed() {
     return of(
         "set.yaml",
