@@ -35,6 +35,9 @@ spec:
               type: object
             spec:
               properties:
+                acceptDataLoss:
+                  description: "Name of the recovery from lost volumes that may be carried out, as status.waitingFor proposes it. It gives up what only those volumes had. Yours to set."
+                  type: string
                 aesSecret:
                   description: "Where the AES key lies, when the password is in the old encrypted format."
                   properties:

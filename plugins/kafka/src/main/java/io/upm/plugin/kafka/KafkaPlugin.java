@@ -5,6 +5,7 @@ import io.upm.plugin.kafka.action.ApplyTopic;
 import io.upm.plugin.kafka.action.DropKafkaUser;
 import io.upm.plugin.kafka.action.DropTopic;
 import io.upm.plugin.kafka.action.PlaceNode;
+import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
@@ -57,6 +58,7 @@ public final class KafkaPlugin implements EnginePlugin {
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new PlaceNode(),
+        new RestoreVoter(),
         new ApplyTopic(),
         new DropTopic(),
         new ApplyKafkaUser(),

@@ -19,7 +19,8 @@ import java.util.Optional;
 public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
   public static final String NAME = "place";
 
-  private static final String ID = "[A-Za-z0-9_-]{22}";
+  static final String ID = "[A-Za-z0-9_-]{22}";
+  static final String CHANGED = "the volume has changed since, and is left as it is";
 
   /** Parameters of the action. */
   public record Placing(
@@ -52,16 +53,7 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
   @Override
   public ActionResult run(Placing wanted, ActionContext context) {
     var volumes = new NodeVolumes(context.instance());
-    volumes
-        .misfit()
-        .ifPresent(why -> {
-          throw PluginException.user(why);
-        });
-    Optional<NodeNote> note =
-        volumes
-            .note()
-            .filter(one -> one.token().equals(wanted.token()))
-            .filter(one -> one.cluster().isEmpty() || one.cluster().equals(wanted.cluster()));
+    Optional<NodeNote> note = unchangedNote(volumes, wanted.token(), wanted.cluster());
     note.ifPresent(one ->
         volumes.place(
             one,
@@ -69,9 +61,19 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
             wanted.place(),
             new NodeStart(context.instance(), context.accounts(), context.processes())));
     return new ActionResult(
-        note.isPresent()
-            ? "it is of cluster " + wanted.cluster()
-            : "the volume has changed since, and is left as it is",
-        Map.of());
+        note.isPresent() ? "it is of cluster " + wanted.cluster() : CHANGED, Map.of());
+  }
+
+  /** The note, if the volumes are still as the topology saw them. Fails for foreign volumes. */
+  static Optional<NodeNote> unchangedNote(NodeVolumes volumes, String token, String cluster) {
+    volumes
+        .misfit()
+        .ifPresent(why -> {
+          throw PluginException.user(why);
+        });
+    return volumes
+        .note()
+        .filter(one -> one.token().equals(token))
+        .filter(one -> one.cluster().isEmpty() || one.cluster().equals(cluster));
   }
 }

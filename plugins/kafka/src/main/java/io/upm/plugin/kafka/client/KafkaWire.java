@@ -91,10 +91,15 @@ public final class KafkaWire implements AutoCloseable {
    * @param tolerated errors that are left to the caller
    * @throws PluginException for any other, wherever in the answer it is
    */
-  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+  @SuppressWarnings("TypeParameterUnusedInFormals")
   public <A extends ApiMessage> A ask(ApiMessage request, Errors... tolerated) {
-    ApiKeys key = ApiKeys.forId(request.apiKey());
-    var header = new RequestHeader(key, key.latestVersion(false), "upm", ++asked);
+    return askInVersion(ApiKeys.forId(request.apiKey()).latestVersion(false), request, tolerated);
+  }
+
+  /** The same in an older version of the request. */
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+  <A extends ApiMessage> A askInVersion(short version, ApiMessage request, Errors... tolerated) {
+    var header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "upm", ++asked);
     AbstractResponse answer =
         AbstractResponse.parseResponse(
             exchange(

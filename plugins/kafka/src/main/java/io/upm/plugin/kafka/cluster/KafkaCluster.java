@@ -113,19 +113,23 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
 
   @Override
   public void act(Step step, KafkaClusterSpec spec, Nodes nodes) {
-    nodes.on(
+    var brokers =
+        new LeaderElection.Brokers() {
+          @Override
+          public <T> T on(String unit, Function<KafkaWire, T> work) {
+            return nodes.on(unit, LONG.plus(GRACE), node -> ask(spec, nodes, node, LONG, work));
+          }
+        };
+    if (step.kind().equals(KafkaSteps.ELECT)) {
+      new LeaderElection(step, brokers).run();
+      return;
+    }
+    brokers.on(
         step.node(),
-        LONG.plus(GRACE),
-        node ->
-            ask(
-                spec,
-                nodes,
-                node,
-                LONG,
-                wire -> {
-                  KafkaSteps.perform(step, wire);
-                  return true;
-                }));
+        wire -> {
+          KafkaSteps.perform(step, wire);
+          return true;
+        });
   }
 
   private static <T> T ask(
@@ -185,6 +189,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
             current.map(KafkaClusterSpec::rebalance).orElse(KafkaClusterSpec.Rebalancing.USUAL),
             current.map(KafkaClusterSpec::unguardedTopics).orElse(List.of()),
             current.map(KafkaClusterSpec::upgradeHoldSeconds).orElse(KafkaClusterSpec.HOLD_SECONDS),
+            current.flatMap(KafkaClusterSpec::acceptDataLoss),
             new ClientServices(set.serviceType())));
   }
 }

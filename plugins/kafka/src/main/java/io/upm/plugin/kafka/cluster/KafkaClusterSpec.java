@@ -46,6 +46,9 @@ public record KafkaClusterSpec(
         @JsonProperty(defaultValue = "3600")
         @Min(0)
         int upgradeHoldSeconds,
+    @JsonPropertyDescription(
+            "Name of the recovery from lost volumes that may be carried out, as status.waitingFor proposes it. It gives up what only those volumes had. Yours to set.")
+        Optional<String> acceptDataLoss,
     @JsonPropertyDescription("The Services.") @JsonProperty(defaultValue = "{}") @NotNull
         ClientServices service)
     implements TopologySpec {
@@ -106,8 +109,23 @@ public record KafkaClusterSpec(
   }
 
   int id(KafkaMember member) {
-    return KafkaEngine.id(
-        roles, Integer.parseInt(member.name().substring(member.name().lastIndexOf('-') + 1)));
+    return KafkaEngine.id(roles, ordinal(member.name()));
+  }
+
+  /** A unit's number, which is also the id of its broker. */
+  static int ordinal(String unit) {
+    return Integer.parseInt(unit.substring(unit.lastIndexOf('-') + 1));
+  }
+
+  /** The name of a unit's UnitSet, which its KafkaCluster has too. */
+  static String setOf(String unit) {
+    return unit.replaceFirst("-\\d+$", "");
+  }
+
+  /** The namespace in a unit's DNS name; empty for any other address. */
+  static Optional<String> namespaceOf(String host) {
+    String[] labels = host.split("\\.", -1);
+    return labels.length > 3 && labels[3].equals("svc") ? Optional.of(labels[2]) : Optional.empty();
   }
 
   boolean hasBrokers() {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.engine.NodePlace;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Step;
 import java.time.Instant;
@@ -93,7 +94,22 @@ record KafkaDecisions(KafkaScene scene) {
                     ? "it holds nothing, and stops"
                     : "it has another address or zone")
         : Decision.WaitFor.forUser(
-            "%s can be restarted, for its address or zone".formatted(member.name()), why);
+            "%s can be restarted, for its address or zone%s"
+                .formatted(
+                    member.name(),
+                    announcesOldAddress(member)
+                        ? "; it announces an old address, so clients outside Kubernetes may not reach it"
+                        : ""),
+            why);
+  }
+
+  private boolean announcesOldAddress(KafkaMember member) {
+    return scene
+        .note(member)
+        .filter(note -> !note.place().equals(NodePlace.RETIRED))
+        .map(note -> NodePlace.parse(note.place()))
+        .filter(old -> member.outside().isPresent() && !old.hasAddressOf(member.place()))
+        .isPresent();
   }
 
   /** It has stopped by now, so no new topic can have put its only copy there. */

@@ -13,6 +13,7 @@ import io.upm.spi.topology.Reading;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A spec, a look and the memory together. Pure. */
@@ -31,6 +32,10 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return names.size() > NAMED ? "%s and %s more".formatted(first, names.size() - NAMED) : first;
   }
 
+  static String someOf(List<KafkaMember> members) {
+    return some(members.stream().map(KafkaMember::name).toList());
+  }
+
   String cluster() {
     return memory.fact(CLUSTER).orElse("");
   }
@@ -39,8 +44,22 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return Optional.ofNullable(look.agents().get(member.name()));
   }
 
+  Optional<String> fact(KafkaMember member, String name) {
+    return agent(member).map(health -> health.facts().get(name));
+  }
+
   Optional<NodeNote> note(KafkaMember member) {
-    return agent(member).map(health -> health.facts().get(NodeNote.FACT)).map(NodeNote::parse);
+    return fact(member, NodeNote.FACT).map(NodeNote::parse);
+  }
+
+  /** Whether it is known to have an empty volume. */
+  boolean isBlank(KafkaMember member) {
+    return note(member).filter(NodeNote::blank).isPresent();
+  }
+
+  /** The partitions that a unit with an empty volume has on its other volumes. */
+  Set<String> intactPartitions(KafkaMember member) {
+    return Set.copyOf(NamesFact.split(fact(member, NodeNote.INTACT_PARTITIONS).orElse("")));
   }
 
   Optional<NodeAnswer> answer(KafkaMember member) {

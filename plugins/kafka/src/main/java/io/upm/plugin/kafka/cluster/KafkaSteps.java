@@ -31,6 +31,9 @@ public final class KafkaSteps {
   /** Its arguments are "TOPIC PARTITION", with the brokers; none cancel the move. */
   public static final String REASSIGN = "reassign";
 
+  /** Its arguments are "TOPIC PARTITION", with the units whose replicas are compared. */
+  public static final String ELECT = "elect-leaders";
+
   private KafkaSteps() {}
 
   static void perform(Step step, KafkaWire wire) {
@@ -64,8 +67,9 @@ public final class KafkaSteps {
               Errors.BROKER_ID_NOT_REGISTERED);
       case UPGRADE -> wire.ask(upgrade(Integer.parseInt(step.argument("level"))));
       case CONFIGURE ->
-          byTopic(step).forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
-      case REASSIGN -> reassign(step, wire);
+          byTopic(step.arguments())
+              .forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
+      case REASSIGN -> reassign(step.arguments(), wire);
       default -> throw new IllegalArgumentException("step " + step.kind());
     }
   }
@@ -81,9 +85,9 @@ public final class KafkaSteps {
     return request;
   }
 
-  private static void reassign(Step step, KafkaWire wire) {
+  static void reassign(Map<String, String> targets, KafkaWire wire) {
     var request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
-    byTopic(step)
+    byTopic(targets)
         .forEach((name, partitions) -> {
           var topic = new ReassignableTopic().setName(name);
           partitions.forEach((index, to) ->
@@ -101,13 +105,12 @@ public final class KafkaSteps {
     wire.ask(request, Errors.NO_REASSIGNMENT_IN_PROGRESS);
   }
 
-  private static Map<String, Map<String, String>> byTopic(Step step) {
+  private static Map<String, Map<String, String>> byTopic(Map<String, String> arguments) {
     var topics = new TreeMap<String, Map<String, String>>();
-    step.arguments()
-        .forEach((key, value) ->
-            topics
-                .computeIfAbsent(key.split(" ", 2)[0], _ -> new TreeMap<>())
-                .put(key.split(" ", 2)[1], value));
+    arguments.forEach((key, value) ->
+        topics
+            .computeIfAbsent(key.split(" ", 2)[0], _ -> new TreeMap<>())
+            .put(key.split(" ", 2)[1], value));
     return topics;
   }
 

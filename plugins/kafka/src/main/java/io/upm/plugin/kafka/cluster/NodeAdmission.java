@@ -1,10 +1,10 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.action.PlaceNode;
-import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.engine.NodeNote;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 record NodeAdmission(KafkaScene scene) {
   /** Empty when the cluster's id is remembered, and no unit is of another. */
   Optional<Decision> identity() {
-    List<String> strangers = names(scene.spec().all(), scene::isStranger);
+    List<KafkaMember> strangers = scene.spec().all().stream().filter(scene::isStranger).toList();
     if (!strangers.isEmpty()) {
       return awaits(
-          "%s has data of this cluster and this mode".formatted(KafkaScene.some(strangers)),
-          "set spec.topology.mode back if you changed it; else give it its own volumes, or empty ones");
+          "%s has data of this cluster and this mode".formatted(KafkaScene.someOf(strangers)),
+          adviceOnForeignData(strangers));
     }
     if (!scene.cluster().isEmpty()) {
       return Optional.empty();
@@ -56,56 +56,102 @@ record NodeAdmission(KafkaScene scene) {
                 + id));
   }
 
-  Stream<Decision> joins() {
-    return scene.spec().all().stream()
-        .filter(member ->
-            scene.note(member).filter(NodeNote::blank).isPresent()
-                && scene.place(member).isPresent())
-        .filter(member -> !scene.spec().leaving().contains(member) || !scene.holdsNothing(member))
-        .flatMap(member -> join(member).stream());
+  /** Emptying a volume is advised only if another unit has this cluster's data. */
+  private String adviceOnForeignData(List<KafkaMember> strangers) {
+    if (scene.spec().all().stream().anyMatch(one -> hasMetadata(one) && !strangers.contains(one))) {
+      return "set spec.topology.mode or spec.storages back if you changed it; else give it its own volumes, or empty ones";
+    }
+    String keep = "keep these volumes, as they may be the only copy of the data. ";
+    Optional<String> owner =
+        strangers.stream().flatMap(one -> scene.fact(one, NodeNote.OWNER).stream()).findFirst();
+    if (owner.isPresent()) {
+      return keep
+          + ("Kafka's metadata has the addresses of the original units, so each volume starts only"
+                  + " in its own unit of UnitSet %s%s: restore them there")
+              .formatted(
+                  KafkaClusterSpec.setOf(owner.get().split("\\.", 2)[0]),
+                  KafkaClusterSpec.namespaceOf(owner.get())
+                      .map(" in namespace "::concat)
+                      .orElse(""));
+    }
+    boolean onlyClusterDiffers =
+        strangers.stream()
+            .flatMap(one -> scene.note(one).stream())
+            .allMatch(note -> note.roles().equals(scene.spec().roles()));
+    return keep
+        + (onlyClusterDiffers
+            ? "They belong to another Kafka cluster. To go on with that one, delete this KafkaCluster"
+            : "Set spec.topology.mode and spec.storages back to what they were");
   }
 
-  private Optional<Decision> join(KafkaMember member) {
-    if (scene.note(member).orElseThrow().token().equals(scene.cluster())) {
-      return Optional.of(place(member, "it founds the cluster"));
-    }
-    boolean allEmpty =
+  /** What units with empty volumes need: a quorum, leaders for their partitions, and a place. */
+  Stream<Decision> joins() {
+    var lost = new LostReplicas(scene);
+    List<KafkaMember> waiting =
         scene.spec().all().stream()
-            .allMatch(one -> scene.note(one).isPresent() && !hasMetadata(one));
-    if (allEmpty && scene.spec().hasControllers()) {
-      boolean founding =
-          scene.spec().all().stream()
-              .anyMatch(one -> scene.note(one).orElseThrow().token().equals(scene.cluster()));
-      return founding
-          ? Optional.empty()
-          : awaits(
-              "a unit has the cluster's data; all volumes are empty",
-              "give the volumes back, or delete this KafkaCluster to begin without data");
-    }
-    if (allEmpty || scene.spec().all().size() == 1) {
-      return Optional.of(place(member, "no other broker has a copy"));
-    }
-    // Kafka would make the last copy that was in sync the leader, though it is empty now.
-    int id = scene.spec().id(member);
-    List<String> orphans =
-        scene
-            .partitions(member)
-            .filter(one ->
-                one.replicas().size() > 1
-                    && (one.inSync().isEmpty() || one.inSync().equals(List.of(id))))
-            .map(PartitionState::name)
+            .filter(member -> scene.isBlank(member) && scene.place(member).isPresent())
+            .filter(
+                member -> !scene.spec().leaving().contains(member) || !scene.holdsNothing(member))
             .toList();
-    if (!orphans.isEmpty()) {
-      return awaits(
-          "%s has a leader, before the empty %s starts: other copies would be cut to its length"
-              .formatted(KafkaScene.some(orphans), member.name()),
-          "start the other brokers. If there is no leader then, find the largest copy with kafka-log-dirs.sh, put its broker first with"
-              + " kafka-reassign-partitions.sh, and only then run kafka-leader-election.sh --election-type unclean. If no broker has a copy, delete the topic");
+    if (scene.spec().all().stream().allMatch(scene::isBlank)) {
+      return new QuorumRecovery(scene).next().or(() -> startFirst(waiting)).stream();
     }
+    Stream<Decision> joins =
+        waiting.stream()
+            .filter(member ->
+                isFounder(member)
+                    || (scene.isSeen() && !scene.serves(member) && !lost.holdsBack(member)))
+            .map(member ->
+                place(
+                    member,
+                    isFounder(member)
+                        ? "it founds the cluster"
+                        : "its volume is empty, and it joins"));
+    return Stream.concat(new QuorumRecovery(scene).next().or(lost::next).stream(), joins);
+  }
 
-    return Optional.of(member)
-        .filter(_ -> scene.isSeen() && !scene.serves(member))
-        .map(_ -> place(member, "its volume is empty, and it joins"));
+  /** Every unit has an empty volume, so no broker runs that could describe the partitions. */
+  private Optional<Decision> startFirst(List<KafkaMember> waiting) {
+    List<KafkaMember> all = scene.spec().all();
+    if (all.stream().anyMatch(this::isFounder)) {
+      return waiting.stream()
+          .filter(this::isFounder)
+          .findFirst()
+          .map(member -> place(member, "it founds the cluster"));
+    }
+    boolean allEmpty = all.stream().noneMatch(this::hasMetadata);
+    if (allEmpty && scene.spec().hasControllers()) {
+      return awaits(
+          "a unit has the cluster's data; all volumes are empty",
+          "give the volumes back, or delete this KafkaCluster to begin without data");
+    }
+    Optional<KafkaMember> first =
+        waiting.stream()
+            .max(
+                Comparator.comparing(this::hasMetadata)
+                    .thenComparingInt(member -> scene.intactPartitions(member).size()));
+    boolean nothingToLose =
+        allEmpty ? !hadBrokers() : all.size() == 1 || !scene.spec().hasBrokers();
+    return first.map(member ->
+        nothingToLose
+            ? place(member, "no other broker has a copy")
+            : new DataLossConsent(scene, LostReplicas.RECORDS, all)
+                .request(
+                    "a broker has all its volumes: the cluster had data, and each broker has an empty volume",
+                    ("Otherwise %s starts first. Partitions that it has lost may then start empty,"
+                            + " which truncates their other replicas, also on volumes that come back later.")
+                        .formatted(member.name()))
+                .orElseGet(() -> place(member, "it starts without what its empty volumes had")));
+  }
+
+  private boolean isFounder(KafkaMember member) {
+    return scene.note(member).filter(note -> note.token().equals(scene.cluster())).isPresent();
+  }
+
+  private boolean hadBrokers() {
+    return scene.memory().source().isPresent()
+        || scene.spec().all().stream()
+            .anyMatch(member -> scene.fact(member, NodeNote.HAD_BROKERS).isPresent());
   }
 
   Decision place(KafkaMember member, String why) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaWire;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.PluginException;
@@ -8,6 +9,7 @@ import io.upm.spi.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -35,8 +37,15 @@ record ControllersClaim(LocalNode node) {
       new ResourcePattern(ResourceType.TOPIC, "__upm_brokers", PatternType.LITERAL);
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** The id of their cluster; fails with what is awaited until they are this set's. */
-  String cluster() {
+  /**
+   * Controllers that are this set's.
+   *
+   * @param hadBrokers whether a broker of theirs has been ready before, so that there may be data
+   */
+  record Claimed(String cluster, boolean hadBrokers) {}
+
+  /** Fails with what is awaited until they are this set's. */
+  Claimed claim() {
     String set = node.instance().settings().getOrDefault(KafkaEngine.CONTROLLERS_SET, "").strip();
     if (!set.matches("[a-z0-9][a-z0-9-]*")) {
       throw PluginException.user(
@@ -52,17 +61,7 @@ record ControllersClaim(LocalNode node) {
     }
     String own = "UnitSet:" + node.instance().identity().set();
     try (KafkaWire wire = connect(cluster.brokers().find(cluster.controllerId()).host())) {
-      DescribeAclsResponseData found =
-          wire.ask(
-              new DescribeAclsRequest.Builder(
-                      new AclBindingFilter(BROKERS.toFilter(), AccessControlEntryFilter.ANY))
-                  .build()
-                  .data());
-      List<String> owners =
-          DescribeAclsResponse.aclBindings(found.resources()).stream()
-              .map(acl -> acl.entry().principal())
-              .filter(name -> name.startsWith("UnitSet:"))
-              .toList();
+      List<String> owners = owners(wire);
       if (owners.isEmpty()) {
         // It is read again at the next attempt, as another set may claim them now, too.
         var claim =
@@ -80,8 +79,29 @@ record ControllersClaim(LocalNode node) {
             "they serve %s; give this set controllers of its own"
                 .formatted(String.join(" and ", owners)));
       }
-      return cluster.clusterId();
+      return new Claimed(cluster.clusterId(), hadBrokers(wire));
     }
+  }
+
+  private static List<String> owners(KafkaWire wire) {
+    DescribeAclsResponseData found =
+        wire.ask(
+            new DescribeAclsRequest.Builder(
+                    new AclBindingFilter(BROKERS.toFilter(), AccessControlEntryFilter.ANY))
+                .build()
+                .data());
+    return DescribeAclsResponse.aclBindings(found.resources()).stream()
+        .map(acl -> acl.entry().principal())
+        .filter(name -> name.startsWith("UnitSet:"))
+        .toList();
+  }
+
+  /** Controllers list no topics, but each broker sets this default before it is ready. */
+  private static boolean hadBrokers(KafkaWire wire) {
+    String retention = "log.retention.ms";
+    return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), List.of(retention))
+        .getOrDefault(DynamicConfigs.ALL_BROKERS, Map.of())
+        .containsKey(retention);
   }
 
   private DescribeClusterResponseData describe(String set) {

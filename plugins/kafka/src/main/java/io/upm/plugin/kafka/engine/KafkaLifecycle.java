@@ -37,6 +37,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
+  private static final String LOG_END = "kafka.server/raft-metrics//log-end-offset";
   private static final String BEHIND =
       "kafka.server/ReplicaManager/UnderReplicatedPartitions/Value";
   private static final String TIGHT = "kafka.server/ReplicaManager/AtMinIsrPartitionCount/Value";
@@ -45,6 +46,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private static final Duration PROBE = Duration.ofMillis(2500);
 
   private final CatchingUp catchingUp = new CatchingUp();
+  private final StalledMetadata stalled = new StalledMetadata();
   private final AgentContext context;
   private final CertificateRenewal renewal;
 
@@ -65,10 +67,11 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public void initialize(Instance instance) {
     var volumes = new NodeVolumes(instance);
     if (volumes.note().isEmpty()) {
-      volumes.begin(
-          instance.mode().equals(KafkaEngine.BROKERS)
-              ? new ControllersClaim(node(instance)).cluster()
-              : "");
+      if (instance.mode().equals(KafkaEngine.BROKERS)) {
+        volumes.begin(new ControllersClaim(node(instance)).claim());
+      } else {
+        volumes.begin();
+      }
     }
     NodeNote note = volumes.note().orElseThrow();
     if (isAlone(instance) && instance.identity().ordinal() == 0 && note.blank()) {
@@ -97,11 +100,19 @@ public final class KafkaLifecycle implements EngineLifecycle {
         .map("volume %s is read-only"::formatted)
         .or(volumes::misfit)
         .or(() ->
-            note.filter(one -> one.blank() && !isAlone(instance))
-                .map(_ -> "it waits to found the cluster, or to join it"))
+            note.filter(one -> one.blank() && !isAlone(instance) && !volumes.runsOnlyController())
+                .map(_ ->
+                    volumes.lost().isEmpty()
+                        ? "it waits to found the cluster, or to join it"
+                        : lostVolumes(volumes)))
         .or(() ->
             note.filter(one -> one.place().equals(NodePlace.RETIRED))
                 .map(_ -> "it has left the cluster"));
+  }
+
+  private static String lostVolumes(NodeVolumes volumes) {
+    return "volume %s has lost its partitions, so the broker waits until they have other leaders"
+        .formatted(String.join(" and ", volumes.lost()));
   }
 
   @Override
@@ -112,6 +123,9 @@ public final class KafkaLifecycle implements EngineLifecycle {
           throw PluginException.retryable(why, null);
         });
     var volumes = new NodeVolumes(instance);
+    if (volumes.runsOnlyController()) {
+      return starter(instance).controllerOnly();
+    }
     Optional<NodeNote> note = volumes.note();
     note.ifPresent(volumes::addVolumes);
     return starter(instance)
@@ -127,7 +141,8 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     try {
       Map<String, String> beans =
-          node(instance).beans(List.of(LocalNode.STATE, RAFT, LEADER, BEHIND, TIGHT, OFFLINE));
+          node(instance)
+              .beans(List.of(LocalNode.STATE, RAFT, LEADER, LOG_END, BEHIND, TIGHT, OFFLINE));
       // It checks them before its state says so; there is a figure only meanwhile.
       boolean starts = beans.getOrDefault(LocalNode.STATE, "").matches("[12]");
       String unchecked =
@@ -144,6 +159,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
       if (!unchecked.isEmpty()) {
         facts.put(RECOVERS, "true");
       }
+      stalledLog(instance, beans).ifPresent(log -> facts.put(MetadataLog.FACT, log.text()));
       if (why.isEmpty() && KafkaEngine.isBroker(instance)) {
         renewal.refresh(instance).ifPresent(refusal -> facts.put("advice.certificate", refusal));
       }
@@ -155,6 +171,15 @@ public final class KafkaLifecycle implements EngineLifecycle {
     }
   }
 
+  private Optional<MetadataLog> stalledLog(Instance instance, Map<String, String> beans) {
+    return instance.mode().equals(KafkaEngine.BROKERS)
+        ? Optional.empty()
+        : stalled.observe(
+            new NodeVolumes(instance).metadata(),
+            beans.getOrDefault(LOG_END, ""),
+            context.clock().instant());
+  }
+
   /** Drains count on those that are ready, so a broker is only once its copies are in sync. */
   private String whyNotReady(Instance instance, Map<String, String> beans) {
     if (!KafkaEngine.isBroker(instance)) {
@@ -163,8 +188,12 @@ public final class KafkaLifecycle implements EngineLifecycle {
     if (beans.getOrDefault(OFFLINE, "").matches("[1-9]\\d*")) {
       return "Kafka has given up a volume: make it larger if it is full, then delete the Pod";
     }
-    return LocalNode.RUNNING.equals(beans.get(LocalNode.STATE))
-        ? catchingUp.obstacle(node(instance))
+    if (LocalNode.RUNNING.equals(beans.get(LocalNode.STATE))) {
+      return catchingUp.obstacle(node(instance));
+    }
+    var volumes = new NodeVolumes(instance);
+    return volumes.runsOnlyController()
+        ? lostVolumes(volumes) + "; its controller runs"
         : "it starts, stops, or waits for the controller";
   }
 
@@ -196,8 +225,11 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   private static Health withNote(Health health, Instance instance) {
     var volumes = new NodeVolumes(instance);
-    Health noted =
-        volumes.note().map(note -> health.withFact(NodeNote.FACT, note.text())).orElse(health);
+    var facts = new HashMap<>(health.facts());
+    facts.putAll(volumes.facts());
+    var noted =
+        new Health(
+            health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
     return volumes
         .readOnly()
         .map(name -> noted.withFact(Health.READ_ONLY_VOLUME, name))

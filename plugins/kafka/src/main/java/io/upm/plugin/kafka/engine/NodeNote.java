@@ -10,12 +10,21 @@ package io.upm.plugin.kafka.engine;
  *     is
  * @param place see {@link NodePlace}
  * @param directory id of its copy of the metadata; empty when it has none
- * @param blank whether a volume is empty that may have had data: its server isn't started then
+ * @param blank whether a volume is empty that may have had data: its broker isn't started then
  */
 public record NodeNote(
     String token, String cluster, String roles, String place, String directory, boolean blank) {
   /** Name of the fact in a {@link Health}. */
   public static final String FACT = "volume";
+
+  /** Fact of a unit with an empty volume: the partitions on its other ones, with commas between. */
+  public static final String INTACT_PARTITIONS = "intactPartitions";
+
+  /** Fact of an empty broker whose controllers have served brokers before. */
+  public static final String HAD_BROKERS = "hadBrokers";
+
+  /** Fact of a unit with another unit's volume: the DNS name of that unit. */
+  public static final String OWNER = "volumeOwner";
 
   static final String MISFIT = "none";
 

@@ -15,10 +15,15 @@ public record NodePlace(String rack, String outside, int port, int tlsPort) {
   public static final String TEXT =
       RETIRED + "|[A-Za-z0-9._-]*,[A-Za-z0-9._:-]*,[0-9]{1,5},[0-9]{1,5}";
 
-  static NodePlace parse(String text) {
+  public static NodePlace parse(String text) {
     String[] parts = text.split(",", -1);
     return new NodePlace(
         parts[0], parts[1], Integer.parseInt(parts[2]), Integer.parseInt(parts[3]));
+  }
+
+  /** Whether both announce the same to clients outside of Kubernetes. */
+  public boolean hasAddressOf(NodePlace other) {
+    return outside.equals(other.outside) && port == other.port && tlsPort == other.tlsPort;
   }
 
   public String text() {

@@ -28,24 +28,60 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 
 /** Writes what a server is started with into the run directory. */
 public record NodeStart(Instance instance, Accounts accounts, ProcessRunner processes) {
   private static final String EMBEDDED = "io/upm/plugin/kafka/embedded/";
   private static final List<String> CLASSES =
       List.of("KafkaLauncher", "KafkaLauncher$Work", "NodeLoginHandler", "NodePrincipals");
+  private static final Pattern COLLECTOR =
+      Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
   private static final long STAGGER_MS = 150;
   private static final String UNWRITABLE = "the run directory can't be written to";
 
   ProcessSpec server(NodePlace place) {
-    Path properties = prepare(place, new NodeVolumes(instance).logs().values());
-    return java("io.upm.plugin.kafka.embedded.KafkaLauncher", properties.toString());
+    return launch(
+        prepare(KafkaEngine.roles(instance), place, new NodeVolumes(instance).logs().values()));
+  }
+
+  /** A combined node without its broker. It opens no directory of partitions. */
+  ProcessSpec controllerOnly() {
+    return launch(prepare(KafkaEngine.CONTROLLERS, NodePlace.NOWHERE, onlyMetadata()));
+  }
+
+  private List<Path> onlyMetadata() {
+    return List.of(new NodeVolumes(instance).metadata());
+  }
+
+  /**
+   * These options are not in {@code jvm.args}, where a change would ask for a restart of every
+   * running server. Java takes the serial collector on one processor or less than 2 GiB, and
+   * refuses to start if two collectors are named.
+   */
+  private ProcessSpec launch(Path properties) {
+    var arguments = new ArrayList<String>();
+    if (Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+        .map(name -> instance.settings().getOrDefault(name, ""))
+        .noneMatch(COLLECTOR.asPredicate())) {
+      arguments.add("-XX:+UseG1GC");
+    }
+    // The image's java.security caches a failed lookup for 10 s, and outweighs the system property.
+    Path security = instance.layout().run().resolve("java.security");
+    FileWork.run(
+        UNWRITABLE, () -> Files.writeString(security, "networkaddress.cache.negative.ttl=1\n"));
+    arguments.add("-Djava.security.properties=" + security);
+    arguments.add("io.upm.plugin.kafka.embedded.KafkaLauncher");
+    arguments.add(properties.toString());
+    return java(arguments.toArray(String[]::new));
   }
 
   /** Writes the metadata of a cluster whose only voter is this node. */
   void found(String cluster) {
-    Path properties = prepare(NodePlace.NOWHERE, List.of(new NodeVolumes(instance).metadata()));
+    Path properties = prepare(KafkaEngine.roles(instance), NodePlace.NOWHERE, onlyMetadata());
     ProcessSpec tool =
         java(
             "-XX:TieredStopAtLevel=1",
@@ -76,7 +112,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     return new ProcessSpec(command, Map.of(), layout.run());
   }
 
-  private Path prepare(NodePlace place, Collection<Path> logs) {
+  private Path prepare(String roles, NodePlace place, Collection<Path> logs) {
     Path run = instance.layout().run();
     Optional<CertificateFiles> certificate = LastGoodCertificate.of(instance);
     certificate
@@ -85,23 +121,17 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
           throw PluginException.retryable(why, null);
         });
     NodeLogins.write(instance, List.of(accounts));
-    Map<String, String> parameters = KafkaSettings.read(instance.layout().config());
+    Map<String, String> parameters = parameters();
     var values = new HashMap<String, Object>();
-    // Voters that miss their leader at the same moment split the vote.
-    parameters.computeIfPresent(
-        "controller_quorum_fetch_timeout_ms",
-        (_, millis) ->
-            String.valueOf(
-                Long.parseLong(millis) + STAGGER_MS * (instance.identity().ordinal() % 5)));
     values.put("settings", KafkaSettings.forServer(parameters));
     values.put("id", String.valueOf(KafkaEngine.id(instance)));
-    values.put("roles", KafkaEngine.roles(instance));
+    values.put("roles", roles);
     values.put("metadata", new NodeVolumes(instance).metadata().toString());
     values.put("logs", logs.stream().map(Path::toString).collect(Collectors.joining(",")));
     values.put(
         "cleaner", String.valueOf(Math.min(128, KafkaSettings.heapMiB(instance) / 16) << 20));
     values.put("rack", place.rack());
-    values.put("listeners", listeners(place, certificate.isPresent()));
+    values.put("listeners", listeners(roles, place, certificate.isPresent()));
     values.put(
         "controllers",
         KafkaEngine.controllers(instance).stream()
@@ -120,16 +150,41 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
         });
   }
 
+  private Map<String, String> parameters() {
+    Path configuration = instance.layout().config();
+    Map<String, String> parameters = KafkaSettings.read(configuration);
+    parameters.putAll(KafkaSettings.replicationFactors(configuration, this::knownVoters));
+    // Voters that miss their leader at the same moment split the vote.
+    parameters.computeIfPresent(
+        "controller_quorum_fetch_timeout_ms",
+        (_, millis) ->
+            String.valueOf(
+                Long.parseLong(millis) + STAGGER_MS * (instance.identity().ordinal() % 5)));
+    return parameters;
+  }
+
+  /** Combined nodes keep their votes while a scale-in waits, so there are that many brokers. */
+  private int knownVoters() {
+    try {
+      return instance.mode().equals(KafkaEngine.COMBINED)
+          ? MetadataLog.read(new NodeVolumes(instance).metadata()).voters().size()
+          : 0;
+    } catch (IOException | KafkaException e) {
+      // Kafka repairs a damaged log when it starts, or says what is wrong with it.
+      return 0;
+    }
+  }
+
   /** A client is told the addresses of the listener that it came by. */
-  private Map<String, Map<String, String>> listeners(NodePlace place, boolean tls) {
+  private Map<String, Map<String, String>> listeners(String roles, NodePlace place, boolean tls) {
     var listeners = new LinkedHashMap<String, Map<String, String>>();
     String host = instance.identity().host();
-    if (!instance.mode().equals(KafkaEngine.BROKERS)) {
+    if (!roles.equals(KafkaEngine.BROKERS)) {
       listeners.put(
           "CONTROLLER",
           listener(KafkaEngine.CONTROLLER.number(), host, KafkaEngine.CONTROLLER.number()));
     }
-    if (KafkaEngine.isBroker(instance)) {
+    if (!roles.equals(KafkaEngine.CONTROLLERS)) {
       listeners.put(
           "REPLICATION",
           listener(KafkaEngine.REPLICATION.number(), host, KafkaEngine.REPLICATION.number()));

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /** A unit's directories for metadata and partitions, and UPM's note beside them. */
@@ -48,11 +50,7 @@ public record NodeVolumes(Instance instance) {
     Map<String, String> stored = stored();
     String directory =
         PropertiesFile.read(metadata().resolve(META)).getOrDefault("directory.id", "");
-    boolean lost =
-        logs().entrySet().stream()
-            .anyMatch(log ->
-                used(stored).contains(log.getKey())
-                    && Files.notExists(log.getValue().resolve(META)));
+    boolean lost = !lost().isEmpty();
     return Optional.ofNullable(stored.get("token"))
         .map(token ->
             new NodeNote(
@@ -64,6 +62,55 @@ public record NodeVolumes(Instance instance) {
                 lost || directory.isEmpty() || used(stored).isEmpty()));
   }
 
+  /** Names of the volumes that had partitions, and are empty now. */
+  List<String> lost() {
+    List<String> used = used(stored());
+    return logs().entrySet().stream()
+        .filter(log -> used.contains(log.getKey()) && Files.notExists(log.getValue().resolve(META)))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /**
+   * Whether it is to run as a controller without its broker: it has its metadata, and has lost
+   * partitions. The quorum may need its vote before anybody can tell whether the broker may start.
+   */
+  boolean runsOnlyController() {
+    return KafkaEngine.roles(instance).equals(KafkaEngine.COMBINED)
+        && !lost().isEmpty()
+        && Files.exists(metadata().resolve(META));
+  }
+
+  /** What the topology is told of the volumes. */
+  Map<String, String> facts() {
+    Map<String, String> stored = stored();
+    var facts = new TreeMap<String, String>();
+    Optional<NodeNote> note = note();
+    note.ifPresent(one -> facts.put(NodeNote.FACT, one.text()));
+    if (note.filter(NodeNote::blank).isPresent()) {
+      facts.put(NodeNote.INTACT_PARTITIONS, String.join(",", intactPartitions()));
+    }
+    foreignOwner(stored).ifPresent(host -> facts.put(NodeNote.OWNER, host));
+    if (stored.containsKey(NodeNote.HAD_BROKERS)) {
+      facts.put(NodeNote.HAD_BROKERS, "true");
+    }
+    return facts;
+  }
+
+  private List<String> intactPartitions() {
+    return logs().values().stream()
+        .filter(log -> Files.exists(log.resolve(META)))
+        .flatMap(log -> Stream.of(Objects.requireNonNullElse(log.toFile().list(), new String[0])))
+        .filter(name -> name.matches("[A-Za-z0-9._-]+-\\d+"))
+        .sorted()
+        .toList();
+  }
+
+  private Optional<String> foreignOwner(Map<String, String> stored) {
+    return Optional.ofNullable(stored.get("host"))
+        .filter(host -> !host.equals(instance.identity().host()));
+  }
+
   /** Why its server must not start with them, whatever the topology says. */
   public Optional<String> misfit() {
     return misfit(stored());
@@ -73,10 +120,12 @@ public record NodeVolumes(Instance instance) {
     if (used(stored).isEmpty()) {
       return Optional.empty();
     }
-    if (!instance.identity().host().equals(stored.get("host"))) {
+    Optional<String> owner = foreignOwner(stored);
+    if (owner.isPresent()) {
       return Optional.of(
-          "its volume is that of %s, in whose name it would act: give it an empty one"
-              .formatted(stored.get("host")));
+          ("its volume is that of %s, and starts only under that name and namespace; keep it if it"
+                  + " is the only copy of the data")
+              .formatted(owner.get()));
     }
     if (!KafkaEngine.roles(instance).equals(stored.get("roles"))) {
       return Optional.of(
@@ -106,9 +155,18 @@ public record NodeVolumes(Instance instance) {
     }
   }
 
-  /** Of a volume that waits for the topology; brokers know by then whose they are. */
-  void begin(String cluster) {
-    store(identity(cluster));
+  /** Of a volume that waits for the topology, which decides its cluster. */
+  void begin() {
+    store(identity(""));
+  }
+
+  /** Of a broker's volume that waits for the topology; it knows its cluster by then. */
+  void begin(ControllersClaim.Claimed controllers) {
+    Map<String, String> values = identity(controllers.cluster());
+    if (controllers.hadBrokers()) {
+      values.put(NodeNote.HAD_BROKERS, "true");
+    }
+    store(values);
   }
 
   private Map<String, String> identity(String cluster) {
@@ -129,6 +187,23 @@ public record NodeVolumes(Instance instance) {
     }
     format(metadata(), cluster);
     logs().values().forEach(log -> format(log, cluster));
+    storePlaced(cluster, place);
+  }
+
+  /**
+   * Gives the empty metadata directory a voter's previous id. A broker's directories stay
+   * unformatted, so it runs only as a controller until it is placed. The id is written last: after
+   * a crash before that, the volume still counts as empty.
+   */
+  public void restoreVoter(String cluster, String directory) {
+    if (!KafkaEngine.isBroker(instance)) {
+      logs().values().forEach(log -> format(log, cluster));
+    }
+    storePlaced(cluster, NodePlace.NOWHERE.text());
+    format(metadata(), cluster, directory);
+  }
+
+  private void storePlaced(String cluster, String place) {
     var disks = new TreeSet<>(used(stored()));
     disks.addAll(logs().keySet());
     Map<String, String> placed = identity(cluster);
@@ -149,6 +224,10 @@ public record NodeVolumes(Instance instance) {
 
   /** All that Kafka needs of one who joins; its tool for that would cost a start of Java. */
   private void format(Path directory, String cluster) {
+    format(directory, cluster, Uuid.randomUuid().toString());
+  }
+
+  private void format(Path directory, String cluster, String id) {
     if (Files.notExists(directory.resolve(META))) {
       PropertiesFile.write(
           directory.resolve(META),
@@ -160,7 +239,7 @@ public record NodeVolumes(Instance instance) {
               "node.id",
               String.valueOf(KafkaEngine.id(instance)),
               "directory.id",
-              Uuid.randomUuid().toString()));
+              id));
     }
   }
 

@@ -10,6 +10,7 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.Outside;
 import io.upm.spi.topology.SetView;
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +58,22 @@ class KafkaGuardTest {
 
     assertThat(manager.decide(one, look(Set.of(), Set.of(0), false), KNOWN))
         .isInstanceOf(Decision.WaitFor.class);
+  }
+
+  @Test
+  void aRestartThatWaitsSaysThatClientsOutsideAreCutOff() {
+    SetView moved =
+        set(3)
+            .withOutside(
+                Map.of("kf-0", new Outside("node", Map.of("outside", 30001), Optional.empty())));
+
+    Decision decision =
+        manager.decide(
+            manager.specFor(moved, Optional.empty()).orElseThrow(),
+            look(Set.of(1), Set.of(0, 1, 2), true),
+            KNOWN);
+
+    assertThat(((Decision.WaitFor) decision).predicate()).contains("kf-0", "clients outside");
   }
 
   private static KafkaLook look(Set<Integer> unready, Set<Integer> voters, boolean seen) {

@@ -11,6 +11,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
 import io.upm.testkit.engine.BenchContext;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,9 @@ class NodeVolumesTest {
     Instance copy = instance("copy", "combined");
     NodeNote before = note(copy);
 
-    assertThatThrownBy(() -> place(copy)).hasMessageContaining("that of original");
+    assertThatThrownBy(() -> place(copy))
+        .hasMessageContaining("that of original")
+        .hasMessageNotContaining("empty");
 
     assertThat(note(copy)).isEqualTo(before).extracting(NodeNote::roles).isEqualTo(NodeNote.MISFIT);
   }
@@ -62,6 +65,38 @@ class NodeVolumesTest {
         .matches(note -> !note.blank() && note.directory().equals(before.directory()));
   }
 
+  @Test
+  void aNodeThatHasLostOnlyPartitionsKeepsVotingAndNamesThoseThatItHas() throws IOException {
+    Instance node = instance("host", "combined", "disk2");
+    place(node);
+    var volumes = new NodeVolumes(node);
+    Files.createDirectory(root.resolve("data/kafka/logs/orders-1"));
+    Files.createDirectory(root.resolve("data/kafka/logs/orders-2.0123abc-delete"));
+    assertThat(volumes.runsOnlyController()).isFalse();
+
+    Directories.deleteAll(root.resolve("disk2"), "");
+
+    assertThat(volumes.runsOnlyController()).isTrue();
+    assertThat(volumes.facts()).containsEntry(NodeNote.INTACT_PARTITIONS, "orders-1");
+  }
+
+  @Test
+  void aRestoredVoterStartsNoBrokerUntilItIsPlaced() {
+    for (String mode : List.of("combined", "controller")) {
+      root = root.resolve(mode);
+      Instance node = instance("host", mode);
+      var volumes = new NodeVolumes(node);
+      volumes.begin();
+
+      volumes.restoreVoter(CLUSTER, "previous");
+
+      assertThat(note(node).blank()).isEqualTo(mode.equals("combined"));
+      assertThat(volumes.runsOnlyController()).isEqualTo(mode.equals("combined"));
+      place(node);
+      assertThat(note(node)).matches(note -> !note.blank() && note.directory().equals("previous"));
+    }
+  }
+
   private static NodeNote note(Instance instance) {
     return new NodeVolumes(instance).note().orElseThrow();
   }
@@ -69,7 +104,7 @@ class NodeVolumesTest {
   private static void place(Instance instance) {
     var volumes = new NodeVolumes(instance);
     if (volumes.note().isEmpty()) {
-      volumes.begin("");
+      volumes.begin();
     }
     new PlaceNode()
         .run(

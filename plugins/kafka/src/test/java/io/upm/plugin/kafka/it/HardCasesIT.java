@@ -4,26 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.LogPosition;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
+import io.upm.spi.Password;
 import io.upm.spi.topology.Decision;
-import io.upm.spi.topology.NodeReport;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -50,28 +48,62 @@ class HardCasesIT {
       brokers.scale(3);
       assertSecondSetWaits(image, quorum);
       create(brokers, new NewTopic("orders", Map.of(0, List.of(0, 1, 2))));
+      write(brokers, 20);
+      // Kafka's own unclean election would choose this stale replica, as it is the first.
       stop(brokers, 0);
       write(brokers, 3);
-      stop(brokers, 1);
-      brokers.unit(2).loseVolume();
-      brokers.away.clear();
+      loseLastInSyncReplica(brokers);
 
-      brokers.until(
-          last -> brokers.lastReport().nodes().stream().filter(NodeReport::ready).count() == 2);
-      // From 4.1 on Kafka itself knows that the second copy has everything.
-      if (brokers.until(last -> last instanceof Decision.Nothing || awaits(last, "would be cut"))
-          instanceof Decision.WaitFor) {
-        assertThat(brokers.unit(2).box.isRunning()).isFalse();
-        try (Admin admin = clients(brokers).admin()) {
-          followAdvice(admin);
-        }
-      }
+      assertThat(brokers.acceptProposedRecovery()).contains("highest leader epoch");
+      assertThat(brokers.unit(2).box.isRunning()).isFalse();
+      assertThat(position(brokers.unit(0))).isEqualTo(new LogPosition(0, 0, 20));
+      assertThat(position(brokers.unit(1)))
+          .matches(good -> good.lastEpoch() > 0 && good.endOffset() == 23);
       brokers.settle();
 
       DataSafety.verify(
           "the topic has every acknowledged record",
-          () -> assertThat(clients(brokers).read("orders")).hasSize(3));
+          () -> assertThat(clients(brokers).read("orders")).hasSize(23));
+      assertEmptiedBrokersWait(brokers);
     }
+  }
+
+  /** After a kill, Kafka 4 doesn't trust broker 1 either, though it has everything. */
+  private static void loseLastInSyncReplica(KafkaBench brokers) throws Exception {
+    brokers.away.add(brokers.unit(1).name());
+    brokers.unit(1).end("KILL");
+    try (Admin admin =
+        new KafkaClients(
+                brokers.unit(2).address(KafkaEngine.CLIENT), "admin", KafkaUnit.ADMIN_PASSWORD)
+            .admin()) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> admin.describeCluster().nodes().get().size() == 1);
+    }
+    brokers.unit(2).loseVolume();
+    brokers.away.clear();
+  }
+
+  private static LogPosition position(KafkaUnit unit) {
+    try (KafkaWire wire =
+        KafkaWire.open(
+            unit.box.address(),
+            KafkaEngine.REPLICATION.number(),
+            Password.of(KafkaUnit.NODE_PASSWORD),
+            Duration.ofSeconds(30))) {
+      return LogPosition.read(wire, ONE.topic(), ONE.partition());
+    }
+  }
+
+  /** Also for a new KafkaCluster, as the controllers know that there were brokers. */
+  private static void assertEmptiedBrokersWait(KafkaBench brokers) {
+    brokers.units.forEach(KafkaUnit::loseVolume);
+    brokers.forget();
+    brokers.journal().clear();
+
+    assertThat(brokers.settleWaiting("each broker has an empty volume").unblock())
+        .startsWith("restore the volumes");
+    assertThat(brokers.journal()).isEmpty();
   }
 
   private static void assertSecondSetWaits(String image, KafkaBench quorum) {
@@ -79,25 +111,6 @@ class HardCasesIT {
       second.useControllers(quorum);
       assertThat(second.unit(0).tend().reason()).contains("they serve UnitSet:kf");
     }
-  }
-
-  private static void followAdvice(Admin admin) throws Exception {
-    int largest =
-        admin.describeLogDirs(List.of(0, 1)).allDescriptions().get().entrySet().stream()
-            .max(
-                Comparator.comparingLong(broker ->
-                    broker.getValue().values().stream()
-                        .mapToLong(dir -> dir.replicaInfos().get(ONE).size())
-                        .sum()))
-            .orElseThrow()
-            .getKey();
-    admin
-        .alterPartitionReassignments(
-            Map.of(
-                ONE, Optional.of(new NewPartitionReassignment(List.of(largest, 1 - largest, 2)))))
-        .all()
-        .get();
-    admin.electLeaders(ElectionType.UNCLEAN, Set.of(ONE)).all().get();
   }
 
   @Test

@@ -2,8 +2,10 @@ package io.upm.plugin.kafka.it;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.action.PlaceNode;
+import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec;
+import io.upm.plugin.kafka.cluster.ProposedRecovery;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.topology.Credential;
@@ -123,7 +125,15 @@ final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoClo
             rebalance,
             unguarded,
             holdSeconds,
+            was.acceptDataLoss(),
             was.service()));
+  }
+
+  /** Waits until status proposes a recovery, accepts it, and returns what status said. */
+  String acceptProposedRecovery() {
+    var wait = (Decision.WaitFor) until(last -> ProposedRecovery.of(last).isPresent());
+    use(ProposedRecovery.of(wait).orElseThrow().acceptIn(spec()));
+    return wait.unblock();
   }
 
   String needed(KafkaUnit unit) {
@@ -176,6 +186,16 @@ final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoClo
   @Override
   protected void call(Decision.Call call) {
     Map<String, String> given = call.parameters();
+    if (call.action().equals(RestoreVoter.NAME)) {
+      unit(call.node())
+          .run(
+              new RestoreVoter(),
+              new RestoreVoter.PreviousVoter(
+                  given.getOrDefault("token", ""),
+                  given.getOrDefault("cluster", ""),
+                  given.getOrDefault("directory", "")));
+      return;
+    }
     unit(call.node())
         .run(
             new PlaceNode(),

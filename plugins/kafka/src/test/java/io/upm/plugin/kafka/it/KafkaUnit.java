@@ -103,6 +103,10 @@ final class KafkaUnit implements AutoCloseable {
   }
 
   Instance instance() {
+    return instance(peers.get());
+  }
+
+  private Instance instance(List<Peer> desired) {
     Path data = box.root().resolve("DATA_MOUNT");
     return new Instance(
         new Instance.Identity("shop", set, name(), ordinal, box.address()),
@@ -112,7 +116,7 @@ final class KafkaUnit implements AutoCloseable {
         new Layout(data, data.resolve("conf"), box.root().resolve("run"), volumes),
         settings,
         Map.of(),
-        peers.get());
+        desired);
   }
 
   String name() {
@@ -165,6 +169,7 @@ final class KafkaUnit implements AutoCloseable {
                 "\nmax.request.partition.size.limit=4\n",
                 StandardOpenOption.APPEND));
     var command = new ArrayList<>(spec.command());
+    command.remove("-XX:+UseG1GC");
     command.addAll(1, CHEAP);
     command.addAll(
         0, List.of("sh", "-c", "\"$@\" >>%s/log 2>&1 &".formatted(spec.directory()), "sh"));
@@ -184,7 +189,16 @@ final class KafkaUnit implements AutoCloseable {
   }
 
   Path configure(Path directory) {
-    var input = new ConfigInput(instance(), parameters);
+    return configure(instance(), directory);
+  }
+
+  /** As when {@code spec.units} is 1 and the other units haven't left yet. */
+  void configureForOneUnit() {
+    configure(instance(List.of(peer())), instance().layout().config());
+  }
+
+  private Path configure(Instance instance, Path directory) {
+    var input = new ConfigInput(instance, parameters);
     assertThat(plugin.config().check(input)).isEmpty();
     FileWork.run(
         "configure",

@@ -8,6 +8,7 @@ import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec;
 import io.upm.plugin.kafka.cluster.KafkaLook;
 import io.upm.plugin.kafka.cluster.KafkaSteps;
+import io.upm.plugin.kafka.cluster.ProposedRecovery;
 import io.upm.plugin.kafka.engine.NodePlace;
 import io.upm.plugin.kafka.simulation.SimulatedKafka.Log;
 import io.upm.plugin.kafka.simulation.SimulatedKafka.Server;
@@ -171,7 +172,8 @@ final class KafkaHistory {
       case Decision.Remember remember -> memory = remember.memory();
       case Decision.Call call -> kafka.place(call);
       case Decision.Perform(Step step) -> perform(step);
-      case Decision.WaitFor wait when wait.predicate().contains("would be cut") -> followAdvice();
+      case Decision.WaitFor wait when wait.predicate().contains("would be truncated") ->
+          followAdvice(wait);
       default -> {}
     }
     return decision;
@@ -193,8 +195,9 @@ final class KafkaHistory {
     }
   }
 
-  /** The user elects the largest copy, once that runs. */
-  private void followAdvice() {
+  /** The user accepts the election that status proposes. */
+  private void followAdvice(Decision.WaitFor wait) {
+    ProposedRecovery.of(wait).ifPresent(recovery -> spec = spec.map(recovery::acceptIn));
     for (Log log : kafka.logs) {
       int last = log.inSync.iterator().next();
       if (log.leader >= 0 || !kafka.servers.get(last).note.blank()) {
@@ -212,14 +215,6 @@ final class KafkaHistory {
                     NodePlace.NOWHERE.text()),
                 "any",
                 ""));
-      } else {
-        log.complete.stream()
-            .filter(kafka.live::contains)
-            .findFirst()
-            .ifPresent(largest -> {
-              log.inSync.clear();
-              log.inSync.add(largest);
-            });
       }
     }
   }

@@ -20,6 +20,7 @@ import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,6 +202,10 @@ final class SimulatedKafka {
       case KafkaSteps.REMOVE_VOTER ->
           voters.remove(Integer.valueOf(step.argument("id")), step.argument("directory"));
       case KafkaSteps.UNREGISTER -> registered.remove(Integer.valueOf(step.argument("id")));
+      case KafkaSteps.ELECT ->
+          logs.forEach(log ->
+              Optional.ofNullable(step.arguments().get(log.topic + " " + log.index))
+                  .ifPresent(units -> elect(log, NamesFact.split(units))));
       case KafkaSteps.CONFIGURE -> {
         settings.putAll(step.arguments());
         settings.values().removeIf(String::isEmpty);
@@ -211,6 +216,17 @@ final class SimulatedKafka {
                   .ifPresent(to -> move(log, NamesFact.split(to))));
     }
     assertThat(hasQuorum()).as("a quorum after %s", step).isTrue();
+  }
+
+  /** A complete replica has the highest epoch and offset; without one, any other is elected. */
+  private static void elect(Log log, List<String> units) {
+    int best =
+        units.stream()
+            .map(unit -> Integer.valueOf(unit.substring(3)))
+            .max(Comparator.comparing(log.complete::contains))
+            .orElseThrow();
+    log.inSync.clear();
+    log.inSync.add(best);
   }
 
   private void move(Log log, List<String> to) {

@@ -1,0 +1,132 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.LogPosition;
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kit.topology.NamesFact;
+import io.upm.spi.topology.Step;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Carries out the step {@link KafkaSteps#ELECT}: makes the most complete of the given replicas the
+ * leader of each partition that still has none.
+ *
+ * <p>Kafka's unclean election takes the first replica that is online. So the chosen one is put
+ * first for the election, and the previous order is restored afterwards. No replica is added or
+ * removed. If a candidate can't be read, nothing is elected.
+ */
+record LeaderElection(Step step, Brokers brokers) {
+  /** Opens a connection to a unit's broker for one piece of work. */
+  interface Brokers {
+    <T> T on(String unit, Function<KafkaWire, T> work);
+  }
+
+  void run() {
+    List<PartitionState> leaderless =
+        brokers.on(
+            step.node(),
+            wire ->
+                PartitionState.read(
+                    wire, one -> one.leader() < 0 && step.arguments().containsKey(key(one))));
+    if (leaderless.isEmpty()) {
+      return;
+    }
+    Map<String, Map<Integer, LogPosition>> positions = readPositions(leaderless);
+    brokers.on(
+        step.node(),
+        wire -> {
+          reorder(wire, leaderless, one -> bestFirst(one, positions));
+          wire.ask(uncleanElection(leaderless), Errors.ELECTION_NOT_NEEDED);
+          reorder(wire, leaderless, PartitionState::replicas);
+          return true;
+        });
+  }
+
+  static String key(PartitionState partition) {
+    return partition.topic() + " " + partition.index();
+  }
+
+  private List<String> candidates(PartitionState partition) {
+    return NamesFact.split(step.argument(key(partition)));
+  }
+
+  private Map<String, Map<Integer, LogPosition>> readPositions(List<PartitionState> partitions) {
+    var units = new TreeSet<String>();
+    partitions.forEach(one -> units.addAll(candidates(one)));
+    var positions = new HashMap<String, Map<Integer, LogPosition>>();
+    for (String unit : units) {
+      brokers
+          .on(unit, wire -> readPositions(wire, unit, partitions))
+          .forEach((key, position) ->
+              positions
+                  .computeIfAbsent(key, _ -> new HashMap<>())
+                  .put(KafkaClusterSpec.ordinal(unit), position));
+    }
+    return positions;
+  }
+
+  private Map<String, LogPosition> readPositions(
+      KafkaWire wire, String unit, List<PartitionState> partitions) {
+    // Until a broker knows that the leader is gone, it may still fetch from it.
+    PartitionState.awaitMetadata(wire);
+    return partitions.stream()
+        .filter(one -> candidates(one).contains(unit))
+        .collect(
+            Collectors.toMap(
+                LeaderElection::key, one -> LogPosition.read(wire, one.topic(), one.index())));
+  }
+
+  private static List<Integer> bestFirst(
+      PartitionState partition, Map<String, Map<Integer, LogPosition>> positions) {
+    Integer best = LogPosition.mostComplete(positions.getOrDefault(key(partition), Map.of()));
+    var replicas = new ArrayList<>(partition.replicas());
+    replicas.remove(best);
+    replicas.addFirst(best);
+    return replicas;
+  }
+
+  private static void reorder(
+      KafkaWire wire,
+      List<PartitionState> partitions,
+      Function<PartitionState, List<Integer>> order) {
+    KafkaSteps.reassign(
+        partitions.stream()
+            .collect(
+                Collectors.toMap(
+                    LeaderElection::key,
+                    one ->
+                        order.apply(one).stream()
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(",")))),
+        wire);
+  }
+
+  private static ElectLeadersRequestData uncleanElection(List<PartitionState> partitions) {
+    var request =
+        new ElectLeadersRequestData()
+            .setElectionType(ElectionType.UNCLEAN.value)
+            .setTimeoutMs(KafkaWire.TIMEOUT_MS);
+    partitions.stream()
+        .collect(
+            Collectors.groupingBy(
+                PartitionState::topic,
+                Collectors.mapping(PartitionState::index, Collectors.toList())))
+        .forEach((topic, indexes) ->
+            request
+                .topicPartitions()
+                .add(
+                    new ElectLeadersRequestData.TopicPartitions()
+                        .setTopic(topic)
+                        .setPartitions(indexes)));
+    return request;
+  }
+}

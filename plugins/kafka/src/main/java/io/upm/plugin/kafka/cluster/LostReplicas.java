@@ -1,0 +1,159 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Step;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Recovers partitions whose last in-sync replica was on a volume that is empty now. Pure.
+ *
+ * <p>Kafka would make that empty replica the leader, and truncate the others to its length. So its
+ * broker is held back until another replica leads. That takes an unclean election, which waits for
+ * every broker that may have a replica, and then for the user's consent.
+ */
+final class LostReplicas {
+  /** The kind of {@link DataLossConsent} to the loss of records. */
+  static final String RECORDS = "records";
+
+  private static final int AT_ONCE = 50;
+
+  private final KafkaScene scene;
+
+  /** For each broker with an empty volume, the partitions on its other volumes. */
+  private final Map<KafkaMember, Set<String>> intact = new HashMap<>();
+
+  /** The brokers that are held back, with the partitions that hold each. */
+  private final Map<KafkaMember, List<PartitionState>> held = new LinkedHashMap<>();
+
+  LostReplicas(KafkaScene scene) {
+    this.scene = scene;
+    for (KafkaMember member : scene.spec().all()) {
+      if (scene.isBlank(member) && !scene.serves(member)) {
+        Set<String> kept = scene.intactPartitions(member);
+        intact.put(member, kept);
+        List<PartitionState> orphans =
+            scene
+                .partitions(member)
+                .filter(one -> !kept.contains(one.name()) && mayBeElected(member, one))
+                .toList();
+        if (!orphans.isEmpty()) {
+          held.put(member, orphans);
+        }
+      }
+    }
+  }
+
+  /** With eligible leader replicas the in-sync set becomes empty; without, its last one stays. */
+  private boolean mayBeElected(KafkaMember member, PartitionState partition) {
+    List<Integer> inSync = partition.inSync();
+    return partition.replicas().size() > 1
+        && (inSync.isEmpty() || inSync.equals(List.of(scene.spec().id(member))));
+  }
+
+  /** Whether this broker must not start yet. */
+  boolean holdsBack(KafkaMember member) {
+    return held.containsKey(member) && next().isPresent();
+  }
+
+  /** Empty when no broker is held back, or only by partitions of which no replica is left. */
+  Optional<Decision> next() {
+    List<PartitionState> orphans = held.values().stream().flatMap(List::stream).distinct().toList();
+    if (orphans.isEmpty()) {
+      return Optional.empty();
+    }
+    List<KafkaMember> emptied = List.copyOf(held.keySet());
+    String awaited =
+        "%s has a leader, before %s starts with an empty volume: other replicas would be truncated"
+            .formatted(names(orphans), KafkaScene.someOf(emptied));
+    List<KafkaMember> missing = orphans.stream().flatMap(this::missing).distinct().toList();
+    if (!missing.isEmpty()) {
+      return Optional.of(
+          Decision.WaitFor.forUser(
+              awaited,
+              ("start %s, which may have the most complete replica. Only if its volumes are lost"
+                      + " too, delete its PVCs and its Pod")
+                  .formatted(KafkaScene.someOf(missing))));
+    }
+    return new DataLossConsent(scene, RECORDS, emptied)
+        .request(awaited, explanation(orphans))
+        .or(() -> election(orphans));
+  }
+
+  private Stream<KafkaMember> replicas(PartitionState partition) {
+    return scene.spec().all().stream()
+        .filter(member -> partition.replicas().contains(scene.spec().id(member)));
+  }
+
+  private List<KafkaMember> candidates(PartitionState partition) {
+    return replicas(partition).filter(this::isRunning).toList();
+  }
+
+  private boolean isRunning(KafkaMember member) {
+    return scene.serves(member) && !scene.isBlank(member);
+  }
+
+  private boolean keeps(KafkaMember member, PartitionState partition) {
+    return intact.getOrDefault(member, Set.of()).contains(partition.name());
+  }
+
+  /** Brokers that may have a replica, don't run, and could be started. */
+  private Stream<KafkaMember> missing(PartitionState partition) {
+    return replicas(partition)
+        .filter(member -> !isRunning(member) && !held.containsKey(member))
+        .filter(member -> !intact.containsKey(member) || keeps(member, partition));
+  }
+
+  private String explanation(List<PartitionState> orphans) {
+    List<PartitionState> gone = orphans.stream().filter(one -> candidates(one).isEmpty()).toList();
+    List<PartitionState> unread =
+        orphans.stream()
+            .filter(one -> held.keySet().stream().anyMatch(member -> keeps(member, one)))
+            .toList();
+    return "Otherwise UPM elects the running replica with the highest leader epoch and end offset,"
+        + " and records that no running replica has are lost."
+        + (gone.isEmpty()
+            ? ""
+            : " %s has no such replica, and starts empty.".formatted(names(gone)))
+        + (unread.isEmpty()
+            ? ""
+            : " %s has a replica on a broker that is held back too, which can't be compared."
+                .formatted(names(unread)));
+  }
+
+  private Optional<Decision> election(List<PartitionState> orphans) {
+    List<PartitionState> batch =
+        orphans.stream().filter(one -> !candidates(one).isEmpty()).limit(AT_ONCE).toList();
+    if (batch.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, String> candidates =
+        batch.stream()
+            .collect(
+                Collectors.toMap(
+                    LeaderElection::key,
+                    one ->
+                        candidates(one).stream()
+                            .map(KafkaMember::name)
+                            .collect(Collectors.joining(","))));
+    return Optional.of(
+        new Decision.Perform(
+            new Step(
+                KafkaSteps.ELECT,
+                scene.brokers().orElseThrow().via(),
+                candidates,
+                "the replica with the highest leader epoch and end offset becomes the leader of "
+                    + names(batch))));
+  }
+
+  private static String names(List<PartitionState> partitions) {
+    return KafkaScene.some(partitions.stream().map(PartitionState::name).toList());
+  }
+}

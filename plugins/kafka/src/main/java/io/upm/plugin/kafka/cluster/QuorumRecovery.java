@@ -1,0 +1,112 @@
+package io.upm.plugin.kafka.cluster;
+
+import io.upm.plugin.kafka.action.RestoreVoter;
+import io.upm.plugin.kafka.engine.MetadataLog;
+import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.spi.topology.Decision;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Rebuilds the controller quorum after a majority of the voters has lost its metadata. Pure.
+ *
+ * <p>Kafka knows a voter by its node id and directory id. An empty controller that gets its
+ * previous directory id votes again, and never stands for election itself. Only as many get it as a
+ * majority lacks. So the leader needs the vote of every survivor, and has the most complete log of
+ * them all. Nothing is deleted.
+ */
+record QuorumRecovery(KafkaScene scene) {
+  private static final String METADATA = "metadata";
+  private static final String AWAITED = "the controllers have a quorum again";
+
+  /** Empty while there is a leader, or while the voters that may have their data are a majority. */
+  Optional<Decision> next() {
+    if (!scene.spec().hasControllers() || scene.quorum().isPresent()) {
+      return Optional.empty();
+    }
+    return scene.spec().all().stream()
+        .flatMap(member -> log(member).stream())
+        .filter(log -> !log.voters().isEmpty())
+        .max(Comparator.comparingInt(MetadataLog::epoch).thenComparingLong(MetadataLog::endOffset))
+        .flatMap(log -> next(log.voters()));
+  }
+
+  private Optional<Decision> next(Map<Integer, String> voters) {
+    List<KafkaMember> seats =
+        scene.spec().all().stream().filter(one -> voters.containsKey(id(one))).toList();
+    List<KafkaMember> survivors =
+        seats.stream()
+            .filter(one -> directory(one).equals(Optional.ofNullable(voters.get(id(one)))))
+            .toList();
+    List<KafkaMember> emptied =
+        seats.stream().filter(one -> directory(one).equals(Optional.of(""))).toList();
+    long silent = seats.stream().filter(one -> directory(one).isEmpty()).count();
+    int majority = voters.size() / 2 + 1;
+    if (emptied.isEmpty() || survivors.size() + silent >= majority) {
+      return Optional.empty();
+    }
+    List<KafkaMember> unread = scene.spec().all().stream().filter(this::mayHaveNewerLog).toList();
+    if (!unread.isEmpty()) {
+      return awaitUser(
+          "start %s, which may have the newest metadata. UPM then offers to rebuild the quorum"
+              .formatted(KafkaScene.someOf(unread)));
+    }
+    if (survivors.isEmpty() || survivors.size() + emptied.size() < majority) {
+      return awaitUser(
+          ("restore the data volume of %s. UPM can rebuild the quorum only if one of the %s voters"
+                  + " has its metadata, and %s of them have a unit")
+              .formatted(KafkaScene.someOf(emptied), voters.size(), majority));
+    }
+    return new DataLossConsent(scene, METADATA, emptied)
+        .request(
+            "%s: %s lost the metadata".formatted(AWAITED, KafkaScene.someOf(emptied)),
+            ("Otherwise UPM rebuilds the quorum from %s. Changes of topics, users and settings that"
+                    + " only the lost controllers had are lost, and so are the records of topics that only they knew.")
+                .formatted(KafkaScene.someOf(survivors)))
+        .or(() -> Optional.of(restore(emptied.getFirst(), voters)));
+  }
+
+  private Decision restore(KafkaMember member, Map<Integer, String> voters) {
+    var parameters =
+        Map.of(
+            "token",
+            scene.note(member).orElseThrow().token(),
+            "cluster",
+            scene.cluster(),
+            "directory",
+            voters.getOrDefault(id(member), ""));
+    return new Decision.Call(
+        member.name(),
+        RestoreVoter.NAME,
+        parameters,
+        "voter-" + Integer.toHexString(parameters.hashCode()),
+        "it gets its previous vote back, so that a surviving controller can be elected");
+  }
+
+  private boolean mayHaveNewerLog(KafkaMember member) {
+    return log(member).isEmpty()
+        && scene
+            .note(member)
+            .filter(note -> note.directory().isEmpty() || note.place().equals(NodePlace.RETIRED))
+            .isEmpty();
+  }
+
+  private Optional<MetadataLog> log(KafkaMember member) {
+    return scene.fact(member, MetadataLog.FACT).map(MetadataLog::parse);
+  }
+
+  private Optional<String> directory(KafkaMember member) {
+    return scene.note(member).map(NodeNote::directory);
+  }
+
+  private int id(KafkaMember member) {
+    return scene.spec().id(member);
+  }
+
+  private static Optional<Decision> awaitUser(String advice) {
+    return Optional.of(Decision.WaitFor.forUser(AWAITED, advice));
+  }
+}

@@ -1,0 +1,131 @@
+package io.upm.plugin.kafka.engine;
+
+import io.upm.plugin.kit.topology.NamesFact;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.VotersRecord;
+import org.apache.kafka.common.record.ControlRecordType;
+import org.apache.kafka.common.record.ControlRecordUtils;
+import org.apache.kafka.common.record.DefaultRecordBatch;
+import org.apache.kafka.common.record.MemoryRecords;
+import org.apache.kafka.common.record.Records;
+
+/**
+ * Where a node's copy of the metadata log ends, and who votes according to it. Kafka tells that
+ * only while it has a leader, so it is read from the files.
+ *
+ * @param voters directory ids by node id; empty for a node that has fetched nothing yet
+ */
+public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters) {
+  /** Name of the fact of a node whose log has stopped growing, as it does without a quorum. */
+  public static final String FACT = "stalledMetadata";
+
+  private static final int LENGTH_AT = 8;
+  private static final int EPOCH_AT = 12;
+  private static final int ATTRIBUTES_AT = 21;
+  private static final int LAST_OFFSET_DELTA_AT = 23;
+  private static final int CONTROL_FLAG = 0x20;
+  private static final int HEADER = DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
+  private static final int LARGEST_CONTROL_BATCH = 1 << 20;
+
+  public static MetadataLog parse(String text) {
+    String[] words = text.split(" ", -1);
+    var voters = new TreeMap<Integer, String>();
+    for (String voter : NamesFact.split(words[2])) {
+      String[] parts = voter.split(":", 2);
+      voters.put(Integer.valueOf(parts[0]), parts[1]);
+    }
+    return new MetadataLog(Integer.parseInt(words[0]), Long.parseLong(words[1]), voters);
+  }
+
+  public String text() {
+    return "%s %s %s"
+        .formatted(
+            epoch,
+            endOffset,
+            new TreeMap<>(voters)
+                .entrySet().stream()
+                    .map(voter -> voter.getKey() + ":" + voter.getValue())
+                    .collect(Collectors.joining(",")));
+  }
+
+  /** Reads the newest snapshot and all segments of a {@code metadata.log.dir}. */
+  static MetadataLog read(Path directory) throws IOException {
+    Path partition = directory.resolve("__cluster_metadata-0");
+    var log = new MetadataLog(0, 0, Map.of());
+    List<Path> snapshots = files(partition, "\\d+-\\d+\\.checkpoint");
+    if (!snapshots.isEmpty()) {
+      String[] name = String.valueOf(snapshots.getLast().getFileName()).split("[-.]", -1);
+      log =
+          new MetadataLog(
+              Integer.parseInt(name[1]),
+              Long.parseLong(name[0]),
+              log.continuedBy(snapshots.getLast()).voters());
+    }
+    for (Path segment : files(partition, "\\d+\\.log")) {
+      log = log.continuedBy(segment);
+    }
+    return log;
+  }
+
+  private static List<Path> files(Path directory, String pattern) throws IOException {
+    if (Files.notExists(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** Only control batches are decoded. A batch that a crash has cut short ends the file. */
+  private MetadataLog continuedBy(Path file) throws IOException {
+    MetadataLog log = this;
+    long left = Files.size(file);
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      var header = ByteBuffer.allocate(HEADER);
+      while (in.readNBytes(header.array(), 0, HEADER) == HEADER) {
+        int size = Records.LOG_OVERHEAD + header.getInt(LENGTH_AT);
+        if (size < HEADER || size > left) {
+          break;
+        }
+        left -= size;
+        Map<Integer, String> latest = log.voters();
+        if ((header.getShort(ATTRIBUTES_AT) & CONTROL_FLAG) != 0 && size < LARGEST_CONTROL_BATCH) {
+          var batch = ByteBuffer.allocate(size);
+          latest = voters(batch.put(header.array()).put(in.readNBytes(size - HEADER)), latest);
+        } else {
+          in.skipNBytes(size - HEADER);
+        }
+        long end = header.getLong(0) + header.getInt(LAST_OFFSET_DELTA_AT) + 1;
+        log = new MetadataLog(header.getInt(EPOCH_AT), end, latest);
+      }
+    }
+    return log;
+  }
+
+  private static Map<Integer, String> voters(ByteBuffer batch, Map<Integer, String> before) {
+    Map<Integer, String> voters = before;
+    for (var control : MemoryRecords.readableRecords(batch.flip()).records()) {
+      if (ControlRecordType.parse(control.key()) == ControlRecordType.KRAFT_VOTERS) {
+        voters =
+            ControlRecordUtils.deserializeVotersRecord(control.value()).voters().stream()
+                .collect(
+                    Collectors.toMap(
+                        VotersRecord.Voter::voterId, one -> one.voterDirectoryId().toString()));
+      }
+    }
+    return voters;
+  }
+}
