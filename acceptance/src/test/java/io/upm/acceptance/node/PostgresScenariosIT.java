@@ -22,7 +22,8 @@ class PostgresScenariosIT extends SqlScenarios {
 
   @Override
   Connection connect(String host, String database) throws SQLException {
-    String url = "jdbc:postgresql://%s/%s?loginTimeout=10&socketTimeout=30".formatted(host, database);
+    String url =
+        "jdbc:postgresql://%s/%s?loginTimeout=10&socketTimeout=30".formatted(host, database);
     return DriverManager.getConnection(url, "postgres", "change-me-1");
   }
 

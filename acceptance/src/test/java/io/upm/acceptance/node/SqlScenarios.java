@@ -100,7 +100,8 @@ abstract class SqlScenarios {
   void renamingADatabaseObjectKeepsItsData() throws SQLException {
     cluster.apply(DATABASE.formatted("shop-old", "shop"));
     awaitDatabaseReady("shop-old");
-    execute("shop", List.of("CREATE TABLE kept (id INT PRIMARY KEY)", "INSERT INTO kept VALUES (7)"));
+    execute(
+        "shop", List.of("CREATE TABLE kept (id INT PRIMARY KEY)", "INSERT INTO kept VALUES (7)"));
 
     cluster.apply(DATABASE.formatted("shop-new", "shop"));
     cluster.delete("Database", "shop-old");
@@ -236,7 +237,8 @@ abstract class SqlScenarios {
   }
 
   private void awaitDatabaseReady(String name) {
-    cluster.await("Database %s is Ready".formatted(name), () -> cluster.is("Database", name, "Ready"));
+    cluster.await(
+        "Database %s is Ready".formatted(name), () -> cluster.is("Database", name, "Ready"));
   }
 
   private void awaitRowsOnAllExcept(String excluded, Set<Long> rows) {
@@ -253,7 +255,9 @@ abstract class SqlScenarios {
     cluster.await(
         "Backup %s ends".formatted(name),
         () -> List.of("Succeeded", "Failed").contains(backupStatus(name, "phase")));
-    assertThat(backupStatus(name, "phase")).as(backupStatus(name, "message")).isEqualTo("Succeeded");
+    assertThat(backupStatus(name, "phase"))
+        .as(backupStatus(name, "message"))
+        .isEqualTo("Succeeded");
     return backupStatus(name, "unit");
   }
 
@@ -273,6 +277,7 @@ abstract class SqlScenarios {
     claim.delete();
     cluster.client.resource(cluster.pod(unit).orElseThrow()).withGracePeriod(0).delete();
     cluster.await(
-        "%s has a new PVC".formatted(unit), () -> !uid.equals(claim.require().getMetadata().getUid()));
+        "%s has a new PVC".formatted(unit),
+        () -> !uid.equals(claim.require().getMetadata().getUid()));
   }
 }

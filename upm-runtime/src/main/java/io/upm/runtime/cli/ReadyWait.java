@@ -41,7 +41,8 @@ final class ReadyWait {
             limit,
             () -> {
               Snapshot snapshot = snapshots.get();
-              boolean well = snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
+              boolean well =
+                  snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
               return new Patience.Look<>(snapshot, well, well ? "" : tell(snapshot, name));
             })
         .found();

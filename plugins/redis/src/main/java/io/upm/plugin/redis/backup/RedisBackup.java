@@ -1,10 +1,5 @@
 package io.upm.plugin.redis.backup;
 
-import io.upm.plugin.redis.client.RedisFailure;
-import io.upm.plugin.redis.client.RedisSession;
-import io.upm.plugin.redis.client.RedisLogin;
-import io.upm.spi.PluginException;
-import java.time.Duration;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -13,13 +8,18 @@ import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.action.RedisSnapshot;
 import io.upm.plugin.redis.client.Info;
+import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisLogin;
+import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.config.ConfFile;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 

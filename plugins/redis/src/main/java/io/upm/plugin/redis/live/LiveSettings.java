@@ -106,10 +106,13 @@ public final class LiveSettings implements LiveParameters {
   }
 
   /** UPM could not connect to revert such a change. Raising a low limit is always allowed. */
-  private static void refuseLockout(RedisSession session, List<ParameterChange> changes) throws RedisFailure {
+  private static void refuseLockout(RedisSession session, List<ParameterChange> changes)
+      throws RedisFailure {
     for (ParameterChange change : changes) {
       if (change.name().equals(MAX_CLIENTS) && change.after().matches("\\d{1,9}")) {
-        long present = Long.parseLong(session.pairs("CONFIG", "GET", MAX_CLIENTS).getOrDefault(MAX_CLIENTS, "0"));
+        long present =
+            Long.parseLong(
+                session.pairs("CONFIG", "GET", MAX_CLIENTS).getOrDefault(MAX_CLIENTS, "0"));
         if (Long.parseLong(change.after()) < Math.min(MIN_CLIENTS, present)) {
           throw PluginException.user(
               "all settings have their former values: maxclients is %s, but UPM and replication need at least %d connections"

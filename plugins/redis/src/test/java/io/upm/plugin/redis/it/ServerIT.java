@@ -173,7 +173,8 @@ final class ServerIT {
   void aClientLimitThatCouldNotBeRevertedIsRefused() {
     var change = new ParameterChange("maxclients", "", "1", Impact.DYNAMIC);
 
-    assertThatThrownBy(() -> unit.lifecycle().live().orElseThrow().apply(unit.instance(), List.of(change)))
+    assertThatThrownBy(
+            () -> unit.lifecycle().live().orElseThrow().apply(unit.instance(), List.of(change)))
         .hasMessageEndingWith("UPM and replication need at least 10 connections");
     assertThat(unit.call("PING")).isEqualTo("PONG");
   }
