@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -157,8 +158,9 @@ abstract class SqlScenarios {
       loseVolume(restored.unitName(0));
       awaitHealthy(restored, 2);
       restored.awaitRowsOnAll(2, rows);
+    } finally {
+      cluster.delete("UnitSet", RESTORED_SET);
     }
-    cluster.delete("UnitSet", RESTORED_SET);
     awaitHealthy(set, 3);
   }
 
@@ -278,6 +280,9 @@ abstract class SqlScenarios {
     cluster.client.resource(cluster.pod(unit).orElseThrow()).withGracePeriod(0).delete();
     cluster.await(
         "%s has a new PVC".formatted(unit),
-        () -> !uid.equals(claim.require().getMetadata().getUid()));
+        () ->
+            Optional.ofNullable(claim.get())
+                .filter(now -> !uid.equals(now.getMetadata().getUid()))
+                .isPresent());
   }
 }
