@@ -12,6 +12,7 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -232,5 +233,10 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
 
     return Optional.of("without it the controllers would have no majority")
         .filter(_ -> votesInStep(member) && voters.size() > 1 && others <= voters.size() / 2);
+  }
+
+  /** Parameters of a call to a node: its token, the cluster's id, and one of the action's own. */
+  Map<String, String> callParameters(KafkaMember member, String name, String value) {
+    return Map.of("token", note(member).orElseThrow().token(), "cluster", cluster(), name, value);
   }
 }

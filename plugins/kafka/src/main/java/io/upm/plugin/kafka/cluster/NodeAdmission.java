@@ -6,7 +6,6 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -155,14 +154,7 @@ record NodeAdmission(KafkaScene scene) {
   }
 
   Decision place(KafkaMember member, String why) {
-    var parameters =
-        Map.of(
-            "token",
-            scene.note(member).orElseThrow().token(),
-            "cluster",
-            scene.cluster(),
-            "place",
-            scene.place(member).orElseThrow());
+    var parameters = scene.callParameters(member, "place", scene.place(member).orElseThrow());
     return new Decision.Call(
         member.name(),
         PlaceNode.NAME,

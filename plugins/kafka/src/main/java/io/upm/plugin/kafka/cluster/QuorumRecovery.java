@@ -70,14 +70,7 @@ record QuorumRecovery(KafkaScene scene) {
   }
 
   private Decision restore(KafkaMember member, Map<Integer, String> voters) {
-    var parameters =
-        Map.of(
-            "token",
-            scene.note(member).orElseThrow().token(),
-            "cluster",
-            scene.cluster(),
-            "directory",
-            voters.getOrDefault(id(member), ""));
+    var parameters = scene.callParameters(member, "directory", voters.getOrDefault(id(member), ""));
     return new Decision.Call(
         member.name(),
         RestoreVoter.NAME,
