@@ -20,6 +20,7 @@
     <module>upm-spi</module>
     <module>upm-host</module>
     <module>upm-testkit</module>
+    <module>upm-scenarios</module>
     <module>upm-archetype</module>
     <module>agent/protocol</module>
     <!-- Takes longest: Maven begins with it while others are built beside it. -->
@@ -94,6 +95,7 @@
       <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-scenarios</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-archetype</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-agent-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-agent</artifactId><version>${project.version}</version></dependency>
