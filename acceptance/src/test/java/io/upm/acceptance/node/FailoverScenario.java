@@ -28,7 +28,7 @@ abstract class FailoverScenario {
   private final Set<StagedFault> defaultFaults;
   private final FaultFigures figures = new FaultFigures();
   private FaultStage stage;
-  private boolean small;
+  private FaultStage.Setup setup;
 
   /** The arguments apply unless the benchmark chooses another mode or other faults. */
   FailoverScenario(Replicated defaultMode, Set<StagedFault> defaultFaults) {
@@ -43,15 +43,17 @@ abstract class FailoverScenario {
     assertThat(mode.container())
         .as("the engine of upm.failover.engine=%s in %s", mode, getClass().getSimpleName())
         .isEqualTo(defaultMode.container());
-    return roundsOf(mode, chosen(System.getProperty("upm.failover.faults", "")));
+    Set<StagedFault> faults = chosen(mode, System.getProperty("upm.failover.faults", ""));
+    assertThat(faults).as("the faults for %s", mode).isSubsetOf(StagedFault.allFor(mode));
+    return roundsOf(mode, faults);
   }
 
   private static Stream<Arguments> roundsOf(Replicated engine, Set<StagedFault> chosen) {
     return IntStream.rangeClosed(1, Integer.getInteger("upm.failover.rounds", 1))
         .boxed()
         .flatMap(round -> chosen.stream().map(fault -> Arguments.of(engine, fault, round)))
-        // A set with other volumes is made only once.
-        .sorted(Comparator.comparing(round -> fillsVolumes((StagedFault) round.get()[1])));
+        // The set of each setup is created only once.
+        .sorted(Comparator.comparing(round -> ((StagedFault) round.get()[1]).setup()));
   }
 
   @AfterAll
@@ -69,7 +71,7 @@ abstract class FailoverScenario {
       throws Exception {
     FaultOutcome outcome;
     try {
-      prepare(engine, fillsVolumes(fault));
+      prepare(engine, fault.setup());
       outcome = stage.play(fault, round);
       figures.add(outcome);
     } catch (Exception | AssertionError e) {
@@ -84,14 +86,14 @@ abstract class FailoverScenario {
   }
 
   /** A set that hasn't recovered from the last fault is given up for another one. */
-  private void prepare(Replicated engine, boolean withSmallVolumes) throws Exception {
-    if (stage != null && stage.engine() == engine && small == withSmallVolumes && stage.isSound()) {
+  private void prepare(Replicated engine, FaultStage.Setup needed) throws Exception {
+    if (stage != null && stage.engine() == engine && setup == needed && stage.isSound()) {
       return;
     }
     removeSet();
     stage = new FaultStage(engine);
-    small = withSmallVolumes;
-    stage.start(small);
+    setup = needed;
+    stage.start(setup);
   }
 
   private void write() throws IOException {
@@ -101,14 +103,10 @@ abstract class FailoverScenario {
     }
   }
 
-  private static boolean fillsVolumes(StagedFault fault) {
-    return fault == StagedFault.DISK_FULL;
-  }
-
-  private Set<StagedFault> chosen(String names) {
+  private Set<StagedFault> chosen(Replicated mode, String names) {
     return switch (names) {
       case "" -> defaultFaults;
-      case "all" -> EnumSet.allOf(StagedFault.class);
+      case "all" -> StagedFault.allFor(mode);
       default -> {
         var chosen = EnumSet.noneOf(StagedFault.class);
         Arrays.stream(names.split(",", -1)).map(StagedFault::valueOf).forEach(chosen::add);

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class FaultStage implements AutoCloseable {
   private final NodeFaults nodes = NodeFaults.ofClusterUnderTest();
   private final RuntimePods runtimes;
   private final List<AutoCloseable> open = new ArrayList<>();
+  private final List<AutoCloseable> load = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
   private final List<String> complaints = new ArrayList<>();
   private SmallVolumes volumes;
@@ -56,17 +58,26 @@ final class FaultStage implements AutoCloseable {
     }
   }
 
-  /**
-   * Makes the set, and has clients write to it.
-   *
-   * @param small whether its volumes are to be ones that can be filled
-   */
-  void start(boolean small) {
+  /** What a fault needs of the set. */
+  enum Setup {
+    DEFAULT,
+    /** The parameters of {@link PostgresLoad}. */
+    POSTGRES_LOAD,
+    /** Volumes that can be filled. */
+    SMALL_VOLUMES
+  }
+
+  /** Creates the set, and starts the clients that write to it. */
+  void start(Setup setup) {
     String manifest =
         engine
             .manifest(SET, engine.units())
             .replace("\nspec:\n", "\nspec:\n  podAntiAffinityPreset: soft\n");
-    if (small) {
+    if (setup == Setup.POSTGRES_LOAD) {
+      manifest =
+          manifest.replace("\nspec:\n", "\nspec:\n  parameters: " + PostgresLoad.PARAMETERS + "\n");
+    }
+    if (setup == Setup.SMALL_VOLUMES) {
       volumes = new SmallVolumes(cluster, nodes, engine.units());
       open.add(volumes);
       manifest =
@@ -116,7 +127,7 @@ final class FaultStage implements AutoCloseable {
    * this method returns an outcome even when a wait times out, so that the benchmark counts both.
    * The caller records the outcome and then calls {@link FaultOutcome#assertDataSafe}.
    */
-  FaultOutcome play(StagedFault fault, int round) throws IOException {
+  FaultOutcome play(StagedFault fault, int round) throws IOException, SQLException {
     remarks.clear();
     complaints.clear();
     fault.prepare(this);
@@ -128,6 +139,7 @@ final class FaultStage implements AutoCloseable {
     try {
       awaitRows(20);
       long epoch = epoch();
+      String previous = set.source();
       countFromNow();
       try {
         fault.happen(this, round);
@@ -136,6 +148,7 @@ final class FaultStage implements AutoCloseable {
         heal();
       }
       awaitRecovery();
+      remark("source %s, then %s".formatted(previous, set.source()));
 
       Set<Long> acknowledged = acknowledgedAfter(first);
       Ledger source = set.ledger(set.source());
@@ -146,7 +159,7 @@ final class FaultStage implements AutoCloseable {
       }
       phases = phases(epoch);
       contradictions.addAll(direct.contradictions());
-    } catch (IOException | RuntimeException | AssertionError failure) {
+    } catch (IOException | SQLException | RuntimeException | AssertionError failure) {
       if (lost.isEmpty()) {
         lost = findLostRowsAfterFailure(first, failure);
       }
@@ -230,13 +243,15 @@ final class FaultStage implements AutoCloseable {
 
   /** One of those that are not the source. */
   Pod replica() {
+    return cluster.pod(replicaNames().getFirst()).orElseThrow();
+  }
+
+  List<String> replicaNames() {
     String source = set.source();
     return IntStream.range(0, engine.units())
         .mapToObj(set::unitName)
         .filter(unit -> !unit.equals(source))
-        .findFirst()
-        .flatMap(cluster::pod)
-        .orElseThrow();
+        .toList();
   }
 
   long epoch() {
@@ -316,6 +331,11 @@ final class FaultStage implements AutoCloseable {
     since = Instant.now();
   }
 
+  /** Disconnects a client of the round's load once the pause has been measured. */
+  void afterFault(AutoCloseable disconnect) {
+    load.add(disconnect);
+  }
+
   /** Something that is worth knowing of the round. */
   void remark(String text) {
     remarks.add(text);
@@ -342,6 +362,13 @@ final class FaultStage implements AutoCloseable {
     nodes.heal();
     if (volumes != null) {
       volumes.free();
+    }
+    while (!load.isEmpty()) {
+      try {
+        load.removeLast().close();
+      } catch (Exception e) {
+        remark("a client of the load did not disconnect: " + e);
+      }
     }
   }
 

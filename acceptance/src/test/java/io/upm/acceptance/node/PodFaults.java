@@ -33,12 +33,20 @@ final class PodFaults implements AutoCloseable {
 
   /** Ends the server; its agent starts it again. */
   void kill(Pod pod) {
-    run(List.of("kill", "-KILL", String.valueOf(PodProcesses.get(pod, server))));
+    kill(PodProcesses.get(pod, server));
+  }
+
+  /** For a fault that has no time to look up the process. */
+  void kill(long process) {
+    run(List.of("kill", "-KILL", String.valueOf(process)));
   }
 
   /** The server stands still, and the kernel goes on taking connections for it. */
   void freeze(Pod pod) {
-    long process = PodProcesses.get(pod, server);
+    freeze(PodProcesses.get(pod, server));
+  }
+
+  void freeze(long process) {
     run(List.of("kill", "-STOP", String.valueOf(process)));
     frozen.add(process);
     // PostgreSQL has a process for each connection.

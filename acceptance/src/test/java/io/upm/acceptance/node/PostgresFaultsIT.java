@@ -1,6 +1,5 @@
 package io.upm.acceptance.node;
 
-import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -12,6 +11,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     disabledReason = "a benchmark: bench/failover/run starts it")
 class PostgresFaultsIT extends FailoverScenario {
   PostgresFaultsIT() {
-    super(Replicated.POSTGRESQL, EnumSet.allOf(StagedFault.class));
+    super(Replicated.POSTGRESQL, StagedFault.allFor(Replicated.POSTGRESQL));
   }
 }

@@ -45,7 +45,7 @@ enum Replicated {
 
     @Override
     Ledger ledger(String host) {
-      return new PostgresLedger(host, "change-me-1");
+      return new PostgresLedger(host, ADMIN_PASSWORD);
     }
 
     @Override
@@ -104,7 +104,28 @@ enum Replicated {
     List<String> copies(GenericKubernetesResource topology) {
       return ShardLedger.copies(topology);
     }
+  },
+
+  /** The source is the leader. All members accept writes, and forward them to it. */
+  ZOOKEEPER("ZookeeperEnsemble", "zookeeper", "java", "", "") {
+    @Override
+    String manifest(String name, int units) {
+      return example("zookeeper", "locks", name, units);
+    }
+
+    @Override
+    Ledger ledger(String host) {
+      return new ZookeeperLedger(host);
+    }
+
+    @Override
+    int port() {
+      return 2181;
+    }
   };
+
+  /** The administrator's password in the examples. */
+  static final String ADMIN_PASSWORD = "change-me-1";
 
   /** That of applications in the examples. */
   private static final String PASSWORD = "change-me-2";

@@ -1,7 +1,11 @@
 package io.upm.acceptance.node;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -164,7 +168,7 @@ enum StagedFault {
     }
 
     @Override
-    void happen(FaultStage stage, int round) {
+    void happen(FaultStage stage, int round) throws IOException, SQLException {
       String node = stage.source().getSpec().getNodeName();
       stage.expect(node.equals(stage.cluster().nodeOfTheLeader()), "the runtime leads on " + node);
       NODE_LOST.happen(stage, round);
@@ -186,6 +190,50 @@ enum StagedFault {
       stage.countFromNow();
       stage.awaitRows(20);
       stage.expect(told, "status of the source says that its volume is full");
+    }
+  },
+
+  KILLED_IN_LARGE_TRANSACTION {
+    @Override
+    void happen(FaultStage stage, int round) throws SQLException {
+      new LargeTransaction(stage).interruptWith(stage.pods()::kill);
+    }
+  },
+
+  FROZEN_IN_LARGE_TRANSACTION {
+    @Override
+    void happen(FaultStage stage, int round) throws SQLException {
+      new LargeTransaction(stage).interruptWith(stage.pods()::freeze);
+    }
+  },
+
+  /** Odd rounds kill the server, which is back soon. Even rounds kill its Pod. */
+  KILLED_WITH_BLOCKED_REPLAY {
+    @Override
+    void happen(FaultStage stage, int round) throws IOException, SQLException {
+      new PostgresLoad(stage).blockReplayOnStandbys();
+      stage.countFromNow();
+      long epoch = stage.epoch();
+      (round % 2 == 1 ? SERVER_KILLED : POD_KILLED).happen(stage, round);
+      // On a busy machine, a short pause doesn't prove that the fault has taken effect.
+      stage.cluster().await("a new epoch", () -> stage.epoch() > epoch);
+      stage.awaitRows(20);
+    }
+  },
+
+  SWITCHED_OVER_WITH_STALLED_READER {
+    @Override
+    void happen(FaultStage stage, int round) throws IOException, SQLException {
+      new PostgresLoad(stage).stallLogicalReader();
+      stage.countFromNow();
+      SWITCHED_OVER.happen(stage, round);
+    }
+  },
+
+  LEADER_RESTARTED {
+    @Override
+    void happen(FaultStage stage, int round) throws IOException {
+      new LeaderRestart(stage).run();
     }
   };
 
@@ -210,11 +258,37 @@ enum StagedFault {
     return most;
   }
 
+  /** Returns the faults that can be injected into an engine. */
+  static Set<StagedFault> allFor(Replicated engine) {
+    Set<StagedFault> faults = EnumSet.allOf(StagedFault.class);
+    faults.removeIf(fault -> !fault.appliesTo(engine));
+    return faults;
+  }
+
+  private boolean appliesTo(Replicated engine) {
+    return switch (this) {
+      case KILLED_IN_LARGE_TRANSACTION, FROZEN_IN_LARGE_TRANSACTION -> engine == Replicated.MYSQL;
+      case KILLED_WITH_BLOCKED_REPLAY, SWITCHED_OVER_WITH_STALLED_READER ->
+          engine == Replicated.POSTGRESQL;
+      case LEADER_RESTARTED -> engine == Replicated.ZOOKEEPER;
+      default -> engine != Replicated.ZOOKEEPER;
+    };
+  }
+
+  FaultStage.Setup setup() {
+    return switch (this) {
+      case DISK_FULL -> FaultStage.Setup.SMALL_VOLUMES;
+      case KILLED_WITH_BLOCKED_REPLAY, SWITCHED_OVER_WITH_STALLED_READER ->
+          FaultStage.Setup.POSTGRES_LOAD;
+      default -> FaultStage.Setup.DEFAULT;
+    };
+  }
+
   /** Before time counts. */
   void prepare(FaultStage stage) {}
 
   /** Until clients write again, by themselves or as what was done is undone. */
-  abstract void happen(FaultStage stage, int round);
+  abstract void happen(FaultStage stage, int round) throws IOException, SQLException;
 
   /** Part of the fault, not a wait for a condition. */
   private static void last(Duration time) {
