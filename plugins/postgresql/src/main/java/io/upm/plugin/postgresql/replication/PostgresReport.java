@@ -5,6 +5,7 @@ import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
@@ -68,10 +69,12 @@ record PostgresReport(PostgresSight sight) {
   }
 
   private String withoutPrimary(Seen server) {
-    boolean promoting =
-        sight.memory().intent().filter(one -> one.notes().containsKey(Takeover.CHOSEN)).isPresent();
-    if (promoting && server.name().equals(sight.source()) && !server.isPrimary()) {
-      return "it is being promoted, and replays its remaining WAL first";
+    Optional<Intent> promotion =
+        sight.memory().intent().filter(one -> one.notes().containsKey(Takeover.CHOSEN));
+    if (promotion.isPresent() && server.name().equals(sight.source()) && !server.isPrimary()) {
+      return sight.at().isBefore(promotion.get().deadline())
+          ? "it is being promoted, and replays its remaining WAL first"
+          : "its promotion is overdue. " + new PostgresWaits(sight).overduePromotion().unblock();
     }
     return sight
         .refusal(sight.source())

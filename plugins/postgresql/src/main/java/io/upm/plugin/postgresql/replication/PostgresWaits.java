@@ -72,6 +72,19 @@ record PostgresWaits(PostgresSight sight) {
                     .orElseGet(this::lossyPromotion)));
   }
 
+  /** The chosen standby is still in recovery after the promotion's deadline. */
+  WaitFor overduePromotion() {
+    String chosen = sight.source();
+    boolean managed = sight.known(chosen).filter(sight::isManaged).isPresent();
+    return WaitFor.forUser(
+        "%s has replayed its WAL; its promotion has taken more than %d s"
+            .formatted(chosen, Takeover.LIMIT.toSeconds()),
+        "Wait while pg_last_wal_replay_lsn() advances on %s. Otherwise check its log and its disk,"
+                .formatted(chosen)
+            + (managed ? " and delete Pod " + chosen : " and restart it")
+            + ". UPM then chooses the primary again");
+  }
+
   private String whyUnproven(List<Seen> witnesses) {
     WriteQuorum quorum = CommitQuorum.in(sight.memory()).of(sight.source());
     Set<String> unheard = quorum.unheard(witnesses.stream().map(Seen::name).toList());

@@ -294,6 +294,9 @@ record Takeover(PostgresSight sight) {
         sight
             .known(sight.source())
             .filter(one -> one.state().life().equals(intent.notes().get(CHOSEN)));
+    if (isOver(intent) && chosen.filter(this::isReplayingForPromotion).isPresent()) {
+      return new PostgresWaits(sight).overduePromotion();
+    }
     CommitQuorum promised = CommitQuorum.in(sight.memory());
     String awaited =
         (promised.needed() > 0
@@ -315,6 +318,19 @@ record Takeover(PostgresSight sight) {
                 sight.memory().withoutIntent(),
                 sight.source()
                     + (chosen.isPresent() ? " takes writes" : " was lost while it took over")));
+  }
+
+  /**
+   * Whether repeating the promote step can't help: the server has taken it, and has WAL left that
+   * no query or setting holds back. Another standby would have to replay that WAL too.
+   */
+  private boolean isReplayingForPromotion(Seen server) {
+    PostgresState state = server.state();
+    return isStopped(server)
+        && !server.isPrimary()
+        && !state.is(Flow.DRAINED)
+        && !state.intake().stalled()
+        && state.intake().held().isEmpty();
   }
 
   /** Whether it was stopped for this choice, and can go on from the chosen one as it is. */

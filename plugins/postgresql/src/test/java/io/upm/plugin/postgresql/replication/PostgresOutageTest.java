@@ -213,6 +213,42 @@ class PostgresOutageTest {
   }
 
   @Test
+  void namesTheUsersActionWhenAPromotionIsOverdue() {
+    promoteWithWalToReplay();
+    b.epoch = memory.epoch();
+    assertThat(step().kind()).isEqualTo(PostgresSteps.PROMOTE);
+
+    now = now.plus(Takeover.LIMIT);
+    assertThat(decide()).isInstanceOf(WaitFor.class);
+    assertThat(advice()).contains("delete Pod b").doesNotContain("accept-data-loss");
+
+    b.restart();
+    assertThat(step().kind()).as("the advice starts an election").isEqualTo(PostgresSteps.FENCE);
+  }
+
+  @Test
+  void repeatsAnOverduePromotionWhileThatCanHelp() {
+    promoteWithWalToReplay();
+    now = now.plus(Takeover.LIMIT);
+    assertThat(step().kind()).as("the step never arrived").isEqualTo(PostgresSteps.PROMOTE);
+
+    b.epoch = memory.epoch();
+    b.stalled = true;
+    assertThat(step().kind()).as("a query blocks replay").isEqualTo(PostgresSteps.PROMOTE);
+
+    b.stalled = false;
+    b.replayed = b.log.size();
+    assertThat(step().kind()).as("all is replayed").isEqualTo(PostgresSteps.PROMOTE);
+  }
+
+  private void promoteWithWalToReplay() {
+    b.log.add(2);
+    unreachable.add("a");
+    fenceStandbys();
+    assertThat(List.of(step().kind(), step().node())).containsExactly(PostgresSteps.PROMOTE, "b");
+  }
+
+  @Test
   void namesUsedUpSlotsAndSwitchesOverInSpiteOfThem() {
     a.slots.remove("upm_c");
     a.flushed.remove("upm_c");
