@@ -281,6 +281,9 @@ spec:
                   type: string
                 description: "Further results of the action by name, such as the position in the engine's history."
                 type: object
+              volumesCreationTime:
+                description: Since when the volumes of the UnitSet or Unit existed. Retention keeps the last backup from before that time.
+                type: string
               waitingFor:
                 description: What it waits for.
                 properties:

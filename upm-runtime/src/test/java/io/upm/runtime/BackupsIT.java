@@ -97,6 +97,7 @@ class BackupsIT {
     BackupStatus status = awaitPhase("again", Phase.SUCCEEDED);
     assertThat(status.location()).isEqualTo("s3://shelf/copy/");
     assertThat(status.storedBytes()).isEqualTo(50);
+    assertThat(status.volumesCreationTime()).isNotNull();
     assertThat(status.values()).isEqualTo(Map.of("page", "9"));
     assertThat(status.engineVersion()).isEqualTo("1.2.3");
     assertThat(Conditions.isTrue(status.conditions(), "Complete")).isTrue();

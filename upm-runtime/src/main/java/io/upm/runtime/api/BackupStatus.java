@@ -27,6 +27,10 @@ public record BackupStatus(
     @JsonPropertyDescription("Version of the engine.") @Nullable String engineVersion,
     @JsonPropertyDescription("When it began.") @Nullable String startTime,
     @JsonPropertyDescription("When it ended.") @Nullable String completionTime,
+    @JsonPropertyDescription(
+            "Since when the volumes of the UnitSet or Unit existed. Retention keeps the last"
+                + " backup from before that time.")
+        @Nullable String volumesCreationTime,
     @JsonPropertyDescription("Where it is.") @Nullable String location,
     @JsonPropertyDescription("Size of what was backed up, in bytes.") @Nullable Long bytes,
     @JsonPropertyDescription("Size of what is stored, in bytes.") @Nullable Long storedBytes,
@@ -78,6 +82,7 @@ public record BackupStatus(
         engineVersion,
         startTime,
         completionTime,
+        volumesCreationTime,
         location,
         bytes,
         storedBytes,
@@ -86,6 +91,29 @@ public record BackupStatus(
         waitingFor,
         tried,
         known);
+  }
+
+  /** Returns a copy with the creation time of the volumes that were backed up. */
+  public BackupStatus withVolumesCreationTime(String time) {
+    return new BackupStatus(
+        observedGeneration,
+        phase,
+        message,
+        unit,
+        call,
+        plugin,
+        engineVersion,
+        startTime,
+        completionTime,
+        time,
+        location,
+        bytes,
+        storedBytes,
+        values,
+        progress,
+        waitingFor,
+        trial,
+        conditions);
   }
 
   /** Whether it is made no longer. */

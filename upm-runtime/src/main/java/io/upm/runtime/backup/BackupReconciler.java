@@ -153,7 +153,40 @@ public final class BackupReconciler implements Reconciler<Backup> {
     act(view, decision);
     return decision.step() == BackupDecision.Step.DELETE
         ? UpdateControl.noUpdate()
-        : told(backup, BackupReport.status(view, decision), decision.recheck());
+        : told(
+            backup, withVolumeAge(backup, BackupReport.status(view, decision)), decision.recheck());
+  }
+
+  /** Records the age of the set's volumes once, when the backup has just succeeded. */
+  private BackupStatus withVolumeAge(Backup backup, BackupStatus status) {
+    BackupStatus previous = backup.getStatus();
+    if (status.phase() != BackupStatus.Phase.SUCCEEDED || (previous != null && previous.over())) {
+      return status;
+    }
+    BackupSpec spec = backup.getSpec();
+    Optional<String> set =
+        units(backup).filter(unit -> isMeant(spec, unit)).findFirst().flatMap(UnitLabels::set);
+    List<Unit> members =
+        units(backup)
+            .filter(
+                unit -> set.isPresent() ? UnitLabels.set(unit).equals(set) : isMeant(spec, unit))
+            .toList();
+    if (members.isEmpty()) {
+      return status;
+    }
+    String[] names =
+        members.stream().map(unit -> unit.getMetadata().getName()).toArray(String[]::new);
+    var claims =
+        parts
+            .client()
+            .persistentVolumeClaims()
+            .inNamespace(backup.getMetadata().getNamespace())
+            .withLabelIn(Names.LABEL_UNIT, names)
+            .list()
+            .getItems();
+    return VolumeAge.creationTime(members, claims)
+        .map(time -> status.withVolumesCreationTime(time.toString()))
+        .orElse(status);
   }
 
   /** Nobody tells of a status that was written, so one that is to be tried is looked at again. */

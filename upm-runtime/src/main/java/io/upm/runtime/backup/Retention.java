@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
  *
  * <p>A backup whose test restore failed, or has yet to end, doesn't replace a good one. The rules
  * are applied to the good backups alone and to all backups, and what either keeps is kept.
+ *
+ * <p>A set on new volumes may be empty, so its backups never replace the last one of the previous
+ * volumes. That one stays until the user discards it.
  */
 final class Retention {
   private static final Comparator<Backup> NEWEST_FIRST =
@@ -58,7 +62,24 @@ final class Retention {
             .map(now::minus)
             .map(since -> 1 + newestFirst.stream().filter(one -> ended(one).isAfter(since)).count())
             .orElse(0L);
-    return newestFirst.stream().limit(Math.max(byCount, byAge));
+    return IntStream.range(0, newestFirst.size())
+        .filter(at ->
+            at < Math.max(byCount, byAge)
+                || volumesReplacedBetween(newestFirst.get(at), newestFirst.get(at - 1)))
+        .mapToObj(newestFirst::get);
+  }
+
+  /** The older backup may have no time of its own, if an earlier release has created it. */
+  private static boolean volumesReplacedBetween(Backup older, Backup newer) {
+    Optional<Instant> created = volumesCreated(newer);
+    return !created.equals(volumesCreated(older))
+        && created.filter(ended(older)::isBefore).isPresent();
+  }
+
+  private static Optional<Instant> volumesCreated(Backup backup) {
+    return Optional.ofNullable(backup.getStatus())
+        .map(BackupStatus::volumesCreationTime)
+        .map(Instant::parse);
   }
 
   /** Whether it passed its test restore, or is to have none. */

@@ -78,6 +78,40 @@ class RetentionTest {
         .containsExactly(all.get(2), all.get(1), all.get(0));
   }
 
+  @Test
+  void aRecreatedSetNeverReplacesTheLastGoodBackupOfThePreviousOne() {
+    BackupSchedule nightly = schedule("0 2 * * *", BEGAN, "retention: {keepLast: 1, keepFor: 1h}");
+    List<Backup> all = backups(nightly, Phase.SUCCEEDED, 5);
+    onVolumesOf(BEGAN.plus(Duration.ofHours(60)), all.subList(3, 5));
+    assertThat(Retention.expired(all, nightly.getSpec(), NOW))
+        .as("with backups of a release that recorded no volumes")
+        .containsExactly(all.get(3), all.get(1), all.get(0));
+
+    onVolumesOf(BEGAN, all.subList(0, 3));
+    assertThat(Retention.expired(List.of(all.get(2), all.get(4)), nightly.getSpec(), NOW))
+        .isEmpty();
+
+    tested(all.get(2), false);
+    assertThat(Retention.expired(all, nightly.getSpec(), NOW))
+        .containsExactly(all.get(3), all.get(0));
+  }
+
+  @Test
+  void keepsNoExtraBackupAfterAnUpgradeOrWhenSomeVolumesAreReplaced() {
+    BackupSchedule nightly = schedule("0 2 * * *", BEGAN, "retention: {keepLast: 1}");
+    List<Backup> all = backups(nightly, Phase.SUCCEEDED, 3);
+    onVolumesOf(BEGAN, all.subList(1, 2));
+    onVolumesOf(BEGAN.plus(Duration.ofHours(12)), all.subList(2, 3));
+
+    assertThat(Retention.expired(all, nightly.getSpec(), NOW))
+        .containsExactly(all.get(1), all.get(0));
+  }
+
+  private static void onVolumesOf(Instant created, List<Backup> backups) {
+    backups.forEach(
+        one -> one.setStatus(one.getStatus().withVolumesCreationTime(created.toString())));
+  }
+
   private static void tested(Backup backup, @Nullable Boolean passed) {
     TrialStatus trial = TrialStatus.pending("").judged(passed, Map.of());
     backup.setStatus(backup.getStatus().with(trial, List.of()));
@@ -123,6 +157,7 @@ class RetentionTest {
             was.engineVersion(),
             was.startTime(),
             was.completionTime(),
+            null,
             location,
             null,
             null,

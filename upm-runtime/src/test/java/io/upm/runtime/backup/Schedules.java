@@ -57,6 +57,7 @@ final class Schedules {
             "1.2.3",
             time.toString(),
             ended == null ? null : ended.toString(),
+            null,
             phase == Phase.SUCCEEDED ? "s3://b/x/" : null,
             null,
             null,

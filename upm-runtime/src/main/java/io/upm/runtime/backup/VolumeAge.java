@@ -1,0 +1,39 @@
+package io.upm.runtime.backup;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.upm.runtime.api.Names;
+import io.upm.runtime.api.Unit;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds out since when a set's volumes exist, so that {@link Retention} notices a set that has
+ * started again on empty ones. Pure.
+ *
+ * <p>The UnitSet's uid would not do: it changes when a set is recreated on its retained PVCs, and
+ * stays when a set loses all of them.
+ */
+final class VolumeAge {
+  private VolumeAge() {}
+
+  /** Returns the earliest time since which one of the units has had all of its volumes. */
+  static Optional<Instant> creationTime(List<Unit> units, List<PersistentVolumeClaim> claims) {
+    return units.stream().map(unit -> newestVolume(unit, claims)).min(Comparator.naturalOrder());
+  }
+
+  private static Instant newestVolume(Unit unit, List<PersistentVolumeClaim> claims) {
+    String name = unit.getMetadata().getName();
+    return claims.stream()
+        .filter(claim -> name.equals(claim.getMetadata().getLabels().get(Names.LABEL_UNIT)))
+        .map(VolumeAge::created)
+        .max(Comparator.naturalOrder())
+        .orElseGet(() -> created(unit));
+  }
+
+  private static Instant created(HasMetadata object) {
+    return Instant.parse(object.getMetadata().getCreationTimestamp());
+  }
+}
