@@ -121,9 +121,30 @@ public final class WebhookServer implements AutoCloseable {
           .put(
               "message",
               problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
+      if (request.path("kind").path("kind").asText().equals("GrpcCall")) {
+        addCauses(response.withObjectProperty("status"), problems);
+      }
     }
     if (!verdict.warnings().isEmpty()) {
       verdict.warnings().forEach(response.putArray("warnings")::add);
+    }
+  }
+
+  /**
+   * Names the refused fields for programs, such as {@code upm rebuild}. Kubectl then prints each
+   * cause as "field: message", instead of the status's message.
+   */
+  private static void addCauses(ObjectNode status, List<Problem> problems) {
+    var causes = status.putObject("details").putArray("causes");
+    for (Problem problem : problems) {
+      boolean missing = problem.value().isEmpty();
+      String fault =
+          missing ? "a value is missing" : "\"%s\" is not allowed".formatted(problem.value());
+      causes
+          .addObject()
+          .put("reason", missing ? "FieldValueRequired" : "FieldValueInvalid")
+          .put("field", problem.field())
+          .put("message", fault + ": " + problem.allowed());
     }
   }
 

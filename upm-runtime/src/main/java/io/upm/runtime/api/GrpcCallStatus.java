@@ -38,6 +38,9 @@ public record GrpcCallStatus(
             "Complete: it succeeded. Failed: it failed or was cancelled, and isn't tried again.")
         List<Condition> conditions) {
 
+  /** Reason of the condition Failed if the engine's plugin doesn't have the action. */
+  public static final String UNKNOWN_ACTION = "UnknownAction";
+
   /** Where a call is on its way. */
   public enum Phase {
     @JsonProperty("Pending")

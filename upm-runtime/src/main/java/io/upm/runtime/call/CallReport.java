@@ -118,10 +118,20 @@ final class CallReport {
     Wanted end =
         phase == Phase.SUCCEEDED
             ? Wanted.is(COMPLETE, "Succeeded", decision.message())
-            : Wanted.is(
-                FAILED, phase == Phase.CANCELLED ? "Cancelled" : "Failed", decision.message());
+            : Wanted.is(FAILED, failureReason(phase), decision.message());
     return Conditions.merge(
         last == null ? null : last.conditions(), List.of(end), generation, view.now());
+  }
+
+  private String failureReason(Phase phase) {
+    if (phase == Phase.CANCELLED) {
+      return "Cancelled";
+    }
+    boolean begun =
+        decision.report().isPresent() || (last != null && last.phase() == Phase.RUNNING);
+    return !begun && view.problems().stream().anyMatch(one -> one.field().equals("spec.action"))
+        ? GrpcCallStatus.UNKNOWN_ACTION
+        : "Failed";
   }
 
   private static String time(long millis) {

@@ -3,6 +3,8 @@ package io.upm.runtime.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.StatusDetails;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.runtime.api.GrpcCall;
 import io.upm.runtime.api.GrpcCallSpec;
 import io.upm.runtime.api.GrpcCallStatus;
@@ -45,17 +47,23 @@ final class Rebuild {
     return call;
   }
 
-  /** What a refusal of that action means to who asked for a rebuild; empty for another refusal. */
-  static Optional<CliException> unknownAction(GrpcCall call, String refusal) {
+  /** Explains the webhook's refusal of the action, and returns any other refusal unchanged. */
+  static RuntimeException explainRefusal(GrpcCall call, KubernetesClientException refusal) {
+    StatusDetails details = refusal.getStatus() == null ? null : refusal.getStatus().getDetails();
+    return details != null
+            && details.getCauses().stream()
+                .anyMatch(cause -> "spec.action".equals(cause.getField()))
+        ? unknownAction(call)
+        : refusal;
+  }
+
+  private static CliException unknownAction(GrpcCall call) {
     GrpcCallSpec spec = call.getSpec();
-    return refusal.contains("spec.action: \"%s\"".formatted(spec.action()))
-        ? Optional.of(
-            new CliException(
-                ExitCodes.TROUBLE,
-                ("%s can't be rebuilt: the plugin of %s has no action \"%s\", which gives a unit"
-                        + " the data of another one; nothing was changed. What it has: upm explain %s")
-                    .formatted(spec.targetUnit(), spec.type(), spec.action(), spec.type())))
-        : Optional.empty();
+    return new CliException(
+        ExitCodes.TROUBLE,
+        ("%s can't be rebuilt: the plugin of %s has no action \"%s\", which gives a unit"
+                + " the data of another one; nothing was changed. What it has: upm explain %s")
+            .formatted(spec.targetUnit(), spec.type(), spec.action(), spec.type()));
   }
 
   /** Done when the data are there and the unit serves with them. */
@@ -75,10 +83,10 @@ final class Rebuild {
     }
     if (status.result() != GrpcCallStatus.Result.SUCCESS) {
       // Without the runtime's webhook it is refused only now.
-      unknownAction(call, Fields.text(status.message()))
-          .ifPresent(told -> {
-            throw told;
-          });
+      if (status.conditions().stream()
+          .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
+        throw unknownAction(call);
+      }
       throw new CliException(
           ExitCodes.TROUBLE, "%s was not rebuilt: %s".formatted(unit, status.message()));
     }

@@ -85,9 +85,7 @@ final class RebuildCommand implements Callable<Integer> {
     try {
       return client.resource(call).create();
     } catch (KubernetesClientException e) {
-      throw Rebuild.unknownAction(call, String.valueOf(e.getMessage()))
-          .<RuntimeException>map(told -> told)
-          .orElse(e);
+      throw Rebuild.explainRefusal(call, e);
     }
   }
 

@@ -111,6 +111,17 @@ class WebhookTest {
   }
 
   @Test
+  void namesTheRefusedFieldOfACall() throws Exception {
+    ObjectNode call =
+        TestManifests.tree(
+            "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: GrpcCall, metadata: {name: one},"
+                + " spec: {targetUnit: db-0, type: acme, action: sing}}");
+
+    assertThat(ask("GrpcCall", call, null).at("/status/details/causes/0/field").asText())
+        .isEqualTo("spec.action");
+  }
+
+  @Test
   void refusesToChangeWhatTheDataOfAUnitWereMadeWith() throws Exception {
     ObjectNode wanted = TestManifests.tree(TestManifests.SET, "spec/parameters={page: 32K}");
 

@@ -61,6 +61,8 @@ class DecideCallTest {
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(decision.step()).isEqualTo(Step.NONE);
     assertThat(decision.message()).isEqualTo("spec.action: \"sing\" is not allowed: one of polish");
+    assertThat(CallReport.status(view, decision).conditions().getFirst().getReason())
+        .isEqualTo("UnknownAction");
   }
 
   @Test

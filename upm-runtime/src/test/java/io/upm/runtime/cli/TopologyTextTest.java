@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.runtime.api.FailoverRecord;
 import io.upm.runtime.api.GrpcCall;
+import io.upm.runtime.api.GrpcCallStatus;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -171,13 +175,38 @@ class TopologyTextTest {
     GrpcCall call =
         Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
 
-    assertThat(
-            Rebuild.unknownAction(
-                call, "spec.action: \"clone\" is not allowed: one of demote, promote"))
-        .hasValueSatisfying(told ->
-            assertThat(told)
-                .hasMessageContainingAll(
-                    "db-2 can't be rebuilt", "the plugin of toy", "upm explain toy"));
-    assertThat(Rebuild.unknownAction(call, "no room")).isEmpty();
+    assertThat(Rebuild.explainRefusal(call, refusal("spec.action", "reworded")))
+        .hasMessageContainingAll("db-2 can't be rebuilt", "the plugin of toy", "upm explain toy");
+    var other = refusal("spec.parameters", "spec.action: \"clone\" needs a donor");
+    assertThat(Rebuild.explainRefusal(call, other)).isSameAs(other);
+  }
+
+  @Test
+  void recognizesAnUnknownActionByTheReasonOfTheFailedCall() {
+    GrpcCall call =
+        Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
+    call.setStatus(
+        new KubernetesSerialization()
+            .unmarshal(
+                """
+                phase: Failed
+                result: Failed
+                message: reworded
+                conditions: [{type: Failed, status: 'True', reason: UnknownAction}]
+                """,
+                GrpcCallStatus.class));
+
+    assertThatThrownBy(() -> Rebuild.look(call, topology)).hasMessageContaining("upm explain toy");
+  }
+
+  private static KubernetesClientException refusal(String field, String message) {
+    return new KubernetesClientException(
+        new StatusBuilder()
+            .withCode(422)
+            .withMessage(message)
+            .withNewDetails()
+            .addNewCause(field, message, "FieldValueInvalid")
+            .endDetails()
+            .build());
   }
 }
