@@ -5,6 +5,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.PreloadedLibrary;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.plugin.postgresql.live.TlsCheck;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.instance.Instance;
@@ -19,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks a configuration before it is applied. The server checks the values. It loads no library
- * and reads no replication slot for that, so those are checked here.
+ * Checks a configuration before it is applied. The server checks the values. It loads no library,
+ * reads no replication slot and doesn't initialize TLS for that, so those are checked here.
  */
 record CandidateCheck(Instance instance, ProcessRunner processes) {
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -35,6 +36,7 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
     Map<String, String> settings = SettingsFile.read(file);
     refuseMissingLibraries(settings);
     refuseStrandedSlots(settings);
+    new TlsCheck(instance, processes).refuseUnusable(settings);
     PostgresLayout layout = PostgresLayout.of(instance);
     Path empty = instance.layout().run().resolve("check");
     FileWork.run(

@@ -104,6 +104,11 @@ public final class PostgresLiveSettings implements LiveParameters {
   void give(Instance instance, Map<String, String> values) {
     // Actions run beside the life cycle.
     synchronized (PostgresLiveSettings.class) {
+      if (values.keySet().stream().anyMatch(TlsCheck::covers)) {
+        Map<String, String> next = currentSettings(PostgresLayout.of(instance));
+        next.putAll(values);
+        new TlsCheck(instance, processes).refuseUnusable(next);
+      }
       try {
         applyInSession(instance, values);
       } catch (SQLException e) {
@@ -180,13 +185,18 @@ public final class PostgresLiveSettings implements LiveParameters {
   /** Writes {@code pg_hba.conf} for the settings that hold now. */
   public static void writeHostRules(Instance instance) {
     PostgresLayout layout = PostgresLayout.of(instance);
-    var settings = new TreeMap<>(SettingsFile.read(layout.configuration()));
-    settings.putAll(SettingsFile.read(layout.liveSettings()));
+    Map<String, String> settings = currentSettings(layout);
     FileWork.run(
         "pg_hba.conf can't be written",
         () ->
             Directories.write(
                 layout.hba(), String.join("\n", HostRules.lines(instance, settings)) + "\n"));
+  }
+
+  private static Map<String, String> currentSettings(PostgresLayout layout) {
+    var settings = new TreeMap<>(SettingsFile.read(layout.configuration()));
+    settings.putAll(SettingsFile.read(layout.liveSettings()));
+    return settings;
   }
 
   @Override

@@ -143,6 +143,20 @@ class PostgresLockoutIT {
   }
 
   @Test
+  void refusesTlsSettingsThatWouldFailTheNextStart(@TempDir Path folder) throws Exception {
+    TestCertificate.make(folder).write(unit.certificate());
+
+    check(Map.of("ssl_ciphers", "ECDHE+AESGCM:!aNULL", "ssl_min_protocol_version", "TLSv1.3"));
+    assertThatThrownBy(() -> check(Map.of("ssl_ciphers", "TLS_AES_256_GCM_SHA384")))
+        .hasMessageContainingAll("ssl_ciphers", "could not set the", "cipher list");
+    assertThatThrownBy(() -> check(Map.of("ssl_max_protocol_version", "TLSv1.1")))
+        .hasMessageContaining("could not set SSL protocol version range");
+    assertThatThrownBy(() -> check(Map.of("ssl_dh_params_file", "PG_VERSION")))
+        .hasMessageContaining("could not load DH parameters");
+    assertThatThrownBy(() -> set("ssl_ciphers", "HIHG")).hasMessageContaining("HIHG");
+  }
+
+  @Test
   void startsAlthoughABackendOfAKilledPostmasterIsBusy() {
     var busy = CompletableFuture.runAsync(() -> unit.sql("COPY (SELECT 1) TO PROGRAM 'sleep 600'"));
     String copying = "SELECT count(*) FROM pg_stat_activity WHERE query ^@ 'COPY'";
