@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** Reads which WAL segments a data directory has. It needs no running server. */
 record LocalWal(Path data) {
   static final String SEGMENT = "\\p{XDigit}{24}";
+  static final String PARTIAL = ".partial";
 
   // Offsets in XLogLongPageHeaderData, which starts each segment; xlog_internal.h.
   private static final int TIMELINE = 4;
@@ -39,6 +40,13 @@ record LocalWal(Path data) {
   /** All segment files in order, including those that were recycled for later use. */
   List<String> segments() {
     return list(file(""), SEGMENT);
+  }
+
+  /** The segments in which a promotion ended a timeline, without their suffix. */
+  List<String> partialSegments() {
+    return list(file(""), SEGMENT + "\\" + PARTIAL).stream()
+        .map(name -> name.replace(PARTIAL, ""))
+        .toList();
   }
 
   List<String> historyFiles() {

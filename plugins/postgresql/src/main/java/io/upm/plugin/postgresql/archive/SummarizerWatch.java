@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.Directories;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
@@ -8,6 +9,7 @@ import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,9 +22,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Watches the WAL summarizer of PostgreSQL 17 and later. While it fails, checkpoints remove no WAL.
  *
- * <p>It repairs one cause. After a restore to a point before a failover, a timeline history can
- * name a switch point that the server never reached. The summarizer starts at the oldest timeline
- * that has a segment, and can't read up to that point. It recovers when those segments are deleted.
+ * <p>It prevents one cause, see {@link #renamePartialSegments}, and repairs another. After a
+ * restore to a point before a failover, a timeline history can name a switch point that the server
+ * never reached. The summarizer starts at the oldest timeline that has a segment, and can't read up
+ * to that point. It recovers when those segments are deleted.
  */
 public final class SummarizerWatch implements AutoCloseable {
   public static final String FACT = Health.ADVICE + "walSummarizer";
@@ -72,6 +75,8 @@ public final class SummarizerWatch implements AutoCloseable {
   private void check(Instance instance) {
     try (var session = PostgresSession.beside(instance, agent.accounts(), QUERY_TIMEOUT)) {
       String timeline = session.value(TIMELINE_IF_FAILING);
+      // After a backend's crash the summarizer starts again without the agent.
+      renamePartialSegments(instance);
       int before = failures;
       failures = timeline.isEmpty() ? 0 : before + 1;
       if (!timeline.isEmpty()) {
@@ -79,6 +84,30 @@ public final class SummarizerWatch implements AutoCloseable {
       }
     } catch (SQLException | IOException | PluginException e) {
       LOG.debug("the WAL summarizer was not checked: {}", e.getMessage());
+    }
+  }
+
+  /**
+   * Gives {@code .partial} segments their plain names, which they have on standbys too.
+   *
+   * <p>A promotion adds that suffix to the old timeline's last segment if the server archives. At
+   * each start the summarizer rereads all timelines in pg_wal but the oldest, and that of 17.10
+   * fails at a renamed segment. A promotion waits for the summarizer, so it would never succeed.
+   */
+  public static void renamePartialSegments(Instance instance) throws IOException {
+    if (PostgresEngine.major(instance) < 17) {
+      return;
+    }
+    var local = new LocalWal(ReadyWal.of(instance).data());
+    Path marks = local.file("archive_status");
+    for (String name : local.partialSegments()) {
+      if (Files.notExists(local.file(name))) {
+        // The mark comes first: an incomplete segment must not be archived as a complete one.
+        Files.write(marks.resolve(name + ".done"), new byte[0]);
+        Directories.flush(marks);
+        Files.move(local.file(name + LocalWal.PARTIAL), local.file(name));
+        Directories.deleteAll(marks, name + LocalWal.PARTIAL);
+      }
     }
   }
 

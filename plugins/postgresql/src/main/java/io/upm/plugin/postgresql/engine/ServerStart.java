@@ -5,6 +5,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
@@ -51,6 +52,7 @@ public final class ServerStart {
                 layout.data(), PosixFilePermissions.fromString("rwx------"));
           }
           removeStaleLocks(instance);
+          SummarizerWatch.renamePartialSegments(instance);
         });
     var arguments =
         new ArrayList<>(
