@@ -27,6 +27,14 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+          <configuration><java><includes><include>src/**/*.java</include></includes></java></configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -53,10 +61,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
-        <configuration><java><includes><include>src/**/*.java</include></includes></java></configuration>
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
