@@ -7,6 +7,7 @@ import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
+import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -160,15 +161,27 @@ public final class KafkaLifecycle implements EngineLifecycle {
         facts.put(RECOVERS, "true");
       }
       stalledLog(instance, beans).ifPresent(log -> facts.put(MetadataLog.FACT, log.text()));
-      if (why.isEmpty() && KafkaEngine.isBroker(instance)) {
-        renewal.refresh(instance).ifPresent(refusal -> facts.put("advice.certificate", refusal));
-      }
-      return withNote(
-          new Health(true, why.isEmpty(), beans.getOrDefault(RAFT, ""), why, facts, Map.of()),
-          instance);
+      var health =
+          new Health(true, why.isEmpty(), beans.getOrDefault(RAFT, ""), why, facts, Map.of());
+      return withNote(checkCertificate(instance, health), instance);
     } catch (PluginException e) {
       return withNote(Health.down(String.valueOf(e.getMessage())), instance);
     }
+  }
+
+  /** Loads a renewed certificate, which only a ready broker can, and reports an unusable one. */
+  private Health checkCertificate(Instance instance, Health health) {
+    if (!KafkaEngine.isBroker(instance)) {
+      return health;
+    }
+    if (!health.ready()) {
+      return LastGoodCertificate.advise(instance, health);
+    }
+    return renewal
+        .refresh(instance)
+        .map(refusal -> health.withFact(Health.ADVICE + "certificate", refusal))
+        .map(refused -> LastGoodCertificate.advise(instance, refused))
+        .orElse(health);
   }
 
   private Optional<MetadataLog> stalledLog(Instance instance, Map<String, String> beans) {
