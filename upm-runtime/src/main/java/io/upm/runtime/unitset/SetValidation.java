@@ -9,6 +9,7 @@ import io.upm.runtime.unit.Documents;
 import io.upm.runtime.unit.EngineContainer;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unit.UnitSubject;
+import io.upm.runtime.validation.OutsideAccess;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.SetRules;
 import io.upm.runtime.validation.SetSubject;
@@ -63,7 +64,11 @@ public final class SetValidation {
             .mapToLong(BigDecimal::longValue)
             .findFirst()
             .orElse(0);
-    return UnitRules.warnings(plan.engine(), document(plan, spec.parameters()), volumeBytes);
+    return Stream.concat(
+            UnitRules.warnings(plan.engine(), document(plan, spec.parameters()), volumeBytes)
+                .stream(),
+            OutsideAccess.warning(spec, plan.engine().descriptor()).stream())
+        .toList();
   }
 
   private static List<Problem> config(SetPlan plan, Map<String, JsonNode> parameters) {

@@ -8,16 +8,18 @@ import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.validation.SetSubject.Surroundings;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Warnings when a set without a topology gets several units. */
+/** Warnings about a set without a topology. */
 class ReviewWarningsTest {
+  private final AcmeEngine engine = new AcmeEngine();
   private final Review review =
       new Review(
           TestManifests.SERIALIZATION,
-          new AcmeEngine(),
+          engine,
           (kind, spec) -> Optional.empty(),
           Set::of,
           new SetLookup() {
@@ -62,5 +64,28 @@ class ReviewWarningsTest {
         .singleElement()
         .asString()
         .contains("2 units and no spec.topology");
+  }
+
+  @Test
+  void warnsWhenNothingAdvertisesTheExternalAddress() {
+    String exposed = "spec/unitService={type: NodePort}";
+    assertThat(warnings("spec/units=1", exposed)).isEmpty();
+
+    engine.clientPort("outside");
+
+    assertThat(warnings("spec/units=1", "spec/unitService={type: ClusterIP}")).isEmpty();
+    assertThat(warnings("spec/topology={mode: pair}", exposed)).isEmpty();
+    assertThat(warnings("spec/units=1", exposed))
+        .singleElement()
+        .asString()
+        .contains("spec.unitService", "spec.topology.mode to pair");
+  }
+
+  private List<String> warnings(String... changes) {
+    ObjectNode request = TestManifests.tree("kind: {kind: UnitSet}");
+    request.set("object", TestManifests.tree(TestManifests.SET, changes));
+    Review.Verdict verdict = review.judge(request);
+    assertThat(verdict.problems()).isEmpty();
+    return verdict.warnings();
   }
 }

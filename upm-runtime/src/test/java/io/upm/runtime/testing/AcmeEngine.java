@@ -46,6 +46,12 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean keepsData = true;
   private volatile boolean usersEverywhere;
   private volatile boolean votes;
+  private volatile String clientPort = "acme";
+
+  public AcmeEngine clientPort(String name) {
+    clientPort = name;
+    return this;
+  }
 
   public AcmeEngine pluginVersion(String value) {
     pluginVersion = value;
@@ -107,7 +113,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     return EngineDescriptor.of("acme", "ACME")
         .series(EngineSeries.of("1.x", "1.0", "2.0", "acme:{version}"))
         .series(EngineSeries.of("2.x", "2.0", "3.0", "acme:{version}"))
-        .port(new Port("acme", 7000, true))
+        .port(new Port(clientPort, 7000, true))
         .port(new Port("peer", 7001, false))
         .volume(new Volume("data", Volume.Purpose.DATA, true))
         .volume(new Volume("log", Volume.Purpose.LOG, false))
