@@ -18,6 +18,11 @@ public final class PostgresFailure {
     return "57P03".equals(failure.getSQLState());
   }
 
+  /** The server serves its clients, and has no connection left for another. */
+  public static boolean isOutOfConnections(SQLException failure) {
+    return "53300".equals(failure.getSQLState());
+  }
+
   /** Whether the server itself said no, as opposed to a connection that failed. */
   public static boolean isAnswer(SQLException failure) {
     return failure.getSQLState() != null && !failure.getSQLState().startsWith("08");

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.KeptSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -9,6 +10,7 @@ import io.upm.plugin.postgresql.live.RoleRepair;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -31,12 +33,32 @@ final class PostgresProbe implements AutoCloseable {
       return roles.checkInBackground(
           instance, kept.use(instance, CONNECTING, ASKING, session -> ask(instance, session)));
     } catch (SQLException e) {
+      if (PostgresFailure.isOutOfConnections(e)) {
+        return outOfConnections(instance);
+      }
       String why = PostgresFailure.sentence(e);
       if (PostgresFailure.isWrongPassword(e)) {
         return roles.checkInBackground(instance, Health.notReady(why + refusalAdvice(instance)));
       }
       return PostgresFailure.isAnswer(e) ? Health.notReady(why) : Health.down(why);
     }
+  }
+
+  /**
+   * The server stays in its Services, so that clients get its error or the next free connection.
+   */
+  private static Health outOfConnections(Instance instance) {
+    boolean standby = Files.exists(PostgresLayout.of(instance).data().resolve(StandbyStart.SIGNAL));
+    String advice =
+        "All connections are in use, so UPM can't log in. Close sessions, above all those of"
+            + " superusers, or raise max_connections";
+    return new Health(
+        true,
+        true,
+        standby ? "standby" : "primary",
+        "",
+        Map.of(Health.ADVICE + "connections", advice),
+        Map.of());
   }
 
   private static String refusalAdvice(Instance instance) {

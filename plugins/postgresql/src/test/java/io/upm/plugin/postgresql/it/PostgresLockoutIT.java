@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.action.VariableParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresPlugin;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -15,6 +16,7 @@ import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
 import io.upm.testkit.DataSafety;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,6 +157,31 @@ class PostgresLockoutIT {
     assertThatThrownBy(() -> check(Map.of("ssl_dh_params_file", "PG_VERSION")))
         .hasMessageContaining("could not load DH parameters");
     assertThatThrownBy(() -> set("ssl_ciphers", "HIHG")).hasMessageContaining("HIHG");
+  }
+
+  @Test
+  void staysReadyWhileSuperusersHoldAllConnections() {
+    var sessions = new ArrayList<PostgresSession>();
+    // A new life cycle has no session yet, as after a probe that timed out.
+    try (var lifecycle = new PostgresPlugin().lifecycle(unit.agent())) {
+      assertThatThrownBy(
+              () -> {
+                while (true) {
+                  sessions.add(
+                      PostgresSession.beside(
+                          unit.instance(), unit.agent().accounts(), PostgresUnit.PATIENCE));
+                }
+              })
+          .hasMessageContaining("too many clients");
+
+      Health health = lifecycle.probe(unit.instance());
+
+      assertThat(health.ready()).as("%s", health).isTrue();
+      assertThat(health.role()).isEqualTo("primary");
+      assertThat(health.facts().get("advice.connections")).contains("max_connections");
+    } finally {
+      sessions.forEach(PostgresSession::close);
+    }
   }
 
   @Test
