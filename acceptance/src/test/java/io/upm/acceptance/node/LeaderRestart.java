@@ -6,20 +6,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.runtime.cli.UpmCli;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.Collections;
+import java.util.Set;
 
-/** Restarts the leader of a ZooKeeper ensemble with {@code upm restart}. */
+/**
+ * Restarts the leader of a ZooKeeper ensemble with {@code upm restart}. Odd rounds restart the
+ * whole set, so that the leader hands over first. Even rounds restart only the leader's unit, which
+ * has no handover.
+ */
 record LeaderRestart(FaultStage stage) {
   /** Returns when the unit votes again, because its return can interrupt writes too. */
-  void run() throws IOException {
+  void run(int round) throws IOException {
     Cluster cluster = stage.cluster();
     String leader = stage.set().source();
-    String uid = stage.source().getMetadata().getUid();
+    boolean rolling = round % 2 == 1;
+    String target = rolling ? stage.set().name() : "unit/" + leader;
+    Set<String> oldPods =
+        rolling ? stage.set().podUids() : Set.of(stage.source().getMetadata().getUid());
+    stage.remark("upm restart " + target);
     assertThat(statistics(leader)).as("srvr of " + leader).contains("Mode: leader");
     int exitCode =
         UpmCli.commandLine()
             .execute(
                 "restart",
-                "unit/" + leader,
+                target,
                 "--wait=false",
                 "--namespace",
                 cluster.namespace,
@@ -27,9 +37,7 @@ record LeaderRestart(FaultStage stage) {
                 System.getenv("UPM_KUBECONFIG"));
     assertThat(exitCode).as("exit code of upm restart").isZero();
     cluster.await(
-        "a new Pod " + leader,
-        () ->
-            cluster.pod(leader).filter(pod -> !pod.getMetadata().getUid().equals(uid)).isPresent());
+        "the old Pods are gone", () -> Collections.disjoint(oldPods, stage.set().podUids()));
     cluster.await(leader + " votes again", () -> stage.isReady() && votes(leader));
     stage.awaitRows(20);
   }

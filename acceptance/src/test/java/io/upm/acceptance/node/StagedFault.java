@@ -233,7 +233,7 @@ enum StagedFault {
   LEADER_RESTARTED {
     @Override
     void happen(FaultStage stage, int round) throws IOException {
-      new LeaderRestart(stage).run();
+      new LeaderRestart(stage).run(round);
     }
   };
 
