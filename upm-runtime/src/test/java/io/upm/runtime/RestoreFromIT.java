@@ -95,7 +95,7 @@ class RestoreFromIT {
             assertThat(scene.condition("db", "Ready"))
                 .contains(
                     "could not restore them: there is no such backup",
-                    "mend spec.restoreFrom of the UnitSet, or delete that GrpcCall"));
+                    "fix spec.restoreFrom of the UnitSet, or delete that GrpcCall"));
     assertStay(calls());
 
     apply(1, ATTIC);

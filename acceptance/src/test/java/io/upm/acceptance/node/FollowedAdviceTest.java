@@ -19,6 +19,9 @@ class FollowedAdviceTest {
   private static final Path TOOL = Path.of("../upm-runtime/src/main/java/io/upm/runtime/cli");
   private static final Pattern FOLLOWED = Pattern.compile("\\bremedy\\(\\s*\"(\\w+)\"");
 
+  /** The scenario suite finds advice by its command. Scenario 2 follows this one. */
+  private static final Set<String> FOLLOWED_BY_SCENARIOS = Set.of("RETRY_RESTORE");
+
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
           // They say where to look when the cause isn't known, and mend nothing.
@@ -26,7 +29,7 @@ class FollowedAdviceTest {
 
   @Test
   void eachPieceIsFollowedOrListedHere() throws IOException {
-    var followed = new TreeSet<String>();
+    var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
     try (var tests = Files.newDirectoryStream(TESTS, "*IT.java")) {
       for (Path test : tests) {
         FOLLOWED

@@ -100,6 +100,7 @@ final class Advice {
   private static Remedy engine(String reason) {
     return switch (reason) {
       case UnitConditions.DATA_LOST -> Remedy.BACKUPS;
+      case "RestoreFailed" -> Remedy.RETRY_RESTORE;
       case "Waiting", "Initializing", "Starting", "Stopping", "AwaitingRestore" ->
           Remedy.WAIT_FOR_ENGINE;
       case "Stopped" -> Remedy.START;

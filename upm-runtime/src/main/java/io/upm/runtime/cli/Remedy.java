@@ -104,6 +104,8 @@ enum Remedy {
           + " '[{\"op\":\"remove\",\"path\":\"/spec/claimRef/uid\"}]'; WHERE annotate unit SELF"
           + " unit-operator/maintenance-"),
   NEW_CLAIM("No data are lost: another claim is made when the Pod is gone: WHERE delete pod SELF"),
+  RETRY_RESTORE(
+      "Fix the cause, and then retry the restore: WHERE delete grpccall --selector upm.io/restores=SELF"),
   BACKUPS("Which backups there are: WHERE get backups"),
   SCHEDULE(
       "Correct what it says; its backups: WHERE get backups. To change how they are made: EDIT"),

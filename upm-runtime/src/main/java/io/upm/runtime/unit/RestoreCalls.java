@@ -92,7 +92,7 @@ final class RestoreCalls {
                       .formatted(other.get().getMetadata().getName()))));
     }
     return named(calls, name)
-        .<RestoreStep>map(call -> new RestoreStep.Await(Optional.of(awaited(call))))
+        .map(RestoreCalls::follow)
         .orElseGet(() -> begin(view, from, engine, name));
   }
 
@@ -121,6 +121,13 @@ final class RestoreCalls {
         .map(call -> new RestoreStep.Cancel(call, Optional.empty()));
   }
 
+  private static RestoreStep follow(GrpcCall call) {
+    GrpcCallStatus status = call.getStatus();
+    return status != null && status.ended() && status.phase() != Phase.SUCCEEDED
+        ? new RestoreStep.Failed(Optional.of(awaited(call)))
+        : new RestoreStep.Await(Optional.of(awaited(call)));
+  }
+
   private static Awaited awaited(GrpcCall call) {
     String name = call.getMetadata().getName();
     GrpcCallStatus status = call.getStatus();
@@ -137,7 +144,7 @@ final class RestoreCalls {
                 .formatted(name))
         : new Awaited(
             "data: GrpcCall %s could not restore them: %s".formatted(name, status.message()),
-            "mend spec.restoreFrom of the UnitSet, or delete that GrpcCall to have it tried again");
+            "fix spec.restoreFrom of the UnitSet, or delete that GrpcCall to have it tried again");
   }
 
   /**

@@ -317,8 +317,8 @@ final class UnitActor {
       case RestoreStep.Ask ask -> {
         // The user has to say.
       }
-      case RestoreStep.Await await -> {
-        // It goes on, or has to be mended.
+      case RestoreStep.Await _, RestoreStep.Failed _ -> {
+        // The call runs, or the user has to fix its cause.
       }
     }
   }

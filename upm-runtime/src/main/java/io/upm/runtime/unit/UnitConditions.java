@@ -12,13 +12,10 @@ import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The conditions of a Unit. Pure. */
 public final class UnitConditions {
@@ -126,40 +123,24 @@ public final class UnitConditions {
           : Wanted.not(READY, "AgentNotConnected", podTrouble(pod.get()));
     }
     AgentView.Report report = view.agent().orElseThrow().report().orElse(null);
-    if (dataLost().isPresent()) {
-      return Wanted.not(READY, DATA_LOST, dataLost().get());
+    Optional<Awaited> dataLost =
+        decision.restore().filter(RestoreStep.Ask.class::isInstance).flatMap(RestoreStep::awaited);
+    if (dataLost.isPresent()) {
+      return Wanted.not(READY, DATA_LOST, dataLost.get().sentence());
     }
     if (decision.restore().flatMap(RestoreStep::awaited).isPresent()) {
       return Wanted.not(READY, "Restoring", waiting("the data are restored"));
     }
     if (report == null || !view.agent().get().ready()) {
-      return Wanted.not(READY, "EngineNotReady", why(report));
+      return Wanted.not(READY, "EngineNotReady", EngineCondition.why(report));
     }
     return podReady(pod.get())
         ? Wanted.is(READY, "Serving", "the engine serves clients")
         : Wanted.not(READY, "PodNotReady", "the engine serves; the kubelet has not noticed yet");
   }
 
-  private Optional<String> dataLost() {
-    return decision
-        .restore()
-        .filter(RestoreStep.Ask.class::isInstance)
-        .flatMap(RestoreStep::awaited)
-        .map(Awaited::sentence);
-  }
-
   private Wanted engineRunning() {
-    Optional<AgentView.Report> report = report();
-    if (report.isEmpty()) {
-      return new Wanted(ENGINE_RUNNING, Conditions.UNKNOWN, "AgentNotConnected", "not known");
-    }
-    if (dataLost().isPresent()) {
-      return Wanted.not(ENGINE_RUNNING, DATA_LOST, dataLost().get());
-    }
-    AgentView.Process process = report.get().process();
-    return process == AgentView.Process.RUNNING
-        ? Wanted.is(ENGINE_RUNNING, "Running", "the engine's process runs")
-        : Wanted.not(ENGINE_RUNNING, reason(process), why(report.get()));
+    return EngineCondition.of(report(), decision.restore());
   }
 
   private Wanted agentConnected() {
@@ -350,25 +331,6 @@ public final class UnitConditions {
             .anyMatch(condition ->
                 "Ready".equals(condition.getType())
                     && Conditions.TRUE.equals(condition.getStatus()));
-  }
-
-  private static String why(AgentView.@Nullable Report report) {
-    if (report == null) {
-      return "the agent has not said anything yet";
-    }
-    if (!report.reason().isEmpty()) {
-      return report.reason();
-    }
-    return report.health().reason().isEmpty()
-        ? "the engine is " + reason(report.process()).toLowerCase(Locale.ROOT)
-        : report.health().reason();
-  }
-
-  private static String reason(AgentView.Process process) {
-    // As in AwaitingRestore.
-    return Stream.of(process.name().split("_"))
-        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining());
   }
 
   private String missingSources() {

@@ -105,6 +105,9 @@ public record UnitDecision(
     /** None is made: what can be restored may lack something, so it is for the user to say. */
     record Ask(Optional<Awaited> awaited) implements RestoreStep {}
 
+    /** The call has failed, and stays until the user deletes it or changes the spec. */
+    record Failed(Optional<Awaited> awaited) implements RestoreStep {}
+
     /** There is one. */
     record Await(Optional<Awaited> awaited) implements RestoreStep {}
   }

@@ -73,12 +73,19 @@ class RestoreCallsTest {
     GrpcCall call = made();
     is(call, Phase.FAILED, "there is no backup");
 
-    assertThat(views.decide().restore().orElseThrow()).isInstanceOf(RestoreStep.Await.class);
+    assertThat(views.decide().restore().orElseThrow()).isInstanceOf(RestoreStep.Failed.class);
+    assertThat(views.status().conditions())
+        .filteredOn(condition -> condition.getType().equals("EngineRunning"))
+        .singleElement()
+        .satisfies(condition -> {
+          assertThat(condition.getReason()).isEqualTo("RestoreFailed");
+          assertThat(condition.getMessage()).contains("there is no backup");
+        });
     assertThat(views.waitingFor().predicate())
         .isEqualTo(
             "data: GrpcCall %s could not restore them: there is no backup"
                 .formatted(call.getMetadata().getName()));
-    assertThat(views.waitingFor().unblock()).startsWith("mend spec.restoreFrom of the UnitSet");
+    assertThat(views.waitingFor().unblock()).startsWith("fix spec.restoreFrom of the UnitSet");
   }
 
   @Test

@@ -1,0 +1,62 @@
+package io.upm.runtime.unit;
+
+import static io.upm.runtime.unit.UnitConditions.ENGINE_RUNNING;
+
+import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.kube.Conditions;
+import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.runtime.unit.UnitDecision.Awaited;
+import io.upm.runtime.unit.UnitDecision.RestoreStep;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives a Unit's condition {@code EngineRunning}, which {@code upm status} shows in place of
+ * {@code Ready}.
+ */
+final class EngineCondition {
+  private EngineCondition() {}
+
+  static Wanted of(Optional<AgentView.Report> report, Optional<RestoreStep> restore) {
+    if (report.isEmpty()) {
+      return new Wanted(ENGINE_RUNNING, Conditions.UNKNOWN, "AgentNotConnected", "not known");
+    }
+    AgentView.Process process = report.get().process();
+    // The agent only knows that its volume is empty, not what has become of the restore.
+    Optional<Awaited> awaited = restore.flatMap(RestoreStep::awaited);
+    if (awaited.isPresent()) {
+      String reason =
+          switch (restore.orElseThrow()) {
+            case RestoreStep.Ask _ -> UnitConditions.DATA_LOST;
+            case RestoreStep.Failed _ -> "RestoreFailed";
+            default -> reason(process);
+          };
+      return Wanted.not(ENGINE_RUNNING, reason, awaited.get().sentence());
+    }
+    return process == AgentView.Process.RUNNING
+        ? Wanted.is(ENGINE_RUNNING, "Running", "the engine's process runs")
+        : Wanted.not(ENGINE_RUNNING, reason(process), why(report.get()));
+  }
+
+  static String why(AgentView.@Nullable Report report) {
+    if (report == null) {
+      return "the agent has not said anything yet";
+    }
+    if (!report.reason().isEmpty()) {
+      return report.reason();
+    }
+    return report.health().reason().isEmpty()
+        ? "the engine is " + reason(report.process()).toLowerCase(Locale.ROOT)
+        : report.health().reason();
+  }
+
+  private static String reason(AgentView.Process process) {
+    // As in AwaitingRestore.
+    return Stream.of(process.name().split("_"))
+        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining());
+  }
+}
