@@ -57,11 +57,16 @@ public final class KafkaWire implements AutoCloseable {
 
   /** Connects, and logs in as a node. */
   public static KafkaWire open(String host, int port, Password password, Duration limit) {
+    return open(host, port, NodeLogin.of(password), limit);
+  }
+
+  /** Connects, and logs in with any name and password. */
+  public static KafkaWire open(String host, int port, NodeLogin login, Duration limit) {
     var wire = new KafkaWire(host, limit);
     try {
       wire.socket.setTcpNoDelay(true);
       wire.socket.connect(new InetSocketAddress(host, port), Math.min(wire.left(), CONNECT_MS));
-      wire.logIn(NodeLogin.of(password));
+      wire.logIn(login);
       return wire;
     } catch (IOException | GeneralSecurityException | PluginException e) {
       wire.close();

@@ -9,6 +9,7 @@ import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
+import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -48,11 +49,13 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   private final CatchingUp catchingUp = new CatchingUp();
   private final StalledMetadata stalled = new StalledMetadata();
+  private final PeriodicAdvice audit;
   private final AgentContext context;
   private final CertificateRenewal renewal;
 
   public KafkaLifecycle(AgentContext context) {
     this.context = context;
+    this.audit = new PeriodicAdvice(context.clock());
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofSeconds(20), this::renew);
   }
 
@@ -140,6 +143,13 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
+    Health health = probeWithoutAudit(instance);
+    return KafkaEngine.isBroker(instance)
+        ? audit.addTo(health, () -> new BrokerAudit(node(instance)).run())
+        : health;
+  }
+
+  private Health probeWithoutAudit(Instance instance) {
     try {
       Map<String, String> beans =
           node(instance)
@@ -267,6 +277,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   @Override
   public void close() {
     catchingUp.close();
+    audit.close();
   }
 
   private LocalNode node(Instance instance) {

@@ -11,6 +11,8 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.EventNews;
 import io.upm.plugin.mysql.live.FirstTimeZone;
 import io.upm.plugin.mysql.live.LiveVariables;
+import io.upm.plugin.mysql.live.OptionFile;
+import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -116,6 +118,9 @@ public final class MysqlLifecycle implements EngineLifecycle {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
     var command = new ArrayList<>(List.of("mysqld", "--defaults-file=" + layout.options()));
     command.addAll(FirstTimeZone.options(instance));
+    if (Files.exists(layout.options())) {
+      command.addAll(VariableChanges.minimumConnections(OptionFile.in(instance.layout().config())));
+    }
     DirectoryId.of(layout.server()).ifPresent(id -> command.add("--server-id=" + id));
     FileWork.get("the crash marker can't be read", () -> CrashMarker.read(layout))
         .ifPresent(crash -> command.add("--report-user=" + crash.label()));

@@ -63,6 +63,18 @@ public final class VariableChanges {
     return values;
   }
 
+  /**
+   * Returns the options that raise connection limits at a start, if UPM could not log in to revert
+   * them.
+   */
+  public static List<String> minimumConnections(OptionFile file) {
+    return CONNECTION_LIMITS.stream()
+        .sorted()
+        .filter(name -> connectionLimit(file.options().getOrDefault(name, "0")) < MIN_CONNECTIONS)
+        .map(name -> "--" + name + "=" + MIN_CONNECTIONS)
+        .toList();
+  }
+
   /** UPM could not log in to revert such a change. Raising a low limit is always allowed. */
   private static void refuseLockout(VariableChange change) {
     String after = change.after();

@@ -2,6 +2,7 @@ package io.upm.plugin.redis.engine;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisLogin;
@@ -40,6 +41,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   private final RedisMetrics metrics;
   private final RoleNews news;
   private final Certificate certificate;
+  private final PeriodicAdvice loginCheck;
   private final Modules modules = new Modules();
 
   public RedisLifecycle(AgentContext context) {
@@ -53,6 +55,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     this.metrics = new RedisMetrics(accounts);
     this.news = new RoleNews(accounts);
     this.certificate = new Certificate(accounts);
+    this.loginCheck = new PeriodicAdvice(context.clock());
   }
 
   /**
@@ -108,6 +111,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     lines.addAll(modules.lines(instance));
     lines.addAll(persistence.lines(instance));
     lines.addAll(databases.lines(instance));
+    lines.addAll(LiveSettings.minimumClients(instance.layout().config()));
     lines.addAll(AnnouncedAddress.lines(instance));
     OwnerOnly.write(layout.start(), lines);
   }
@@ -144,7 +148,8 @@ public final class RedisLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
-    Health health = probe.run(instance);
+    Health health =
+        loginCheck.addTo(probe.run(instance), new AdministratorLoginCheck(instance, accounts)::run);
     return health.ready() ? certificate.refresh(instance, health) : health;
   }
 
@@ -181,5 +186,6 @@ public final class RedisLifecycle implements EngineLifecycle {
     probe.close();
     metrics.close();
     news.close();
+    loginCheck.close();
   }
 }

@@ -105,6 +105,20 @@ public final class LiveSettings implements LiveParameters {
     }
   }
 
+  /**
+   * Returns the line that raises a client limit at a start, if UPM could not connect to revert it.
+   */
+  public static List<String> minimumClients(Path configuration) {
+    if (!Files.exists(configuration.resolve(RedisDataLayout.FILE))) {
+      return List.of();
+    }
+    return ConfFile.in(configuration)
+        .find(MAX_CLIENTS)
+        .filter(limit -> Long.parseLong(limit) < MIN_CLIENTS)
+        .map(_ -> List.of(MAX_CLIENTS + " " + MIN_CLIENTS))
+        .orElse(List.of());
+  }
+
   /** UPM could not connect to revert such a change. Raising a low limit is always allowed. */
   private static void refuseLockout(RedisSession session, List<ParameterChange> changes)
       throws RedisFailure {

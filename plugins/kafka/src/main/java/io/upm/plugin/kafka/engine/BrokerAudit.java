@@ -1,0 +1,63 @@
+package io.upm.plugin.kafka.engine;
+
+import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.LocalNode;
+import io.upm.plugin.kafka.client.NodeLogin;
+import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds what a serving broker wouldn't report: weakened durability, and a changed administrator's
+ * password.
+ */
+record BrokerAudit(LocalNode node) {
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Returns messages by the topic of their advice. */
+  Map<String, String> run() {
+    int id = KafkaEngine.id(node.instance());
+    var findings = new HashMap<String, String>();
+    try (KafkaWire wire = node.connect()) {
+      // Each topic is reported by one broker: the leader of its first partition.
+      List<PartitionState> led =
+          PartitionState.read(wire, one -> one.index() == 0 && one.leader() == id);
+      List<String> topics = led.stream().map(PartitionState::topic).toList();
+      findings.putAll(
+          TopicDurability.warnings(
+              led, DynamicConfigs.read(wire, topics, TopicDurability.SETTINGS)));
+    }
+    refusedAdministrator().ifPresent(message -> findings.put("administrator", message));
+    return findings;
+  }
+
+  /**
+   * Doesn't reset the password itself. During a rotation, a broker whose Pod still has the previous
+   * Secret would undo the change for the whole cluster.
+   */
+  private Optional<String> refusedAdministrator() {
+    Instance instance = node.instance();
+    String user = instance.user(KafkaEngine.ADMIN);
+    int port =
+        instance.ports().getOrDefault(KafkaEngine.CLIENT.name(), KafkaEngine.CLIENT.number());
+    var login = new NodeLogin(user, node.password(KafkaEngine.ADMIN));
+    try (KafkaWire _ = KafkaWire.open(instance.identity().host(), port, login, LOGIN_TIMEOUT)) {
+      return Optional.empty();
+    } catch (PluginException e) {
+      // Without require_sasl, the listener refuses the handshake instead.
+      return KafkaWire.isWrongPassword(e)
+          ? Optional.of(
+              ("Kafka refuses the Secret's password for user \"%s\". After a change of the Secret, this ends within two minutes."
+                      + " Otherwise the password was changed in Kafka: set the Secret's key \"%1$s\" to a new value, which UPM then applies")
+                  .formatted(user))
+          : Optional.empty();
+    }
+  }
+}
