@@ -11,6 +11,11 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-agent</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.upm</groupId><artifactId>upm-scenarios</artifactId><scope>test</scope>
+      <!-- The runtime brings its own HTTP client. -->
+      <exclusions><exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-mysql</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-mysql-router</artifactId><version>${project.version}</version><scope>test</scope></dependency>

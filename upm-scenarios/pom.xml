@@ -8,5 +8,22 @@
   <description>The part of the test kit that needs a Kubernetes cluster: twelve scenarios that every engine must pass.</description>
 
   <dependencies>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><scope>runtime</scope>
+      <exclusions><exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId><scope>runtime</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration><ignoreUnusedRuntime>true</ignoreUnusedRuntime></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

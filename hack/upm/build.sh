@@ -104,7 +104,7 @@ lend_artifacts() {
   share_repository
   install_parent
   # shellcheck disable=SC2046 # one word each
-  due=$(bring_modules $({ needed_modules upm-testkit; needed_modules plugins/kit; } | awk '!seen[$0]++'))
+  due=$(bring_modules $({ needed_modules upm-scenarios; needed_modules plugins/kit; } | awk '!seen[$0]++'))
   if [[ -n $due ]]; then
     note "compiling what plugins are built with ..."
     forget_classes <<<"$due"

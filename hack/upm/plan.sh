@@ -36,6 +36,7 @@ is_named() {
   if [[ $word == "$suite" || $word == "$class" || $word == "$1" ]]; then return; fi
   runs_on_nodes "$1" || return 1
   if [[ $word == smoke ]]; then [[ $class == *SmokeIT ]]; return; fi
+  if [[ $word == scenarios ]]; then [[ $class == *ScenariosIT ]]; return; fi
   word=${word#"$suite"-}
   [[ " ${ENGINES[*]} " == *" $word "* ]] && has_tag "$class" "$word"
 }

@@ -24,6 +24,7 @@ declare_tests() {
   suite spi java "SPI"
   suite host java "plugin host"
   suite testkit java "test kit"
+  suite scenarios java "scenario suite"
   suite kit java "plugins' kit"
   suite acceptance java "architecture and docs"
   suite authors "java programs" "plugin authors' projects"

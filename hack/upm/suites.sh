@@ -6,17 +6,18 @@
 #
 #   quick          It is in the default tier. All others are in the second tier.
 #   side-by-side   It may run beside others of its suite.
+#   scenarios      In acceptance: it runs the suite of upm-scenarios.
 #   authors        In acceptance: it builds a plugin's project and needs no node.
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
-SUITES=(scripts pages chart cluster images spi host testkit kit agent mysql mysql-router redis zookeeper kafka postgresql runtime acceptance authors
-  release nodes alone demo)
+SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql runtime
+  acceptance authors release nodes alone demo)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(cluster release demo)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql)
 
-declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [kit]=plugins/kit
+declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
   [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [runtime]=upm-runtime [acceptance]=acceptance)
 
@@ -50,6 +51,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [runtime]="crds docs/reference/cli.md" [acceptance]=.
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
+    upm-scenarios/pom.xml upm-scenarios/src/main
     hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
@@ -155,11 +157,12 @@ collect_inputs() {
     nodes | alone)
       INPUTS+=" $INSTALLED_INPUTS $NODE_TEST_INPUTS"
       add_module_sources "$INSTALLED_MODULES upm-testkit"
+      if has_tag "$class" scenarios; then add_module_sources upm-scenarios; fi
       for tag in "${ENGINES[@]}"; do
         if has_tag "$class" "$tag"; then add_engine_inputs "$tag"; fi
       done
       ;;
-    authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-runtime upm-testkit plugins/kit" ;;
+    authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-runtime upm-scenarios plugins/kit" ;;
     release) add_module_sources "$INSTALLED_MODULES" ;;
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;

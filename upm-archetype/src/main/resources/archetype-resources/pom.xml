@@ -29,6 +29,9 @@
     <dependency>
       <groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><version>${upm.version}</version><scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.upm</groupId><artifactId>upm-scenarios</artifactId><version>${upm.version}</version><scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -25,6 +25,7 @@ class EngineNamesTest {
         "upm-host/src/main",
         "upm-runtime/src/main",
         "upm-testkit/src/main",
+        "upm-scenarios/src/main",
         "agent/protocol/src/main",
         "agent/instance-manager/src/main",
         "agent/launcher"

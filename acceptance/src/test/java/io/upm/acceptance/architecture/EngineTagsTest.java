@@ -36,7 +36,7 @@ class EngineTagsTest {
       Map.of("mysql-9.7", "mysql", "postgresql-debian", "postgresql");
 
   private static final Set<String> OTHER_TAGS =
-      Set.of("quick", "side-by-side", "base-image", "docs");
+      Set.of("quick", "side-by-side", "base-image", "docs", "scenarios");
 
   /** Code that needs a tag. For all other plugins, that is the name of the plugin's folder. */
   private static final Map<String, String> USAGE =
@@ -55,6 +55,8 @@ class EngineTagsTest {
           "UPM_POSTGRESQL_DEBIAN",
           "base-image",
           "upm\\.local/base",
+          "scenarios",
+          "extends (Node|Sql)Scenarios",
           "docs",
           "\\b(Pages|PageCommands)\\.");
 
@@ -161,6 +163,20 @@ class EngineTagsTest {
 
     assertThat(PLUGINS)
         .as("engines, each of which needs a subclass of SmokeScenario with the tag quick")
+        .filteredOn(EngineTagsTest::isEngine)
+        .isSubsetOf(covered);
+  }
+
+  @Test
+  void everyEngineRunsTheScenarios() {
+    List<String> covered =
+        NODE_TESTS.stream()
+            .filter(test -> test.needs("scenarios"))
+            .flatMap(test -> test.tags().stream())
+            .toList();
+
+    assertThat(PLUGINS)
+        .as("engines, each of which needs a subclass of NodeScenarios")
         .filteredOn(EngineTagsTest::isEngine)
         .isSubsetOf(covered);
   }

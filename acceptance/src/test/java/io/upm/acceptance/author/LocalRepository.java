@@ -26,6 +26,8 @@ public final class LocalRepository {
           "upm-host",
           "upm-testkit",
           "upm-testkit",
+          "upm-scenarios",
+          "upm-scenarios",
           "upm-plugin-kit",
           "plugins/kit");
 

@@ -1,5 +1,6 @@
 package io.upm.acceptance.node;
 
+import io.upm.testkit.scenario.BackupBucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,10 @@ final class HostStore implements AutoCloseable {
 
   String endpoint() {
     return "http://" + address;
+  }
+
+  BackupBucket bucket() {
+    return new BackupBucket(endpoint(), BUCKET, ACCESS_KEY, secretKey);
   }
 
   /** Of this store alone. */

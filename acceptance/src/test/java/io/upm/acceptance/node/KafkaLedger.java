@@ -22,7 +22,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Writes numbers with {@code acks=all} to a topic that has one partition and three replicas. */
 record KafkaLedger(KafkaClients clients) implements Ledger {
-  private static final String TOPIC = "numbered";
+  static final String TOPIC = "numbered";
   private static final short REPLICAS = 3;
   private static final Duration ADMIN_TIMEOUT = Duration.ofMinutes(2);
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("base-image")
 @Tag("docs")
+@Tag("scenarios")
 class NewPluginIT {
   private static final String REGISTRY = "registry.example.com";
   private static final String SET = "first";
@@ -144,6 +145,10 @@ class NewPluginIT {
       throw new AssertionError(command + " doesn't end: " + Files.readString(said));
     }
     assertThat(process.exitValue()).as(command + "\n" + Files.readString(said)).isZero();
+    if (command.contains("--scenarios")) {
+      assertThat(Files.readString(said))
+          .contains("my-engine scenario 4b passed", "my-engine scenario 7 doesn't apply");
+    }
   }
 
   private void stayOffline() throws IOException {

@@ -43,7 +43,7 @@ final class PluginProject {
    */
   Path build(List<String> arguments) throws IOException, InterruptedException {
     Map<Path, FileTime> before = zips();
-    int code = maven(arguments).start().waitFor();
+    int code = maven(arguments, "verify").start().waitFor();
     if (code != 0) {
       throw new CliException(ExitCodes.TROUBLE, "Maven ended with exit code %d".formatted(code));
     }
@@ -68,13 +68,13 @@ final class PluginProject {
   /**
    * What Maven says goes where this tool's output goes; it uses this tool's Java if that is a JDK.
    */
-  private ProcessBuilder maven(List<String> arguments) {
+  ProcessBuilder maven(List<String> arguments, String phase) {
     Path wrapper = directory.resolve("mvnw").toAbsolutePath();
     var command = new ArrayList<String>();
     command.add(Files.isExecutable(wrapper) ? wrapper.toString() : "mvn");
     command.addAll(List.of("--batch-mode", "--quiet", "--no-transfer-progress"));
     command.addAll(arguments);
-    command.add("verify");
+    command.add(phase);
     var builder = new ProcessBuilder(command).directory(directory.toFile()).inheritIO();
     Path java = Path.of(System.getProperty("java.home"));
     if (Files.isExecutable(java.resolve("bin").resolve("javac"))) {

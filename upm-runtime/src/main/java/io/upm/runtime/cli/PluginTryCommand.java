@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:the example serves, or all is taken away",
-      "1:it doesn't, or not within --timeout",
+      "1:it doesn't serve within --timeout, or a scenario failed",
       ExitCodes.WRONG_USE,
       ExitCodes.REFUSED
     },
@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  upm plugin try my-engine",
       "  upm plugin try my-engine --registry registry.example.com/upm",
+      "  upm plugin try my-engine --scenarios",
       "  upm plugin try my-engine --clean"
     })
 final class PluginTryCommand implements Callable<Integer> {
@@ -92,6 +93,18 @@ final class PluginTryCommand implements Callable<Integer> {
               + " the registry that was started.")
   private boolean clean;
 
+  @Option(
+      names = "--scenarios",
+      description =
+          "Also runs the scenario suite with the project's adapter, in a temporary namespace.")
+  private boolean allScenarios;
+
+  @Option(
+      names = "--scenario",
+      paramLabel = "IDS",
+      description = "Runs only these scenarios, such as 4,8b.")
+  private String selectedScenarios = "";
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     var project = new PluginProject(directory);
@@ -105,6 +118,10 @@ final class PluginTryCommand implements Callable<Integer> {
         stopRegistry(client);
         return ExitCodes.OK;
       }
+      ScenarioLauncher scenarios =
+          allScenarios || !selectedScenarios.isEmpty()
+              ? new ScenarioLauncher(directory, client.getConfiguration())
+              : null;
       say("building %s".formatted(directory));
       PluginArchive archive = ArchiveText.read(project.build(maven.arguments()));
       String source = push(client, archive);
@@ -118,6 +135,10 @@ final class PluginTryCommand implements Callable<Integer> {
       new Trial(client).apply(tried);
       if (waiting.waits()) {
         await(client, tried);
+      }
+      if (scenarios != null) {
+        say("running the scenarios");
+        scenarios.run(maven.arguments(), selectedScenarios);
       }
       tellNext(namespace, tried);
       return ExitCodes.OK;
