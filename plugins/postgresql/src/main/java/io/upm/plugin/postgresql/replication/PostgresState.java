@@ -104,4 +104,9 @@ record PostgresState(
   boolean rests() {
     return is(Flow.RESTS) || is(Flow.DRAINED);
   }
+
+  /** Whether it has WAL left that no query or setting holds back. */
+  public boolean isReplayingUnhindered() {
+    return !is(Flow.DRAINED) && !intake().stalled() && intake().held().isEmpty();
+  }
 }

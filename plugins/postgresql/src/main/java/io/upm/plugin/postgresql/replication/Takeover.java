@@ -320,17 +320,9 @@ record Takeover(PostgresSight sight) {
                     + (chosen.isPresent() ? " takes writes" : " was lost while it took over")));
   }
 
-  /**
-   * Whether repeating the promote step can't help: the server has taken it, and has WAL left that
-   * no query or setting holds back. Another standby would have to replay that WAL too.
-   */
+  /** Whether the server has taken the promote step, so that repeating it can't help. */
   private boolean isReplayingForPromotion(Seen server) {
-    PostgresState state = server.state();
-    return isStopped(server)
-        && !server.isPrimary()
-        && !state.is(Flow.DRAINED)
-        && !state.intake().stalled()
-        && state.intake().held().isEmpty();
+    return isStopped(server) && !server.isPrimary() && server.state().isReplayingUnhindered();
   }
 
   /** Whether it was stopped for this choice, and can go on from the chosen one as it is. */
