@@ -23,7 +23,7 @@ final class ScenarioLauncher {
   private final Map<String, String> clusterVariables;
 
   /**
-   * @throws CliException if the suite can't run, so that nothing is built or installed in vain
+   * @throws CliException if the project has no adapter, or the cluster has no kubeconfig file
    */
   ScenarioLauncher(Path directory, Config cluster) throws IOException {
     if (!hasAdapter(directory.resolve("src/test/java"))) {
