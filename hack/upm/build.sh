@@ -70,7 +70,7 @@ tests_are_built() { java_is_built && [[ -e $TESTS_STAMP && $(<"$TESTS_STAMP") ==
 # What "do_java" does, and the tests: compiled, formatted, linted, and each module where the others' tests find it. So any of
 # them can be tested on its own, several at a time.
 do_java_tests() {
-  local fingerprint due
+  local fingerprint due code=0
   if tests_are_built; then
     echo "= nothing has changed"
     collect_plugins
@@ -87,8 +87,9 @@ do_java_tests() {
     # Error Prone's warnings can't fail the build, and looking for them is slow. "mvn verify" shows them.
     maven --threads 2 "-Dmaven.repo.local=$REPOSITORY" -Dupm.acceptance=true -DskipTests \
       -Dupm.errorprone.options=-XepDisableAllWarnings \
-      --projects "$(cut -d' ' -f1 <<<"$due" | paste -sd,)" install
+      --projects "$(cut -d' ' -f1 <<<"$due" | paste -sd,)" install || code=$?
     keep_modules <<<"$due"
+    ((code == 0)) || return "$code"
     share_repository
   fi
   collect_plugins

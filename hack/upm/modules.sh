@@ -66,13 +66,16 @@ bring_module() {
 # forget_classes: of the modules that bring_modules printed. Maven would keep the classes that "./upm up" compiled without linters.
 forget_classes() {
   local folder _
-  while read -r folder _; do rm -rf "$REPO/$folder"/target/{classes,test-classes,maven-status}; done
+  while read -r folder _; do
+    rm -rf "$REPO/$folder"/target/{classes,test-classes,maven-status} "$REPOSITORY/io/upm/$(artifact_of "$folder")"
+  done
 }
 
-# keep_modules: those that bring_modules printed, once they are built.
+# keep_modules: those that bring_modules printed, if Maven has installed them. So a failed build keeps the modules that passed.
 keep_modules() {
   local folder name work=$BUILT/.$BASHPID
   while read -r folder name; do
+    compgen -G "$REPOSITORY/io/upm/$(artifact_of "$folder")/*/*.pom" >/dev/null || continue
     rm -rf "$work"
     mkdir -p "$work"
     echo "$name" >"$REPO/$folder/target/.built"
