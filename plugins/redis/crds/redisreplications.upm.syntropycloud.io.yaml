@@ -106,6 +106,9 @@ spec:
                         maximum: 65535
                         minimum: 1
                         type: integer
+                      scalingIn:
+                        description: Set by UPM when it isolates the server for a scale-in. Reverting the scale-in ends the isolation.
+                        type: boolean
                     required:
                       - host
                       - name

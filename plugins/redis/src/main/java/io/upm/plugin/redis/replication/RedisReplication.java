@@ -126,10 +126,15 @@ public final class RedisReplication
         .flatMap(spec -> spec.replica().stream())
         .filter(replica -> !isUnit(set, replica.name()) && !facts.hasLeft(replica.name()))
         .map(replica ->
-            replica(
-                new Endpoint(replica.name(), replica.host(), replica.port()),
-                true,
-                replica.lost()));
+            new Replica(
+                replica.name(),
+                replica.host(),
+                replica.port(),
+                Optional.empty(),
+                Optional.empty(),
+                /* isolated= */ true,
+                replica.lost(),
+                replica.isIsolatedByUser() ? Optional.empty() : Optional.of(true)));
   }
 
   private static Optional<Monitor> monitor(SetView set, Optional<RedisReplicationSpec> current) {
@@ -140,22 +145,22 @@ public final class RedisReplication
         : Optional.empty();
   }
 
-  /** Whether it is isolated is the user's. */
+  /** Keeps an isolation that the user set, and ends that of a reverted scale-in. */
   private static Replica replica(Endpoint unit, Optional<RedisReplicationSpec> current) {
     Optional<Replica> present =
         current.stream()
             .flatMap(spec -> spec.replica().stream())
             .filter(replica -> replica.name().equals(unit.name()))
             .findFirst();
-    return replica(
-        unit,
-        present.filter(Replica::isolated).isPresent(),
-        present.filter(Replica::lost).isPresent());
-  }
-
-  private static Replica replica(Endpoint unit, boolean isolated, boolean lost) {
     return new Replica(
-        unit.name(), unit.host(), unit.port(), Optional.empty(), Optional.empty(), isolated, lost);
+        unit.name(),
+        unit.host(),
+        unit.port(),
+        Optional.empty(),
+        Optional.empty(),
+        present.filter(Replica::isIsolatedByUser).isPresent(),
+        present.filter(Replica::lost).isPresent(),
+        Optional.empty());
   }
 
   @Override

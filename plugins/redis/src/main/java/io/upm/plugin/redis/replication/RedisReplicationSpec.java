@@ -108,7 +108,15 @@ public record RedisReplicationSpec(
           @JsonPropertyDescription(
               "Gone for good: writes that only it has don't count, so that others need not wait for"
                   + " it. Only together with isolated.")
-          boolean lost) {}
+          boolean lost,
+      @JsonPropertyDescription(
+              "Set by UPM when it isolates the server for a scale-in. Reverting the scale-in ends"
+                  + " the isolation.")
+          Optional<Boolean> scalingIn) {
+    boolean isIsolatedByUser() {
+      return isolated && (lost || !scalingIn.orElse(false));
+    }
+  }
 
   /** Sentinels beside the servers. */
   public record Monitor(

@@ -101,7 +101,8 @@ class AttendedTest {
         Optional.of(NODE),
         Optional.of(at(number).port()),
         out,
-        false);
+        false,
+        Optional.empty());
   }
 
   private RedisObservation seen() {

@@ -242,7 +242,14 @@ class MonitoredTest {
     var replica = spec.replica().getFirst();
     var isolated =
         new RedisReplicationSpec.Replica(
-            replica.name(), replica.host(), 6379, Optional.empty(), Optional.empty(), true, false);
+            replica.name(),
+            replica.host(),
+            6379,
+            Optional.empty(),
+            Optional.empty(),
+            true,
+            false,
+            Optional.empty());
 
     assertThat(
             manager.validate(

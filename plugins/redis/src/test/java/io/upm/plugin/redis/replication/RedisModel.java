@@ -64,7 +64,15 @@ final class RedisModel {
         servers.keySet().stream()
             .filter(name -> !name.equals(source))
             .map(name ->
-                new Replica(name, name, 6379, Optional.empty(), Optional.empty(), false, false))
+                new Replica(
+                    name,
+                    name,
+                    6379,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    false,
+                    Optional.empty()))
             .toList(),
         new ClientServices("ClusterIP"),
         List.of(),
@@ -86,7 +94,8 @@ final class RedisModel {
                     one.announceHost(),
                     one.announcePort(),
                     one.name().equals(name),
-                    false))
+                    false,
+                    Optional.empty()))
             .toList(),
         spec.service(),
         spec.sentinel(),

@@ -22,6 +22,59 @@ class RedisSpecForTest {
           "secret",
           Map.of(),
           "ClusterIP");
+  private final SetView three =
+      new SetView(
+          "cache",
+          "replication",
+          java.util.stream.Stream.concat(
+                  set.units().stream(),
+                  java.util.stream.Stream.of(new Endpoint("cache-2", "cache-2.db", 6379)))
+              .toList(),
+          "secret",
+          Map.of(),
+          "ClusterIP");
+
+  @Test
+  void revertingAScaleInEndsItsIsolation() {
+    RedisReplicationSpec before = manager.specFor(three, Optional.empty()).orElseThrow();
+
+    assertThat(scaleInAndRevert(before)).isEqualTo(before);
+  }
+
+  @Test
+  void revertingAScaleInKeepsTheUsersIsolation() {
+    RedisReplicationSpec spec = manager.specFor(three, Optional.empty()).orElseThrow();
+    var fenced =
+        new RedisReplicationSpec.Replica(
+            "cache-2",
+            "cache-2.db",
+            6379,
+            Optional.empty(),
+            Optional.empty(),
+            true,
+            false,
+            Optional.empty());
+    var before =
+        new RedisReplicationSpec(
+            spec.secret(),
+            spec.aesSecret(),
+            spec.source(),
+            List.of(spec.replica().getFirst(), fenced),
+            spec.service(),
+            spec.sentinel(),
+            spec.monitor());
+
+    assertThat(scaleInAndRevert(before)).isEqualTo(before);
+  }
+
+  private RedisReplicationSpec scaleInAndRevert(RedisReplicationSpec before) {
+    var memory = new Memory(1, Optional.of("cache-0"), Optional.empty(), Map.of());
+    Optional<RedisReplicationSpec> spec = Optional.of(before);
+    for (SetView view : List.of(set, set, three)) {
+      spec = manager.specFor(view, spec, memory);
+    }
+    return spec.orElseThrow();
+  }
 
   @Test
   void setPrefersWhoTookOverUnlessItsWishWasJustChanged() {
@@ -34,17 +87,6 @@ class RedisSpecForTest {
 
   @Test
   void aUnitThatIsToGoIsIsolatedUntilOthersHaveWhatItConfirmed() {
-    var three =
-        new SetView(
-            "cache",
-            "replication",
-            java.util.stream.Stream.concat(
-                    set.units().stream(),
-                    java.util.stream.Stream.of(new Endpoint("cache-2", "cache-2.db", 6379)))
-                .toList(),
-            "secret",
-            Map.of(),
-            "ClusterIP");
     RedisReplicationSpec before = manager.specFor(three, Optional.empty()).orElseThrow();
 
     assertThat(isolated(before, Map.of())).containsExactly("cache-2");

@@ -108,7 +108,8 @@ final class SimulatedServers
                     Optional.empty(),
                     Optional.empty(),
                     isolated.contains(name),
-                    false))
+                    false,
+                    Optional.empty()))
             .toList(),
         new ClientServices("ClusterIP"),
         List.of(),
