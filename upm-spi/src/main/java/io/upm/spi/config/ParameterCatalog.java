@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The parameters of one engine version, by name. */
@@ -17,6 +18,7 @@ public final class ParameterCatalog {
   public static final String UNKNOWN = "a parameter that can be set in this engine version";
 
   private static final String FIELD = "spec.parameters.";
+  private static final Pattern CAMEL_CASE_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 
   private final SortedMap<String, Parameter> byName;
 
@@ -42,18 +44,26 @@ public final class ParameterCatalog {
   }
 
   /**
-   * The one of a name, in which a user may write dashes for underscores and the reverse, and
-   * letters in any case.
+   * Finds a parameter by name. Letters may be in any case. Words may be separated by underscores,
+   * dashes or dots, or written in camel case, as the engines' manuals do.
    */
   public Optional<Parameter> find(String name) {
     return Stream.of(name, name.replace('-', '_'), name.replace('_', '-'))
         .flatMap(spelling -> Stream.ofNullable(byName.get(spelling)))
         .findFirst()
-        .or(() ->
-            byName.values().stream()
-                .filter(
-                    one -> one.name().replace('-', '_').equalsIgnoreCase(name.replace('-', '_')))
-                .findFirst());
+        .or(() -> findIgnoringCase(name))
+        .or(() -> findIgnoringCase(CAMEL_CASE_BOUNDARY.matcher(name).replaceAll("_")));
+  }
+
+  private Optional<Parameter> findIgnoringCase(String name) {
+    String wanted = withUnderscores(name);
+    return byName.values().stream()
+        .filter(one -> withUnderscores(one.name()).equalsIgnoreCase(wanted))
+        .findFirst();
+  }
+
+  private static String withUnderscores(String name) {
+    return name.replace('-', '_').replace('.', '_');
   }
 
   /** Everything that is wrong with a set of values; empty when they can be rendered. */

@@ -26,6 +26,20 @@ class ParameterCatalogTest {
                   .describe("For tests."),
               Parameter.named("buffer", ParameterType.SIZE).describe("For tests.")));
 
+  @ParameterizedTest
+  @CsvSource({"purge.retainCount", "purge.retain.count", "purgeRetainCount", "PURGE-RETAIN-COUNT"})
+  void acceptsTheSpellingsOfManuals(String name) {
+    var known =
+        ParameterCatalog.of(
+            List.of(
+                Parameter.named("purge_retain_count", ParameterType.INTEGER)
+                    .describe("For tests.")));
+
+    assertThat(known.check(Map.of(name, "3"))).isEmpty();
+    assertThat(known.normalize(Map.of(name, "3"))).isEqualTo(Map.of("purge_retain_count", "3"));
+    assertThat(known.check(Map.of(name, "3", "purge_retain_count", "4"))).hasSize(1);
+  }
+
   @Test
   void writesTheWordsOfAListAsTheyWereChecked() {
     assertThat(modes.check("strict, ANSI ")).isEmpty();
@@ -114,7 +128,7 @@ class ParameterCatalogTest {
 
   @ParameterizedTest
   @CsvSource({
-    "MaxOpenFiles, write max_open_files",
+    "maxopenfiles, write max_open_files",
     "max_open_fiels, write max_open_files",
     "bufer, write buffer",
     "max_links, a parameter that can be set in this engine version",
