@@ -182,13 +182,20 @@ final class MysqlDecide {
         "%s has the data of the source that it was; its data directory is another one"
             .formatted(source.name()),
         other
-            .map(one ->
-                MysqlFailure.shortened(
-                    "bring its data back; or have %1$s take over: upm promote --to %1$s"
-                            .formatted(one.name())
-                        + " --accept-data-loss; or build %1$s anew without what it has: %2$s"
-                            .formatted(one.name(), one.beyond(source))))
+            .map(one -> adviceOnReplacedData(source, one))
             .orElse("bring its data back, or let every server be reached"));
+  }
+
+  /** Never advises re-cloning the only copy of the data from an empty source. */
+  private static String adviceOnReplacedData(Known source, Known survivor) {
+    String promote =
+        "bring its data back; or have %1$s take over: upm promote --to %1$s --accept-data-loss"
+            .formatted(survivor.name());
+    return source.state().received().isEmpty()
+        ? promote
+        : MysqlFailure.shortened(
+            "%s; or rebuild %s, which discards %s"
+                .formatted(promote, survivor.name(), survivor.beyond(source)));
   }
 
   /**

@@ -253,6 +253,18 @@ class DecideReplicasTest extends DecideScene {
   }
 
   @Test
+  void theOnlyCopiesAreNeverToBeRebuiltFromAnEmptySource() {
+    running("rpl_async");
+    model.server("a").has(GtidSet.EMPTY).restart(false);
+    model.server("a").uuid = MysqlModel.uuid("new a");
+
+    assertThat(model.settle(ROUNDS))
+        .isInstanceOfSatisfying(
+            WaitFor.class,
+            wait -> assertThat(wait.unblock()).endsWith("upm promote --to b --accept-data-loss"));
+  }
+
+  @Test
   void anEmptyServerIsOpenedInPlaceOfAllDataOnlyIfTheUserSaysSo() {
     running("rpl_async");
     for (MysqlModel.Server server : model.servers.values()) {
