@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,10 @@ import java.util.stream.Stream;
 final class StatusText {
   /** Wide enough for what matters, narrow enough for two windows side by side. */
   static final int WIDTH = 120;
+
+  /** Matches a command up to the end of its clause, or else one word. */
+  private static final Pattern UNBREAKABLE =
+      Pattern.compile("\\(?\\b(?:kubectl|upm|helm) (?:'[^']*+'|[^;.,:']|[.,:](?=\\S))++\\S*|\\S+");
 
   /**
    * @param wide all columns, nothing shortened
@@ -314,14 +320,21 @@ final class StatusText {
     return headline.toString();
   }
 
-  /**
-   * Breaks a sentence at spaces; lines after the first are indented as far as the first one's text.
-   */
   private List<String> wrapped(String indent, String text) {
-    int width = options.wide() ? Integer.MAX_VALUE : WIDTH - indent.length();
+    return wrap(indent, text, options.wide() ? Integer.MAX_VALUE : WIDTH);
+  }
+
+  /**
+   * Wraps text at spaces, with a hanging indent. A command stays on one line, so that it can be
+   * pasted.
+   */
+  static List<String> wrap(String indent, String text, int columns) {
+    int width = columns - indent.length();
     var lines = new ArrayList<String>();
     var line = new StringBuilder();
-    for (String word : text.split("\\s+")) {
+    Matcher words = UNBREAKABLE.matcher(text.strip().replaceAll("\\s+", " "));
+    while (words.find()) {
+      String word = words.group();
       if (!line.isEmpty() && line.length() + 1 + word.length() > width) {
         lines.add(line.toString());
         line.setLength(0);

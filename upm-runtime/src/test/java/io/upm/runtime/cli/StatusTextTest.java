@@ -35,6 +35,24 @@ class StatusTextTest {
   }
 
   @Test
+  void commandsStayOnOneLineAtEveryWidth() {
+    String restart = "upm restart unitset/orders -n shop";
+    String patch =
+        "kubectl patch unitset orders -p '{\"spec\": {\"units\": 3, \"paused\": false}}'";
+    String advice =
+        "Restart the set when it suits: %s. Or add a unit: %s".formatted(restart, patch);
+
+    for (int width = 10; width < advice.length(); width++) {
+      var lines = StatusText.wrap("", advice, width);
+      assertThat(lines)
+          .hasSizeGreaterThan(1)
+          .anyMatch(line -> line.contains(restart))
+          .anyMatch(line -> line.contains(patch));
+      assertThat(String.join(" ", lines)).isEqualTo(advice);
+    }
+  }
+
+  @Test
   void colourChangesNothingButColour() {
     String coloured = draw(Views.troubled(), false, Style.COLOUR);
 
