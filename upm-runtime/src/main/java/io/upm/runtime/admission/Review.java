@@ -236,7 +236,8 @@ public final class Review {
     }
     return switch (judgeSet(request, set, old)) {
       case SetValidation.Verdict.Wrong wrong -> wrong.problems();
-      case SetValidation.Verdict.Fine fine -> List.of();
+      case SetValidation.Verdict.Fine fine ->
+          old.isObject() ? List.of() : SetValidation.problemsOfNewSet(fine.plan());
     };
   }
 

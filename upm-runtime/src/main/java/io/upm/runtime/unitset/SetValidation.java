@@ -71,6 +71,11 @@ public final class SetValidation {
         .toList();
   }
 
+  /** Returns what is refused when a set is created, and is only a warning for an existing one. */
+  public static List<Problem> problemsOfNewSet(SetPlan plan) {
+    return OutsideAccess.problem(plan.spec(), plan.engine().descriptor()).stream().toList();
+  }
+
   private static List<Problem> config(SetPlan plan, Map<String, JsonNode> parameters) {
     return UnitRules.config(plan.engine(), document(plan, parameters));
   }

@@ -2,13 +2,16 @@ package io.upm.runtime.validation;
 
 import io.upm.runtime.api.ServiceSpec;
 import io.upm.runtime.api.UnitSetSpec;
+import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.Mode;
 import java.util.Optional;
 
 /**
- * Warns about a UnitSet that is exposed outside of Kubernetes and can't be used from there. An
- * engine with a port named {@code outside} advertises each unit's external address at that port,
- * and only a topology is given these addresses. The set stays valid, as it serves clients inside.
+ * Finds a UnitSet that is exposed outside of Kubernetes and can't be used from there. An engine
+ * with a port named {@code outside} advertises each unit's external address at that port, and only
+ * a topology is given these addresses. A new set is refused. An existing one gets a warning, as it
+ * serves clients inside.
  */
 public final class OutsideAccess {
   private static final String PORT = "outside";
@@ -17,6 +20,25 @@ public final class OutsideAccess {
 
   /** The warning; empty if the set has a topology, isn't exposed, or the engine needs none. */
   public static Optional<String> warning(UnitSetSpec spec, EngineDescriptor engine) {
+    return missingMode(spec, engine)
+        .map(mode ->
+            ("Clients outside of Kubernetes can't use spec.unitService, because %s advertises"
+                    + " external addresses only with a topology. Set spec.topology.mode to %s")
+                .formatted(engine.displayName(), mode));
+  }
+
+  /** Returns the refusal of a new set, in the same cases as {@link #warning}. */
+  public static Optional<Problem> problem(UnitSetSpec spec, EngineDescriptor engine) {
+    return missingMode(spec, engine)
+        .map(mode ->
+            new Problem(
+                "spec.topology.mode",
+                "",
+                "write %s, because %s advertises the addresses of spec.unitService only with a topology"
+                    .formatted(mode, engine.displayName())));
+  }
+
+  private static Optional<String> missingMode(UnitSetSpec spec, EngineDescriptor engine) {
     ServiceSpec service = spec.unitService();
     if (spec.topology() != null
         || service == null
@@ -27,9 +49,6 @@ public final class OutsideAccess {
     return engine.modes().stream()
         .filter(mode -> !mode.topologyKind().isEmpty())
         .findFirst()
-        .map(mode ->
-            ("Clients outside of Kubernetes can't use spec.unitService, because %s advertises"
-                    + " external addresses only with a topology. Set spec.topology.mode to %s")
-                .formatted(engine.displayName(), mode.name()));
+        .map(Mode::name);
   }
 }

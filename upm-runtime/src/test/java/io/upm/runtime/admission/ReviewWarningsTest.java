@@ -67,7 +67,7 @@ class ReviewWarningsTest {
   }
 
   @Test
-  void warnsWhenNothingAdvertisesTheExternalAddress() {
+  void refusesANewSetAndWarnsOfAnExistingOneWhenNothingAdvertisesTheExternalAddress() {
     String exposed = "spec/unitService={type: NodePort}";
     assertThat(warnings("spec/units=1", exposed)).isEmpty();
 
@@ -75,16 +75,26 @@ class ReviewWarningsTest {
 
     assertThat(warnings("spec/units=1", "spec/unitService={type: ClusterIP}")).isEmpty();
     assertThat(warnings("spec/topology={mode: pair}", exposed)).isEmpty();
-    assertThat(warnings("spec/units=1", exposed))
+    ObjectNode request = creation("spec/units=1", exposed);
+    assertThat(review.judge(request).problems())
+        .extracting("field")
+        .containsExactly("spec.topology.mode");
+
+    request.set("oldObject", TestManifests.tree(TestManifests.SET, "spec/units=1"));
+    assertThat(review.judge(request).warnings())
         .singleElement()
         .asString()
         .contains("spec.unitService", "spec.topology.mode to pair");
   }
 
-  private List<String> warnings(String... changes) {
+  private static ObjectNode creation(String... changes) {
     ObjectNode request = TestManifests.tree("kind: {kind: UnitSet}");
     request.set("object", TestManifests.tree(TestManifests.SET, changes));
-    Review.Verdict verdict = review.judge(request);
+    return request;
+  }
+
+  private List<String> warnings(String... changes) {
+    Review.Verdict verdict = review.judge(creation(changes));
     assertThat(verdict.problems()).isEmpty();
     return verdict.warnings();
   }
