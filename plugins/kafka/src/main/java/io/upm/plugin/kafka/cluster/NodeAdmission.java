@@ -31,7 +31,7 @@ record NodeAdmission(KafkaScene scene) {
     List<String> silent = names(scene.spec().members(), member -> scene.note(member).isEmpty());
     if (!silent.isEmpty() && scene.spec().all().stream().noneMatch(this::hasMetadata)) {
       return awaits(
-          "word from %s, which may have data".formatted(KafkaScene.some(silent)),
+          "there is an answer from %s, which may have data".formatted(KafkaScene.some(silent)),
           "see to it that the Pods run");
     }
     String id =

@@ -140,7 +140,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
             .toList();
     return Optional.of(
         Decision.WaitFor.forUser(
-            "your approval of proposal %s, which moves %s".formatted(name, KafkaScene.some(moves)),
+            "you approve proposal %s, which moves %s".formatted(name, KafkaScene.some(moves)),
             "set spec.rebalance.approved to \"%s\"".formatted(name)));
   }
 

@@ -22,7 +22,7 @@ class NodeAdmissionTest {
 
   @Test
   void nothingIsFoundedWhileAUnitIsSilent() {
-    assertThat(awaited(Memory.EMPTY, EMPTY, EMPTY)).contains("word from kf-2");
+    assertThat(awaited(Memory.EMPTY, EMPTY, EMPTY)).contains("an answer from kf-2");
   }
 
   @Test

@@ -150,7 +150,7 @@ class ClusterStoryIT {
   void aNewBrokerGetsPartitionsOnceApprovedAndGivesThemBackBeforeItGoes() throws Exception {
     bench.edit(new Rebalancing(true, Optional.empty(), 50, 1), List.of(), 3600);
     bench.follow(bench.set(4));
-    String proposal = bench.settleWaiting("your approval").unblock().replaceAll(".*\"(.*)\"", "$1");
+    String proposal = bench.settleWaiting("you approve").unblock().replaceAll(".*\"(.*)\"", "$1");
     assertThat(copies("orders")).noneMatch(ids -> ids.contains(3));
 
     bench.edit(new Rebalancing(true, Optional.of(proposal), 50, 1), List.of(), 3600);

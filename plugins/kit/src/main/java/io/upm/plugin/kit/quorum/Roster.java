@@ -39,7 +39,7 @@ public record Roster(List<Seat> seats, String leader) {
         .map(seat ->
             seat.inStep()
                 ? new MemberChange.Promote(seat.name())
-                : new MemberChange.Await(seat.name() + " to have the data"));
+                : new MemberChange.Await(seat.name() + " has the data"));
   }
 
   /** Those that are away go first: the majority gains by that. */
@@ -51,7 +51,7 @@ public record Roster(List<Seat> seats, String leader) {
         .map(seat ->
             canSpare(seat.name())
                 ? new MemberChange.Remove(seat.name())
-                : new MemberChange.Await("enough members to go on without " + seat.name()));
+                : new MemberChange.Await("enough members can go on without " + seat.name()));
   }
 
   private Stream<MemberChange> handOver(List<String> wished, Optional<String> yielding) {
@@ -63,7 +63,7 @@ public record Roster(List<Seat> seats, String leader) {
             .filter(seat -> seat.inStep() && wished.contains(seat.name()) && canSpare(leader))
             .<MemberChange>map(heir -> new MemberChange.HandOver(leader, heir.name()))
             .findFirst()
-            .orElse(new MemberChange.Await("enough members to take over from " + leader)));
+            .orElse(new MemberChange.Await("enough members can take over from " + leader)));
   }
 
   private Stream<MemberChange> joining(List<String> wished) {

@@ -23,7 +23,7 @@ class RosterTest {
   @Test
   void letsOneJoinAtATimeAndVoteWhenItHasTheData() {
     assertThat(next("A", "a b c")).contains(new Add("b"));
-    assertThat(next("A b!", "a b c")).contains(new Await("b to have the data"));
+    assertThat(next("A b!", "a b c")).contains(new Await("b has the data"));
     assertThat(next("A b", "a b c")).contains(new Promote("b"));
     assertThat(next("A B", "a b c")).contains(new Add("c"));
   }
@@ -31,7 +31,7 @@ class RosterTest {
   @Test
   void removesWhoIsAwayFirstAndNobodyWhomTheMajorityNeeds() {
     assertThat(next("A B C D E?", "a b c")).contains(new Remove("e"));
-    assertThat(next("A B? C", "a b")).contains(new Await("enough members to go on without c"));
+    assertThat(next("A B? C", "a b")).contains(new Await("enough members can go on without c"));
   }
 
   @Test
@@ -46,7 +46,7 @@ class RosterTest {
     assertThat(roster("A B C").next(List.of("a", "b", "c"), Optional.of("a")))
         .contains(new HandOver("a", "b"));
     assertThat(roster("A B C?").next(List.of("a", "b", "c"), Optional.of("a")))
-        .contains(new Await("enough members to take over from a"));
+        .contains(new Await("enough members can take over from a"));
   }
 
   private static Optional<MemberChange> next(String seats, String wished) {

@@ -92,7 +92,7 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
           server(name)
               .filter(server -> scene.look().volume(server).isPresent())
               .map(server -> step(OBSERVE, observer(server), name + " may get the data"))
-              .orElseGet(() -> joinOr("word from " + name));
+              .orElseGet(() -> joinOr("the agent of " + name + " answers"));
       case MemberChange.Promote(String name) -> promote(server(name).orElseThrow());
       case MemberChange.Remove(String name) ->
           step(

@@ -62,7 +62,7 @@ record EnsembleFounding(EnsembleScene scene) {
     if (scene.isDivided()) {
       return Optional.of(
           Decision.WaitFor.forUser(
-              "a user's word, as units have data of different ensembles",
+              "you choose the data to keep, as units have data of different ensembles",
               "run the action recover on the unit whose data count"));
     }
     ListedServer lowest = scene.spec().members().getFirst();
@@ -123,7 +123,7 @@ record EnsembleFounding(EnsembleScene scene) {
     boolean above = silent.stream().allMatch(server -> idOf(server) > idOf(kept));
     return Optional.of(
         Decision.WaitFor.forUser(
-            "word from %s, which may have data, before %s"
+            "there is an answer from %s, which may have data, before %s"
                 .formatted(
                     String.join(", ", silent.stream().map(ListedServer::name).toList()), before),
             "see to it that the Pods run" + (above ? ", or have fewer units" : "")));

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record MissingLeader(EnsembleScene scene) {
   Decision advise() {
-    return Decision.WaitFor.forUser("a leader, whom a majority of the members elects", remedy());
+    return Decision.WaitFor.forUser("a leader is elected by a majority of the members", remedy());
   }
 
   private String remedy() {

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * ZooKeeper's files. Who belongs to the ensemble is in none of them: that changes without a
@@ -36,6 +35,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
       ParameterCatalog.of(ParameterTable.read(ZookeeperConfig.class));
 
   private static final String JVM = "jvm.args";
+  static final List<String> FILES = List.of(MAIN, JVM, "java.security", "logback.xml");
   private static final String SHORTEST = "min_session_timeout";
   private static final String LONGEST = "max_session_timeout";
   private static final String OWN =
@@ -173,7 +173,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
     values.put("admin", instance.user(ZookeeperEngine.ADMIN));
     values.put("config", instance.layout().config().toString());
     values.put("run", instance.layout().run().toString());
-    return Stream.of(MAIN, JVM, "java.security", "logback.xml")
+    return FILES.stream()
         .map(name -> new ConfigFile(name, templates.render(name + ".peb", values), false))
         .toList();
   }

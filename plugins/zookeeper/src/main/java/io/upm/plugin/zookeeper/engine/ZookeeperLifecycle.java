@@ -10,6 +10,7 @@ import io.upm.plugin.zookeeper.client.FourLetters;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.client.ServingMember;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
+import io.upm.plugin.zookeeper.config.ZookeeperParameterChanges;
 import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
 import io.upm.plugin.zookeeper.metric.ZookeeperMetrics;
 import io.upm.spi.PluginException;
@@ -18,6 +19,7 @@ import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
+import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
@@ -272,6 +274,11 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
       }
     }
     return "it looks for a leader, or gets the data from it";
+  }
+
+  @Override
+  public Optional<LiveParameters> live() {
+    return Optional.of(new ZookeeperParameterChanges());
   }
 
   @Override

@@ -37,7 +37,7 @@ class EnsembleFoundingTest {
     volumes.put("zk-2", VolumeNote.member("old"));
     var leader = new ServingMember(3, "old", "leader", 9, Membership.of(3, "zk-2", 2181));
     servers.put("zk-2", Reading.of(Optional.of(leader), Instant.EPOCH));
-    assertThat(awaited().predicate()).contains("word from zk-0");
+    assertThat(awaited().predicate()).contains("an answer from zk-0");
     assertThat(manager.report(spec, look(), memory).nodes().getLast().ready()).isTrue();
 
     volumes.put("zk-0", VolumeNote.member("new"));
@@ -78,7 +78,7 @@ class EnsembleFoundingTest {
       servers.put("zk-" + (id - 1), Reading.of(Optional.of(state), Instant.EPOCH));
     }
     memory = remembered();
-    assertThat(awaited().predicate()).contains("word from zk-2");
+    assertThat(awaited().predicate()).contains("an answer from zk-2");
 
     volumes.put("zk-2", late);
     assertThat(((Decision.Remember) decide()).reason()).contains("zk-2", "passed over");
@@ -98,7 +98,7 @@ class EnsembleFoundingTest {
     memory = remembered();
 
     volumes.remove("zk-2");
-    assertThat(awaited().predicate()).contains("word from zk-2");
+    assertThat(awaited().predicate()).contains("an answer from zk-2");
     assertThat(awaited().unblock()).contains("fewer units");
     volumes.remove("zk-0");
     assertThat(awaited().unblock()).doesNotContain("fewer units");

@@ -61,6 +61,31 @@ class BesideServerTest {
   }
 
   @Test
+  void namesWhatWaitsForARestart() throws IOException {
+    Path before = renderWith(Map.of("sync_limit", "7", "init_limit", "20"));
+    Path after = renderWith(Map.of("tickTime", "500", "initLimit", "20"));
+    Path upgraded = renderWith(Map.of("sync_limit", "7", "init_limit", "20"));
+    Files.writeString(upgraded.resolve("jvm.args"), "-Xmx1g");
+    var live = lifecycle.live().orElseThrow();
+
+    assertThat(live.changes(instance("", 0), before, before)).isEmpty();
+    assertThat(live.changes(instance("", 0), before, after))
+        .extracting("name")
+        .containsExactly("sync_limit", "tick_time");
+    assertThat(live.changes(instance("", 0), before, upgraded))
+        .extracting("name")
+        .containsExactly("jvm.args");
+  }
+
+  private Path renderWith(Map<String, String> parameters) throws IOException {
+    Path directory = Files.createTempDirectory(root, "config");
+    for (var file : new ZookeeperConfig().render(new ConfigInput(instance("", 0), parameters))) {
+      Files.writeString(directory.resolve(file.path()), file.content());
+    }
+    return directory;
+  }
+
+  @Test
   void startsNoServerOnAVolumeThatIsNoMembers() {
     Instance instance = instance("ensemble", 0);
     assertThat(lifecycle.awaits(instance)).as("before it is initialised").isEmpty();

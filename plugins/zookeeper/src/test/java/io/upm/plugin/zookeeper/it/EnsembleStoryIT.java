@@ -44,7 +44,7 @@ class EnsembleStoryIT {
     bench = new EnsembleBench(new LocalImages("zookeeper").all().getLast());
     bench.away().add("zk-2");
     bench.follow(bench.set(3));
-    bench.settleWaiting("word from zk-2");
+    bench.settleWaiting("an answer from zk-2");
     assertThat(bench.unit(0).box().isRunning()).isFalse();
 
     bench.away().clear();

@@ -1,0 +1,65 @@
+package io.upm.plugin.zookeeper.config;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterChange;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveParameters;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Names the parameters that wait for a restart. ZooKeeper can't change any while it runs. */
+public final class ZookeeperParameterChanges implements LiveParameters {
+  private static final Pattern GIVEN = Pattern.compile("(?m)^# spec\\.parameters\\.(\\w+): (.*)$");
+
+  /** Names the changed files if no parameter has changed, as after an upgrade of the plugin. */
+  @Override
+  public List<ParameterChange> changes(Instance instance, Path before, Path after) {
+    Map<String, String> old = givenParameters(before);
+    Map<String, String> desired = givenParameters(after);
+    if (old.equals(desired)) {
+      return ZookeeperConfig.FILES.stream()
+          .filter(file -> !read(before.resolve(file)).equals(read(after.resolve(file))))
+          .map(file -> new ParameterChange(file, "", "", Impact.RESTART))
+          .toList();
+    }
+    return Stream.concat(old.keySet().stream(), desired.keySet().stream())
+        .distinct()
+        .sorted()
+        .filter(name -> !Objects.equals(old.get(name), desired.get(name)))
+        .map(name ->
+            new ParameterChange(
+                name, old.getOrDefault(name, ""), desired.getOrDefault(name, ""), Impact.RESTART))
+        .toList();
+  }
+
+  @Override
+  public void apply(Instance instance, List<ParameterChange> changes) {
+    if (!changes.isEmpty()) {
+      throw new IllegalArgumentException("ZooKeeper has no dynamic parameters.");
+    }
+  }
+
+  @Override
+  public List<String> drift(Instance instance, Path configuration) {
+    return List.of();
+  }
+
+  private static Map<String, String> givenParameters(Path configuration) {
+    return GIVEN
+        .matcher(read(configuration.resolve(ZookeeperConfig.MAIN)))
+        .results()
+        .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2)));
+  }
+
+  private static String read(Path file) {
+    return FileWork.get(
+        "the configuration can't be read", () -> Files.exists(file) ? Files.readString(file) : "");
+  }
+}
