@@ -109,7 +109,7 @@ abstract class NodeScenarios extends ScenarioSuite {
 
   @Override
   protected CommandResult status(ScenarioSet set) {
-    Tool.Result result = new Tool(set.namespace()).status(set.name(), "--output", "wide");
+    Tool.Result result = new Tool(set.namespace()).status(set.name());
     return new CommandResult(result.code(), result.out() + result.err());
   }
 }

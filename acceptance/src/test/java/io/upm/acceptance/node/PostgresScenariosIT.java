@@ -135,10 +135,15 @@ class PostgresScenariosIT extends SqlScenarios {
 
   @Override
   public void assertSafeDefaults(ScenarioSet set, String unit) throws SQLException {
+    // A local volume is a directory, whose file system is larger than the PVC requests.
+    long volumeBytes =
+        Long.parseLong(
+            set.exec(unit, "df", "-B1", "--output=size", "/DATA_MOUNT").replaceAll("\\D", ""));
     for (String rule :
         List.of(
-            "pg_size_bytes(current_setting('max_slot_wal_keep_size')) BETWEEN 1 AND pg_size_bytes('2GB')",
-            "pg_size_bytes(current_setting('max_wal_size')) <= pg_size_bytes('1GB')",
+            "pg_size_bytes(current_setting('max_slot_wal_keep_size')) BETWEEN 1 AND "
+                + volumeBytes / 4,
+            "pg_size_bytes(current_setting('max_wal_size')) <= " + volumeBytes / 10,
             "pg_size_bytes(current_setting('shared_buffers')) <= pg_size_bytes('128MB')",
             "current_setting('autovacuum')::bool",
             "NOT current_setting('logging_collector')::bool",

@@ -28,7 +28,9 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public String manifest() throws IOException {
-    return example("zookeeper.yaml");
+    // The scenarios start some forty servers, and this option makes each start cheaper.
+    return example("zookeeper.yaml")
+        + "  env: [{name: JDK_JAVA_OPTIONS, value: '-XX:TieredStopAtLevel=1'}]\n";
   }
 
   @Override

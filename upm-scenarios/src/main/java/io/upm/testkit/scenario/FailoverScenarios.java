@@ -29,7 +29,8 @@ interface FailoverScenarios {
         set.writeSome();
         set.replicas().forEach(set::verifyData);
         set.faults().killPod(primary);
-        set.awaitReady();
+        // A setting that survives the crash may keep the set from being Ready until the revert.
+        set.writeSome();
       }
       Eventually.passes("the setting is reverted", () -> weakening.revert().run(set, primary));
       set.verifyHealthyWithAllData();

@@ -55,6 +55,6 @@ public abstract class ScenarioSuite
    * process.
    */
   protected CommandResult status(ScenarioSet set) {
-    return set.upm("status", set.name(), "--output", "wide");
+    return set.upm("status", set.name());
   }
 }
