@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads a server's state in four exchanges, or a few more. Works with the performance schema off.
@@ -62,7 +63,7 @@ public final class ServerReader {
       """;
 
   /** How long a receiver in the middle of a transaction must get no event to count as stalled. */
-  private static final Duration STALL = Duration.ofMillis(250);
+  public static final Duration STALL = Duration.ofMillis(250);
 
   /** Where the variable that marks a replica as a witness got its value. */
   private static final String MARK =
@@ -98,7 +99,7 @@ public final class ServerReader {
    */
   public static MysqlServerState read(MysqlSession session)
       throws SQLException, UnsupportedServerException {
-    return read(session, quiet -> {});
+    return read(session, quiet -> {}, position -> false);
   }
 
   /**
@@ -106,8 +107,11 @@ public final class ServerReader {
    *
    * @param quiet told for how long a replica has heard nothing from its source while it waits for
    *     it; not called when it doesn't, or that can't be told
+   * @param knownStall gets the position of a running receiver, and says whether it is known to have
+   *     stayed there for {@link #STALL}. That saves a failover the time to measure it.
    */
-  public static MysqlServerState read(MysqlSession session, Consumer<Duration> quiet)
+  public static MysqlServerState read(
+      MysqlSession session, Consumer<Duration> quiet, Predicate<String> knownStall)
       throws SQLException, UnsupportedServerException {
     session.run("SET SESSION time_zone = 'SYSTEM'");
     Map<String, String> self = session.row(SELF).orElseThrow();
@@ -126,7 +130,7 @@ public final class ServerReader {
     LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
     boolean silent =
         own.filter(row -> field(row, "replica_io_running").equals("Yes")).isPresent()
-            && isSilent(session, own.orElseThrow(), quiet);
+            && isSilent(session, own.orElseThrow(), quiet, knownStall);
     return new MysqlServerState(
         new MysqlServerState.Identity(
             field(self, "uuid"),
@@ -155,14 +159,20 @@ public final class ServerReader {
   }
 
   private static boolean isSilent(
-      MysqlSession session, Map<String, String> channel, Consumer<Duration> quiet)
+      MysqlSession session,
+      Map<String, String> channel,
+      Consumer<Duration> quiet,
+      Predicate<String> knownStall)
       throws SQLException {
     Optional<Map<String, String>> heard = session.row(HEARD);
     Optional<Duration> silence =
         heard.map(row -> Duration.of(number(field(row, "silence")).orElse(0), ChronoUnit.MICROS));
     silence.ifPresent(quiet);
+    boolean stalled = knownStall.test(position(channel));
     return silence.filter(time -> time.compareTo(SILENCE) > 0).isPresent()
-        && (field(heard.orElseThrow(), "queueing").isEmpty() || isStalled(session, channel));
+        && (field(heard.orElseThrow(), "queueing").isEmpty()
+            || stalled
+            || isStalled(session, channel));
   }
 
   /**
@@ -172,10 +182,13 @@ public final class ServerReader {
   private static boolean isStalled(MysqlSession session, Map<String, String> before)
       throws SQLException {
     session.pause(STALL);
-    String position = "read_source_log_pos";
     return session.rows(CHANNELS).stream()
         .filter(row -> field(row, "channel_name").isEmpty())
-        .anyMatch(row -> field(row, position).equals(field(before, position)));
+        .anyMatch(row -> position(row).equals(position(before)));
+  }
+
+  private static String position(Map<String, String> channel) {
+    return field(channel, "source_log_file") + ":" + field(channel, "read_source_log_pos");
   }
 
   private static MysqlServerState.SemiSync semiSync(

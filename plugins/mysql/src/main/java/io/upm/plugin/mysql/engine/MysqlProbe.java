@@ -32,12 +32,13 @@ final class MysqlProbe implements AutoCloseable {
   private static final Duration LATE = Duration.ofMillis(150);
 
   /** Between probes while a failover may need a {@link PartialTransaction} rolled back. */
-  private static final Duration SOON = Duration.ofMillis(200);
+  private static final Duration SOON = Duration.ofMillis(100);
 
   private final Accounts accounts;
   private final MysqlKeptSession session;
   private final EventWatch events;
   private final DurabilityWatch durability;
+  private final ReceiverProgress progress = new ReceiverProgress();
   private volatile Duration quiet = Duration.ZERO;
   private volatile boolean probeSoon;
 
@@ -80,7 +81,11 @@ final class MysqlProbe implements AutoCloseable {
   }
 
   private Answer read(MysqlSession open) throws SQLException, UnsupportedServerException {
-    MysqlServerState state = ServerReader.read(open, time -> quiet = time);
+    MysqlServerState state =
+        ServerReader.read(
+            open,
+            time -> quiet = time,
+            position -> progress.hasStalledAt(position, System.nanoTime()));
     boolean cutOff =
         state.channel().filter(one -> one.applier() && one.receiver() != Receiver.YES).isPresent();
     return new Answer(

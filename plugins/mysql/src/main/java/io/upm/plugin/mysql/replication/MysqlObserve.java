@@ -190,7 +190,12 @@ final class MysqlObserve {
 
   private MysqlServerState read(Node node) throws UnreadableException {
     try {
-      return MysqlLogins.ask(nodes, node, credential, patience(node), ServerReader::read);
+      return MysqlLogins.ask(
+          nodes,
+          node,
+          credential,
+          patience(node),
+          session -> ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node)));
     } catch (UnreadableException e) {
       // Not its agent's word, which is from a moment ago: only this shows that it has ended now.
       if (e.refused) {
