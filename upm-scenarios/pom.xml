@@ -16,6 +16,8 @@
       <exclusions><exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-jdk</artifactId><scope>runtime</scope></dependency>
+    <!-- A plugin's project doesn't import UPM's versions, and would get this module in the client's older version of Jackson. -->
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 
   <build>
