@@ -72,6 +72,9 @@ final class Restart {
       }
     }
     boolean done = back.size() == units.size();
+    if (!done && under.isEmpty()) {
+      now.set().flatMap(WaitingRollout::message).ifPresent(awaited::add);
+    }
     String told =
         "%d of %d restarted%s%s"
             .formatted(

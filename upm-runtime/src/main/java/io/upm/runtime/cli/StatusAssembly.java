@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -156,15 +157,19 @@ final class StatusAssembly {
         .isPresent();
   }
 
-  /** Units are no longer independent once a topology object of the user's own names them. */
   private List<String> warnings() {
+    return Stream.of(independentUnits(), snapshot.set().flatMap(WaitingRollout::message))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Units are no longer independent once a topology object of the user's own names them. */
+  private Optional<String> independentUnits() {
     return snapshot
         .set()
         .filter(_ -> snapshot.topologies().isEmpty())
         .flatMap(set -> Conditions.find(conditions(set), IndependentUnits.CONDITION))
-        .map(condition -> Fields.text(condition.getMessage()))
-        .stream()
-        .toList();
+        .map(condition -> Fields.text(condition.getMessage()));
   }
 
   private List<Concern> concernsOf(GenericKubernetesResource topology) {

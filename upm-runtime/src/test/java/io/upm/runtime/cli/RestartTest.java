@@ -15,6 +15,18 @@ import org.junit.jupiter.api.Test;
 
 class RestartTest {
   @Test
+  void saysWhyTheRolloutOfAReadySetWaits() {
+    String status =
+        "status={conditions: [{type: Ready, status: '%s'}, {type: Progressing, status: 'True', reason: RollingOut, message: db-1 is needed}]}";
+    Target held = set(TestManifests.set(status.formatted("True")), "db-0");
+    Target unready = set(TestManifests.set(status.formatted("False")), "db-0");
+    Restart restart = Restart.of(held, false);
+
+    assertThat(restart.look(held).told()).endsWith("The rollout is waiting: db-1 is needed");
+    assertThat(restart.look(unready).told()).isEqualTo("0 of 3 restarted");
+  }
+
+  @Test
   void restartsASetReplicasFirst() {
     Restart restart = Restart.of(set(TestManifests.set(), "db-2"), false);
 

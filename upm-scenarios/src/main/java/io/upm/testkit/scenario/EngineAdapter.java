@@ -76,6 +76,14 @@ public interface EngineAdapter {
     set.followAdviceIfGiven("(?i)accept-?data-?loss");
   }
 
+  /**
+   * Does what status asks for after the smallest set has grown. By default it runs the advised
+   * restart, if there is one, because defaults may depend on the number of units.
+   */
+  default void completeScaleOut(ScenarioSet set) {
+    set.followAdviceIfGiven("^upm restart unitset/");
+  }
+
   /** A connection that writes ids. */
   interface IdWriter extends AutoCloseable {
     /** Returns when the engine has acknowledged the id as durable, and throws otherwise. */

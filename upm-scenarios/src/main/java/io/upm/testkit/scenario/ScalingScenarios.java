@@ -51,8 +51,7 @@ interface ScalingScenarios {
         });
     assertThat(set.readWriteAddress()).isEqualTo(address);
     set.awaitReady();
-    // Defaults that depend on the number of units may need a restart.
-    set.followAdviceIfGiven("^upm restart unitset/");
+    run.engine.completeScaleOut(set);
     set.verifyHealthyWithAllData();
   }
 
