@@ -17,14 +17,18 @@ import java.util.stream.Collectors;
  */
 final class LastWords {
   private static final String CRASHED = "Crashed";
-  private static final int LINES = 50;
+  private static final int LINES = 200;
   private static final int LONGEST = 300;
 
   /** How many of the last lines are searched for errors; older ones are about something else. */
   private static final int ENDING = 8;
 
   /** From the severity on: without time and process id, a repeated error is quoted once. */
-  private static final Pattern ERROR = Pattern.compile("(\\b(FATAL|PANIC)\\b|\\[ERROR]).*");
+  private static final Pattern ERROR =
+      Pattern.compile("(\\b(FATAL|PANIC)\\b|\\[ERROR]|\\b\\w+(Exception|Error): ).*");
+
+  /** An engine on a JVM ends with a stack trace, whose frames don't say what is wrong. */
+  private static final Pattern STACK_FRAME = Pattern.compile("at \\S+\\(.*|\\.\\.\\. \\d+ .*");
 
   private final KubernetesClient client;
 
@@ -83,7 +87,7 @@ final class LastWords {
             .map(LogLine::of)
             .filter(line -> line.source().equals(LogLine.ENGINE))
             .map(line -> line.text().strip())
-            .filter(text -> !text.isEmpty())
+            .filter(text -> !text.isEmpty() && !STACK_FRAME.matcher(text).matches())
             .toList();
     String errors =
         lines.stream()

@@ -94,6 +94,16 @@ class TrialTest {
     assertThat(LastWords.last(log + "serving\n".repeat(8))).contains("serving");
   }
 
+  @Test
+  void theExceptionIsQuotedInsteadOfItsStackFrames() {
+    String log =
+        "java.io.IOException: state is damaged\n"
+            + "\tat org.example.Server.run(Server.java:1)\n".repeat(30)
+            + "\t... 4 more\nshutting down\n";
+
+    assertThat(LastWords.last(log)).contains("IOException: state is damaged");
+  }
+
   private PluginExample read(@org.jspecify.annotations.Nullable Path given) throws IOException {
     try (KubernetesClient client = new KubernetesClientBuilder().build()) {
       return PluginExample.read(client, "space", project, given);
