@@ -6,6 +6,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
@@ -26,7 +27,10 @@ public final class RestoreVoter implements AgentAction<RestoreVoter.PreviousVote
       @JsonPropertyDescription("Directory id by which the surviving controllers know this voter.")
           @NotNull
           @Pattern(regexp = PlaceNode.ID)
-          String directory) {}
+          String directory,
+      @JsonPropertyDescription("Leader epoch to start in. It must be above that of every survivor.")
+          @Min(1)
+          int epoch) {}
 
   @Override
   public String description() {
@@ -47,7 +51,7 @@ public final class RestoreVoter implements AgentAction<RestoreVoter.PreviousVote
         .isEmpty()) {
       return new ActionResult(PlaceNode.CHANGED, Map.of());
     }
-    volumes.restoreVoter(wanted.cluster(), wanted.directory());
+    volumes.restoreVoter(wanted.cluster(), wanted.directory(), wanted.epoch());
     return new ActionResult("it votes with directory id " + wanted.directory(), Map.of());
   }
 }

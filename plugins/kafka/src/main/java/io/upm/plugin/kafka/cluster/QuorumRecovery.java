@@ -6,6 +6,7 @@ import io.upm.plugin.kafka.engine.NodeNote;
 import io.upm.plugin.kafka.engine.NodePlace;
 import io.upm.spi.topology.Decision;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +18,16 @@ import java.util.Optional;
  * previous directory id votes again, and never stands for election itself. Only as many get it as a
  * majority lacks. So the leader needs the vote of every survivor, and has the most complete log of
  * them all. Nothing is deleted.
+ *
+ * <p>The restored controller starts in a later epoch. In their own epoch the survivors may still
+ * name it as the leader, and Kafka exits when it is told so and isn't.
  */
 record QuorumRecovery(KafkaScene scene) {
   private static final String METADATA = "metadata";
   private static final String AWAITED = "the controllers have a quorum again";
+
+  /** Covers elections that the survivors know of, but that left nothing in their logs. */
+  private static final int EPOCH_MARGIN = 1000;
 
   /** Empty while there is a leader, or while the voters that may have their data are a majority. */
   Optional<Decision> next() {
@@ -31,10 +38,11 @@ record QuorumRecovery(KafkaScene scene) {
         .flatMap(member -> log(member).stream())
         .filter(log -> !log.voters().isEmpty())
         .max(Comparator.comparingInt(MetadataLog::epoch).thenComparingLong(MetadataLog::endOffset))
-        .flatMap(log -> next(log.voters()));
+        .flatMap(this::next);
   }
 
-  private Optional<Decision> next(Map<Integer, String> voters) {
+  private Optional<Decision> next(MetadataLog newest) {
+    Map<Integer, String> voters = newest.voters();
     List<KafkaMember> seats =
         scene.spec().all().stream().filter(one -> voters.containsKey(id(one))).toList();
     List<KafkaMember> survivors =
@@ -66,11 +74,15 @@ record QuorumRecovery(KafkaScene scene) {
             ("Otherwise UPM rebuilds the quorum from %s. Changes of topics, users and settings that"
                     + " only the lost controllers had are lost, and so are the records of topics that only they knew.")
                 .formatted(KafkaScene.someOf(survivors)))
-        .or(() -> Optional.of(restore(emptied.getFirst(), voters)));
+        .or(() -> Optional.of(restore(emptied.getFirst(), newest)));
   }
 
-  private Decision restore(KafkaMember member, Map<Integer, String> voters) {
-    var parameters = scene.callParameters(member, "directory", voters.getOrDefault(id(member), ""));
+  private Decision restore(KafkaMember member, MetadataLog newest) {
+    var parameters =
+        new HashMap<>(
+            scene.callParameters(
+                member, "directory", newest.voters().getOrDefault(id(member), "")));
+    parameters.put("epoch", String.valueOf(newest.epoch() + EPOCH_MARGIN));
     return new Decision.Call(
         member.name(),
         RestoreVoter.NAME,

@@ -29,6 +29,8 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
   /** Name of the fact of a node whose log has stopped growing, as it does without a quorum. */
   public static final String FACT = "stalledMetadata";
 
+  static final String PARTITION = "__cluster_metadata-0";
+
   private static final int LENGTH_AT = 8;
   private static final int EPOCH_AT = 12;
   private static final int ATTRIBUTES_AT = 21;
@@ -60,7 +62,7 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
 
   /** Reads the newest snapshot and all segments of a {@code metadata.log.dir}. */
   static MetadataLog read(Path directory) throws IOException {
-    Path partition = directory.resolve("__cluster_metadata-0");
+    Path partition = directory.resolve(PARTITION);
     var log = new MetadataLog(0, 0, Map.of());
     List<Path> snapshots = files(partition, "\\d+-\\d+\\.checkpoint");
     if (!snapshots.isEmpty()) {

@@ -2,6 +2,9 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.config.PropertiesFile;
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
@@ -195,12 +198,30 @@ public record NodeVolumes(Instance instance) {
    * unformatted, so it runs only as a controller until it is placed. The id is written last: after
    * a crash before that, the volume still counts as empty.
    */
-  public void restoreVoter(String cluster, String directory) {
+  public void restoreVoter(String cluster, String directory, int epoch) {
     if (!KafkaEngine.isBroker(instance)) {
       logs().values().forEach(log -> format(log, cluster));
     }
     storePlaced(cluster, NodePlace.NOWHERE.text());
+    writeQuorumState(epoch);
     format(metadata(), cluster, directory);
+  }
+
+  /** Writes the state of a controller that has neither voted nor seen a leader in that epoch. */
+  private void writeQuorumState(int epoch) {
+    Path partition = metadata().resolve(MetadataLog.PARTITION);
+    String state =
+        """
+        {"clusterId":"","leaderId":-1,"leaderEpoch":%s,"votedId":-1,"appliedOffset":0,"currentVoters":[],"data_version":0}\
+        """
+            .formatted(epoch);
+    FileWork.run(
+        "a volume can't be written to",
+        () -> {
+          OwnerOnly.write(
+              Files.createDirectories(partition).resolve("quorum-state"), List.of(state));
+          Directories.flush(partition);
+        });
   }
 
   private void storePlaced(String cluster, String place) {

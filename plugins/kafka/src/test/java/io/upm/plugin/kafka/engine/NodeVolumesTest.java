@@ -88,7 +88,7 @@ class NodeVolumesTest {
       var volumes = new NodeVolumes(node);
       volumes.begin();
 
-      volumes.restoreVoter(CLUSTER, "previous");
+      volumes.restoreVoter(CLUSTER, "previous", 7);
 
       assertThat(note(node).blank()).isEqualTo(mode.equals("combined"));
       assertThat(volumes.runsOnlyController()).isEqualTo(mode.equals("combined"));

@@ -193,7 +193,8 @@ final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoClo
               new RestoreVoter.PreviousVoter(
                   given.getOrDefault("token", ""),
                   given.getOrDefault("cluster", ""),
-                  given.getOrDefault("directory", "")));
+                  given.getOrDefault("directory", ""),
+                  Integer.parseInt(given.get("epoch"))));
       return;
     }
     unit(call.node())

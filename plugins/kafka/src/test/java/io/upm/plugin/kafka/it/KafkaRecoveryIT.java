@@ -92,7 +92,7 @@ class KafkaRecoveryIT {
   void twoNodesThatLoseTheirSecondDiskComeBackByThemselves() throws Exception {
     bench.unit(1).end("KILL");
     bench.unit(2).end("KILL");
-    loseSecondDisks();
+    loseSecondDisks(1, 2);
 
     bench.settle();
 
@@ -104,7 +104,7 @@ class KafkaRecoveryIT {
   void theQuorumIsRebuiltFromOneSurvivorAfterConsent() throws Exception {
     bench.unit(1).loseVolume();
     bench.unit(2).loseVolume();
-    loseSecondDisks();
+    loseSecondDisks(1, 2);
     bench.journal().clear();
 
     assertThat(bench.acceptProposedRecovery()).contains("rebuilds the quorum from kf-0");
@@ -118,8 +118,24 @@ class KafkaRecoveryIT {
     assertNothingLost();
   }
 
-  private void loseSecondDisks() throws Exception {
-    for (int ordinal : List.of(1, 2)) {
+  @Test
+  @Order(4)
+  void theQuorumIsRebuiltWhenTheSurvivorStillNamesALostLeader() throws Exception {
+    // The previous recovery has elected kf-0, and the first lost voter is the one that is restored.
+    assertThat(bench.report().nodes().getFirst().role()).isEqualTo("ActiveController");
+    bench.unit(1).loseVolume();
+    bench.unit(0).loseVolume();
+    loseSecondDisks(0, 1);
+
+    assertThat(bench.acceptProposedRecovery()).contains("rebuilds the quorum from kf-2");
+    bench.settle();
+
+    assertThat(bench.report().message()).contains("3 controllers vote");
+    assertNothingLost();
+  }
+
+  private void loseSecondDisks(int... ordinals) throws Exception {
+    for (int ordinal : ordinals) {
       Directories.deleteAll(bench.unit(ordinal).box.root().resolve("LOG_MOUNT"), "");
     }
   }
