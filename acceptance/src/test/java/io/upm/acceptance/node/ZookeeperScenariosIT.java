@@ -95,9 +95,7 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public void recoverFromSurvivor(ScenarioSet set, String survivor) {
-    if (set.status()
-        .lines()
-        .anyMatch(line -> line.contains("recover") && line.contains(survivor))) {
+    if (set.status().replaceAll("\\s+", " ").contains("run the action recover on " + survivor)) {
       set.startCall(
           "recover",
           survivor,
