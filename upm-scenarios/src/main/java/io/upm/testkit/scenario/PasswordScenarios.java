@@ -39,13 +39,23 @@ interface PasswordScenarios {
   @Scenario(
       id = "4b",
       action = "reinstalls on retained volumes with new passwords",
-      result = "The new passwords work, and all data are there.")
+      result = "The new passwords work, at once or after the advised restart. All data are there.")
   @Order(170)
   default void reinstallOnRetainedVolumesUsesTheNewSecret(ScenarioRun run) throws IOException {
     ScenarioSet set = run.sharedSet();
     set.deleteKeepingVolumes();
     set.manifest.passwords.replaceAll((_, password) -> "New-" + password);
     set.create();
+    set.awaitReady();
+    set.units().forEach(set::verifyData);
+    Eventually.holds(
+        "the new passwords are in force",
+        () -> {
+          if (set.followAdviceIfGiven("^upm stop ")) {
+            set.upm("start", set.name()).requireSuccess();
+          }
+          return run.engine.status(set).exitCode() == 0;
+        });
 
     set.verifyHealthyWithAllData();
     run.engine.administrator().value().ifPresent(administrator -> verifyLogins(set, administrator));
