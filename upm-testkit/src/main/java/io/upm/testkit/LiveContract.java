@@ -43,8 +43,8 @@ public interface LiveContract extends PluginUnderTest {
         return;
       }
       for (Instance instance : Samples.absentEngines(this, root)) {
-        Path given = rendered(instance, Map.of(), root).orElseThrow();
-        Path again = rendered(instance, Map.of(), root).orElseThrow();
+        Path given = renderDefaults(instance, root);
+        Path again = renderDefaults(instance, root);
         assertThat(live.get().changes(instance, given, again)).as("of what is the same").isEmpty();
 
         for (Parameter parameter : plugin().parameters(instance.version()).all()) {
@@ -81,7 +81,7 @@ public interface LiveContract extends PluginUnderTest {
       for (Instance instance : Samples.absentEngines(this, root)) {
         if (lifecycle.live().isPresent()) {
           LiveParameters live = lifecycle.live().get();
-          Path given = rendered(instance, Map.of(), root).orElseThrow();
+          Path given = renderDefaults(instance, root);
           assertUnknown(() -> Optional.of(live.drift(instance, given).toString()));
         }
         if (lifecycle.liveAccounts().isPresent()) {
@@ -113,16 +113,27 @@ public interface LiveContract extends PluginUnderTest {
   private Optional<Path> rendered(Instance instance, Map<String, String> parameters, Path root)
       throws IOException {
     var input = new ConfigInput(instance, parameters);
+    return plugin().config().check(input).isEmpty()
+        ? Optional.of(render(input, root))
+        : Optional.empty();
+  }
+
+  /**
+   * Skips the plugin's check, because an absent engine has arbitrary ports, and some engines' ports
+   * are fixed.
+   */
+  private Path renderDefaults(Instance instance, Path root) throws IOException {
+    return render(new ConfigInput(instance, Map.of()), root);
+  }
+
+  private Path render(ConfigInput input, Path root) throws IOException {
     ConfigRenderer renderer = plugin().config();
-    if (!renderer.check(input).isEmpty()) {
-      return Optional.empty();
-    }
     Path directory = Files.createTempDirectory(root, "rendered");
     for (ConfigFile file : renderer.render(input)) {
       Path path = directory.resolve(file.path());
       Files.createDirectories(path.getParent());
       Files.writeString(path, file.content());
     }
-    return Optional.of(directory);
+    return directory;
   }
 }

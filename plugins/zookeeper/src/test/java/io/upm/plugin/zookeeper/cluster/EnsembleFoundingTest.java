@@ -78,7 +78,7 @@ class EnsembleFoundingTest {
       servers.put("zk-" + (id - 1), Reading.of(Optional.of(state), Instant.EPOCH));
     }
     memory = remembered();
-    assertThat(awaited().predicate()).contains("an answer from zk-2");
+    assertThat(awaited().predicate()).contains("the agent of zk-2");
 
     volumes.put("zk-2", late);
     assertThat(((Decision.Remember) decide()).reason()).contains("zk-2", "passed over");
