@@ -1,6 +1,7 @@
 package io.upm.plugin.zookeeper.config;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Instance;
@@ -9,10 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Names the parameters that wait for a restart. ZooKeeper can't change any while it runs. */
 public final class ZookeeperParameterChanges implements LiveParameters {
@@ -29,14 +28,7 @@ public final class ZookeeperParameterChanges implements LiveParameters {
           .map(file -> new ParameterChange(file, "", "", Impact.RESTART))
           .toList();
     }
-    return Stream.concat(old.keySet().stream(), desired.keySet().stream())
-        .distinct()
-        .sorted()
-        .filter(name -> !Objects.equals(old.get(name), desired.get(name)))
-        .map(name ->
-            new ParameterChange(
-                name, old.getOrDefault(name, ""), desired.getOrDefault(name, ""), Impact.RESTART))
-        .toList();
+    return SettingChanges.between(ZookeeperConfig.PARAMETERS, old, desired);
   }
 
   @Override
