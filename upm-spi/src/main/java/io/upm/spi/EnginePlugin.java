@@ -5,10 +5,12 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,7 +27,7 @@ import java.util.stream.IntStream;
  */
 public interface EnginePlugin {
   /** Version of this contract; a plugin states the range it needs as {@code plugin.requires}. */
-  String SPI_VERSION = "0.1.1";
+  String SPI_VERSION = "0.1.2";
 
   /** What this engine is. The same for every call. */
   EngineDescriptor descriptor();
@@ -108,6 +110,28 @@ public interface EnginePlugin {
    * @return what is allowed instead, as part of a sentence; empty when it can be tried
    */
   default Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
+    return Optional.empty();
+  }
+
+  /**
+   * The {@code spec.edition} that a version belongs to, for an edition with versions and images of
+   * its own. The host then requires that edition, and doesn't add it to the image's tag.
+   *
+   * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
+   */
+  default Optional<String> edition(EngineVersion version) {
+    return Optional.empty();
+  }
+
+  /**
+   * The cluster that a UnitSet is part of, for an engine that needs certificates from the host or
+   * spans several sets. It must be present for all sets of the engine, or for none.
+   *
+   * @param set the name of the UnitSet
+   * @param mode {@code spec.topology.mode}; empty for none
+   * @param settings the UnitSet's environment variables
+   */
+  default Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
     return Optional.empty();
   }
 

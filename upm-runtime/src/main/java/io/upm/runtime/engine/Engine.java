@@ -8,6 +8,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetGroup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,16 @@ public interface Engine {
   EngineDescriptor descriptor();
 
   ParameterCatalog parameters(EngineVersion version);
+
+  /** As {@link io.upm.spi.EnginePlugin#edition}. */
+  default Optional<String> edition(EngineVersion version) {
+    return Optional.empty();
+  }
+
+  /** As {@link io.upm.spi.EnginePlugin#group}. */
+  default Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
+    return Optional.empty();
+  }
 
   /**
    * Other units of a set that hold the same data as one of them, by their numbers.

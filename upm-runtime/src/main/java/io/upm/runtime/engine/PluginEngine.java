@@ -17,6 +17,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetGroup;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,72 +110,64 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Set<Integer> copies(String mode, int ordinal, int units) {
-    return counted(
-        "copies",
-        () -> loaded.call("copies", plugin -> Set.copyOf(plugin.copies(mode, ordinal, units))));
+    return ask("copies", plugin -> Set.copyOf(plugin.copies(mode, ordinal, units)));
   }
 
   @Override
   public boolean sharesUser(Set<String> purposes) {
-    return counted(
-        "sharesUser", () -> loaded.call("sharesUser", plugin -> plugin.sharesUser(purposes)));
+    return ask("sharesUser", plugin -> plugin.sharesUser(purposes));
   }
 
   @Override
   public boolean announcesOnePort(String mode) {
-    return counted(
-        "announcesOnePort",
-        () -> loaded.call("announcesOnePort", plugin -> plugin.announcesOnePort(mode)));
+    return ask("announcesOnePort", plugin -> plugin.announcesOnePort(mode));
+  }
+
+  @Override
+  public Optional<String> edition(EngineVersion version) {
+    return ask("edition", plugin -> Objects.requireNonNull(plugin.edition(version)));
+  }
+
+  @Override
+  public Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
+    return ask("group", plugin -> Objects.requireNonNull(plugin.group(set, mode, env)));
   }
 
   @Override
   public boolean membersVote(String mode) {
-    return counted(
-        "membersVote", () -> loaded.call("membersVote", plugin -> plugin.membersVote(mode)));
+    return ask("membersVote", plugin -> plugin.membersVote(mode));
   }
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return counted(
-        "parameters",
-        () ->
-            loaded.call(
-                "parameters",
-                plugin -> Objects.requireNonNull(plugin.insteadOfParameter(name, version))));
+    return ask(
+        "parameters", plugin -> Objects.requireNonNull(plugin.insteadOfParameter(name, version)));
   }
 
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
-    return counted(
-        "versionObstacle",
-        () ->
-            loaded.call(
-                "versionObstacle",
-                plugin -> Objects.requireNonNull(plugin.versionObstacle(from, to))));
+    return ask(
+        "versionObstacle", plugin -> Objects.requireNonNull(plugin.versionObstacle(from, to)));
   }
 
   @Override
   public List<Problem> checkConfig(ConfigInput input) {
-    return counted(
-        "check", () -> loaded.call("check", plugin -> List.copyOf(plugin.config().check(input))));
+    return ask("check", plugin -> List.copyOf(plugin.config().check(input)));
   }
 
   @Override
   public List<String> configWarnings(ConfigInput input, long size) {
-    return counted(
-        "check", () -> loaded.call("check", it -> List.copyOf(it.config().warnings(input, size))));
+    return ask("check", it -> List.copyOf(it.config().warnings(input, size)));
   }
 
   @Override
   public boolean keepsData(ConfigInput input) {
-    return counted(
-        "keepsData", () -> loaded.call("keepsData", plugin -> plugin.config().keepsData(input)));
+    return ask("keepsData", plugin -> plugin.config().keepsData(input));
   }
 
   @Override
   public List<Problem> checkAction(String action, JsonNode parameters) {
-    return counted(
-        "actions", () -> loaded.call("actions", plugin -> checkAction(plugin, action, parameters)));
+    return ask("actions", plugin -> checkAction(plugin, action, parameters));
   }
 
   private List<Problem> checkAction(EnginePlugin plugin, String action, JsonNode parameters) {
@@ -205,30 +199,24 @@ public final class PluginEngine implements Engine {
 
   @Override
   public JsonNode exactParameters(String action, JsonNode parameters) {
-    return counted(
+    return ask(
         "actions",
-        () ->
-            loaded.call(
-                "actions",
-                plugin ->
-                    named(descriptors(plugin), action)
-                        .map(one -> loaded.codec().exact(one.parameters(), parameters))
-                        .orElse(parameters)));
+        plugin ->
+            named(descriptors(plugin), action)
+                .map(one -> loaded.codec().exact(one.parameters(), parameters))
+                .orElse(parameters));
   }
 
   @Override
   public List<ActionSummary> actions() {
-    return counted(
+    return ask(
         "actions",
-        () ->
-            loaded.call(
-                "actions",
-                plugin -> plugin.actions(new NoAgent()).stream().map(ActionSummary::of).toList()));
+        plugin -> plugin.actions(new NoAgent()).stream().map(ActionSummary::of).toList());
   }
 
   @Override
   public Map<String, BackupRemoval> backups() {
-    return counted("actions", () -> loaded.call("actions", PluginEngine::backups));
+    return ask("actions", PluginEngine::backups);
   }
 
   private static Map<String, BackupRemoval> backups(EnginePlugin plugin) {
@@ -248,7 +236,7 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Map<String, Set<String>> restorers() {
-    return counted("actions", () -> loaded.call("actions", PluginEngine::restorers));
+    return ask("actions", PluginEngine::restorers);
   }
 
   private static Map<String, Set<String>> restorers(EnginePlugin plugin) {
@@ -268,7 +256,7 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Map<String, DataCheck> checks() {
-    return counted("actions", () -> loaded.call("actions", PluginEngine::checks));
+    return ask("actions", PluginEngine::checks);
   }
 
   private static Map<String, DataCheck> checks(EnginePlugin plugin) {
@@ -288,7 +276,7 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Map<Subject, Provision> provisions() {
-    return counted("actions", () -> loaded.call("actions", PluginEngine::provisions));
+    return ask("actions", PluginEngine::provisions);
   }
 
   private static Map<Subject, Provision> provisions(EnginePlugin plugin) {
@@ -375,6 +363,10 @@ public final class PluginEngine implements Engine {
   public void failed(String operation, PluginFault fault) {
     faults.increment();
     breaker.failed(operation, String.valueOf(fault.getMessage()));
+  }
+
+  private <T> T ask(String operation, Function<EnginePlugin, T> question) {
+    return counted(operation, () -> loaded.call(operation, question::apply));
   }
 
   /** Notes how a call ends, for the plugin's metric and its breaker. */

@@ -39,7 +39,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
   record Root(X509Certificate certificate, PrivateKey key) {}
 
   /** What one certificate is to say. */
-  private record Leaf(String commonName, List<GeneralName> names, List<KeyPurposeId> purposes) {}
+  record Leaf(String commonName, List<GeneralName> names, List<KeyPurposeId> purposes) {}
 
   private static final Duration AUTHORITY_LIFE = Duration.ofDays(3652);
   private static final Duration LEAF_LIFE = Duration.ofDays(90);
@@ -142,7 +142,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
         Duration.between(from, certificate.getNotAfter().toInstant()).multipliedBy(2).dividedBy(3));
   }
 
-  private IssuedCertificate issue(Leaf leaf) {
+  IssuedCertificate issue(Leaf leaf) {
     try {
       KeyPair pair = newKeyPair();
       Instant now = clock.instant();

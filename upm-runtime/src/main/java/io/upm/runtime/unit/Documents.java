@@ -9,11 +9,13 @@ import io.upm.host.document.InstanceDocuments;
 import io.upm.runtime.api.Names;
 import io.upm.runtime.api.ResourceSpec;
 import io.upm.runtime.api.Unit;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.ResourceRules;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
+import io.upm.spi.engine.SetGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,12 @@ public final class Documents {
         held.secretPath(),
         held.cipherPath(),
         fresh.plugin());
+  }
+
+  /** The group that a Unit's template puts it in. */
+  public static Optional<SetGroup> group(Unit unit, String set, Engine engine) {
+    return EngineContainer.of(unit)
+        .flatMap(container -> engine.group(set, mode(unit, container), container.settings()));
   }
 
   /** What a Unit's agent was told last. */

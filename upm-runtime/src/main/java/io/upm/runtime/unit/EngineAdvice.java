@@ -18,9 +18,13 @@ public final class EngineAdvice {
     return view.agent()
         .filter(_ -> AgentState.of(view) == AgentState.REPORTING)
         .flatMap(AgentView::report)
-        .map(report -> sentences(report.health()))
+        .map(report -> sentences(report.health()).replace(Health.NODE_NAME, nodeName(view)))
         .filter(sentences -> !sentences.isEmpty())
         .map(sentences -> Wanted.not(TYPE, "NeedsAttention", sentences));
+  }
+
+  private static String nodeName(UnitView view) {
+    return view.children().pod().map(pod -> pod.getSpec().getNodeName()).orElse("(unknown)");
   }
 
   private static String sentences(Health health) {

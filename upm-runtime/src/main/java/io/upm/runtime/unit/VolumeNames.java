@@ -18,6 +18,9 @@ public final class VolumeNames {
 
   public static final String CERTIFICATE_PATH = "/CERT_MOUNT";
 
+  /** The mount point of the certificates of a cluster group. */
+  public static final String GROUP_PATH = "/etc/upm/cluster-tls";
+
   static final String AGENT = "upm-agent";
   static final String AGENT_PATH = "/opt/upm";
 

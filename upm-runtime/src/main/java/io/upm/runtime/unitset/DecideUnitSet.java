@@ -14,6 +14,7 @@ import io.upm.spi.Problem;
 import io.upm.spi.topology.CredentialRef.SecretKeyRef;
 import io.upm.spi.topology.Endpoint;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +42,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecideUnitSet {
   private final ObservedSet view;
+  private final Map<String, String> holds;
 
-  private DecideUnitSet(ObservedSet view) {
+  private DecideUnitSet(ObservedSet view, Map<String, String> holds) {
+    this.holds = holds;
     this.view = view;
   }
 
   public static SetDecision decide(ObservedSet view) {
-    return new DecideUnitSet(view).decide();
+    return decide(view, Map.of());
+  }
+
+  /** Decides for a set whose units are held back by {@link GroupRollouts}. */
+  static SetDecision decide(ObservedSet view, Map<String, String> holds) {
+    return new DecideUnitSet(view, holds).decide();
   }
 
   private SetDecision decide() {
@@ -59,7 +67,8 @@ public final class DecideUnitSet {
     }
     SetSubject subject = subject();
     Conventions conventions = Conventions.of(view, subject);
-    List<Problem> implied = conventions.problem(view).stream().toList();
+    List<Problem> implied =
+        conventions.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream().toList();
     return switch (SetValidation.judge(view.set(), subject, view.references().ports())) {
       case SetValidation.Verdict.Wrong wrong ->
           SetDecision.nothing(
@@ -143,7 +152,8 @@ public final class DecideUnitSet {
             ? RollingOrder.apart(candidates, view.source(), replaced())
             : Optional.empty();
     Map<String, String> needed =
-        view.topology().state().map(state -> state.needed()).orElse(Map.of());
+        new HashMap<>(view.topology().state().map(state -> state.needed()).orElse(Map.of()));
+    needed.putAll(holds);
     return apart.orElseGet(() -> RollingOrder.next(candidates, strategy, source(), needed));
   }
 

@@ -85,10 +85,13 @@ public record SetPlan(
     return engine.formerImage(imageVersion());
   }
 
-  /** Editions other than the plain one are part of it. */
+  /** An edition is part of it, unless it is the plain one or has images of its own. */
   private EngineVersion imageVersion() {
     String edition = spec().edition();
-    return edition == null || edition.isEmpty() || edition.equals("community")
+    return edition == null
+            || edition.isEmpty()
+            || edition.equals("community")
+            || engine.edition(version).isPresent()
         ? version
         : new EngineVersion(version.numbers(), version.suffix() + "-" + edition);
   }

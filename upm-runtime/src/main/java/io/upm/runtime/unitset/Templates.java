@@ -29,6 +29,7 @@ import io.upm.runtime.api.UpdateStrategySpec;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.unit.PodObjects;
 import io.upm.runtime.unit.VolumeNames;
+import io.upm.spi.engine.SetGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -193,6 +194,9 @@ final class Templates {
     if (spec.certificateSecret() != null || spec.certificateProfile() != null) {
       mounts.add(mount(VolumeNames.CERTIFICATE, VolumeNames.CERTIFICATE_PATH, true));
     }
+    if (GroupMembership.of(plan.set(), plan.engine()).isPresent()) {
+      mounts.add(mount(SetGroup.VOLUME, VolumeNames.GROUP_PATH, true));
+    }
     for (ExtraVolumeSpec extra : spec.extraVolume()) {
       mounts.add(mount(extra.volume().getName(), extra.volumeMountPath(), false));
     }
@@ -258,6 +262,15 @@ final class Templates {
                 .build());
       }
     }
+    GroupMembership.of(plan.set(), plan.engine())
+        .ifPresent(member ->
+            volumes.add(
+                new VolumeBuilder()
+                    .withName(SetGroup.VOLUME)
+                    .withNewSecret()
+                    .withSecretName(member.secretName())
+                    .endSecret()
+                    .build()));
     String certificate =
         plan.spec().certificateSecret() == null
             ? plan.certificateSecret(unit)

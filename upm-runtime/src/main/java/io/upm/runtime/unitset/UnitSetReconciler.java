@@ -37,8 +37,10 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.validation.SecretRules;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +59,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
 
   private final SetObserver observer;
   private final SetActor actor;
+  private final GroupSecrets groupSecrets;
+  private final GroupRollouts groupRollouts = new GroupRollouts();
   private final EngineRegistry engines;
   private final TopologyObjects topologies;
   private final AddOns addOns;
@@ -83,6 +87,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     this.observer =
         new SetObserver(parts.client(), parts.engines(), parts.topologies(), addOns, parts.clock());
     this.actor = new SetActor(parts.client(), parts.topologies(), addOns);
+    this.groupSecrets = new GroupSecrets(parts.client(), parts.clock());
     this.engines = parts.engines();
     this.topologies = parts.topologies();
     this.statuses =
@@ -214,9 +219,50 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       view = observer.withSuccessor(view);
       decision = DecideUnitSet.decide(view);
     }
+    Optional<GroupMembership> member =
+        view.engines().engine().flatMap(engine -> GroupMembership.of(set, engine));
+    if (member.isPresent()) {
+      return actInGroup(member.get(), view, decision);
+    }
     List<String> failures = actor.act(view, decision);
     UnitSetStatus status = SetReport.status(view, decision, failures);
     return statuses.write(set, status, recheck(view, decision, failures));
+  }
+
+  /**
+   * Certificates are renewed even while a set is paused or invalid, because its units keep running.
+   */
+  private UpdateControl<UnitSet> actInGroup(
+      GroupMembership member, ObservedSet view, SetDecision alone) {
+    boolean valid = alone.problems().isEmpty();
+    Map<String, String> holds =
+        groupRollouts.holds(
+            member, valid ? setsOfGroup(member) : List.of(), view.units(), alone.roll().now());
+    SetDecision decision = holds.isEmpty() ? alone : DecideUnitSet.decide(view, holds);
+    var failures = new ArrayList<String>();
+    if ((valid || !view.units().isEmpty())
+        && !view.set().isMarkedForDeletion()
+        && GroupMembership.changeOfGroup(view).isEmpty()) {
+      failures.addAll(groupSecrets.ensure(member));
+    }
+    failures.addAll(actor.act(view, decision));
+    Duration latest = holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY;
+    Duration next =
+        recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
+    return statuses.write(
+        view.set(), SetReport.status(view, decision, failures), Optional.of(next));
+  }
+
+  private List<GroupMembership> setsOfGroup(GroupMembership member) {
+    return Objects.requireNonNull(sets)
+        .list(member.namespace(), set -> set.getSpec() != null)
+        .flatMap(set ->
+            engines
+                .find(set.getSpec().type())
+                .flatMap(engine -> GroupMembership.of(set, engine))
+                .stream())
+        .filter(other -> other.group().name().equals(member.group().name()))
+        .toList();
   }
 
   private static Optional<Duration> recheck(

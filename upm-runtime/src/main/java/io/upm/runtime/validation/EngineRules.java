@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -52,6 +53,7 @@ public final class EngineRules {
               "lower-case letters, digits, dots and dashes: it is part of"
                   + " the image's version"));
     }
+    subject.served().flatMap(served -> edition(spec, served)).ifPresent(problems::add);
     problems.addAll(ParameterValues.shape("spec.parameters", spec.parameters()));
     subject
         .served()
@@ -65,6 +67,35 @@ public final class EngineRules {
               .forEach(data -> problems.addAll(data.check(catalog, parameters)));
         });
     return problems;
+  }
+
+  /** An edition that has versions of its own goes with those versions, and only with them. */
+  private static Optional<Problem> edition(UnitSetSpec spec, SetSubject.Served served) {
+    Engine engine = served.engine();
+    String given = Objects.requireNonNullElse(spec.edition(), "");
+    Optional<String> required = engine.edition(served.version());
+    if (required.isPresent()) {
+      return required
+          .filter(edition -> !edition.equals(given))
+          .map(edition ->
+              new Problem(
+                  "spec.edition",
+                  given,
+                  "\"%s\", which version %s belongs to".formatted(edition, spec.version())));
+    }
+    String series =
+        engine.descriptor().series().stream()
+            .filter(
+                one -> !given.isEmpty() && engine.edition(one.since()).equals(Optional.of(given)))
+            .map(EngineRules::range)
+            .collect(Collectors.joining(", "));
+    return series.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Problem(
+                "spec.version",
+                spec.version(),
+                "a version of the edition %s: %s".formatted(given, series)));
   }
 
   /** What is wrong with parameters, and what to do about it. */

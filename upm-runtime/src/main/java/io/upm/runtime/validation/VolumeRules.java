@@ -101,7 +101,7 @@ final class VolumeRules {
                   new Problem(
                       field + ".size",
                       storage.size(),
-                      "at least %s, what the units have: a volume can't shrink"
+                      "at least %s, what the units have: a volume can't shrink, so move the data to a new UnitSet with smaller volumes"
                           .formatted(existing.size()))));
     }
   }

@@ -23,6 +23,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Port;
+import io.upm.spi.engine.SetGroup;
 import io.upm.spi.engine.Volume;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,25 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean keepsData = true;
   private volatile boolean usersEverywhere;
   private volatile boolean votes;
+  private volatile boolean grouped;
   private volatile String clientPort = "acme";
+
+  /** Puts sets into the group that GROUP names, and gives the series 2.x an edition of its own. */
+  public AcmeEngine withGroupsAndEditions() {
+    grouped = true;
+    return this;
+  }
+
+  @Override
+  public Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
+    return Optional.of(new SetGroup(env.getOrDefault("GROUP", set), SetGroup.Role.MEMBER, 0))
+        .filter(_ -> grouped);
+  }
+
+  @Override
+  public Optional<String> edition(EngineVersion version) {
+    return Optional.of("fork").filter(_ -> grouped && version.atLeast("2"));
+  }
 
   public AcmeEngine clientPort(String name) {
     clientPort = name;

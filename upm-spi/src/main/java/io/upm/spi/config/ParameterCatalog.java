@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The parameters of one engine version, by name. */
+/**
+ * The parameters of one engine version, by name. A name that ends with an asterisk stands for all
+ * names with that prefix.
+ */
 public final class ParameterCatalog {
   /** What is allowed in place of a name that is like none here; who shows it may say more. */
   public static final String UNKNOWN = "a parameter that can be set in this engine version";
@@ -52,7 +55,27 @@ public final class ParameterCatalog {
         .flatMap(spelling -> Stream.ofNullable(byName.get(spelling)))
         .findFirst()
         .or(() -> findIgnoringCase(name))
-        .or(() -> findIgnoringCase(CAMEL_CASE_BOUNDARY.matcher(name).replaceAll("_")));
+        .or(() -> findIgnoringCase(CAMEL_CASE_BOUNDARY.matcher(name).replaceAll("_")))
+        .or(() -> findByWildcard(name));
+  }
+
+  /** The longest matching wildcard describes the parameter, which keeps the user's name for it. */
+  private Optional<Parameter> findByWildcard(String name) {
+    return byName.values().stream()
+        .filter(one ->
+            one.name().endsWith("*")
+                && name.startsWith(one.name().substring(0, one.name().length() - 1)))
+        .max(Comparator.comparingInt(one -> one.name().length()))
+        .map(one ->
+            new Parameter(
+                name,
+                one.type(),
+                one.unit(),
+                one.range(),
+                one.defaultValue(),
+                one.impact(),
+                one.served(),
+                one.description()));
   }
 
   private Optional<Parameter> findIgnoringCase(String name) {
@@ -137,7 +160,7 @@ public final class ParameterCatalog {
     var normal = new TreeMap<String, String>();
     named(values)
         .forEach((name, value) -> {
-          Parameter parameter = byName.get(name);
+          Parameter parameter = find(name).orElse(null);
           normal.put(name, parameter == null ? value : parameter.normalize(value));
         });
     return normal;

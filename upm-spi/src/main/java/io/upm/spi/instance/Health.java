@@ -45,6 +45,9 @@ public record Health(
    */
   public static final String READ_ONLY_VOLUME = "readOnlyVolume";
 
+  /** In {@linkplain #ADVICE advice}, the host replaces this with the name of the Pod's node. */
+  public static final String NODE_NAME = "{node}";
+
   public Health {
     Objects.requireNonNull(role, "role");
     Objects.requireNonNull(reason, "reason");

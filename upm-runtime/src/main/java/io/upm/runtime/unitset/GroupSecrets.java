@@ -1,0 +1,143 @@
+package io.upm.runtime.unitset;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.runtime.api.Names;
+import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.Attempts;
+import io.upm.runtime.kube.ClusterDomain;
+import io.upm.runtime.kube.Owners;
+import io.upm.runtime.pki.GroupAuthority;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Keeps the Secrets of a {@link SetGroup}: the CA, which lasts until its last set is deleted, and
+ * for each set its certificates and a copy of the CA's certificate for applications.
+ */
+final class GroupSecrets {
+  /** Secrets are not watched, so this is about how long a deleted one stays missing. */
+  static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+
+  private final KubernetesClient client;
+  private final InstantSource clock;
+  private final Applier applier;
+  private final String domain = ClusterDomain.here();
+  private final Map<List<String>, Instant> nextChecks = new ConcurrentHashMap<>();
+
+  GroupSecrets(KubernetesClient client, InstantSource clock) {
+    this.client = client;
+    this.clock = clock;
+    this.applier = new Applier(client, SetActor.FIELD_MANAGER);
+  }
+
+  /** Creates and renews the Secrets, and returns a message for each failure that a user can fix. */
+  List<String> ensure(GroupMembership member) {
+    Instant now = clock.instant();
+    nextChecks.values().removeIf(due -> !now.isBefore(due));
+    List<String> key = List.of(member.uid(), member.group().name());
+    if (nextChecks.containsKey(key)) {
+      return List.of();
+    }
+    var attempts = new Attempts();
+    try {
+      attempts.run(
+          "the Secrets with the cluster's certificates",
+          () -> {
+            issue(member, authority(member));
+            nextChecks.put(key, now.plus(CHECK_INTERVAL.dividedBy(2)));
+          });
+    } catch (IllegalArgumentException e) {
+      return List.of(
+          "Secret %s is not a CA that UPM created: %s. Restore it, or delete it to get a new CA."
+              .formatted(authorityName(member), e.getMessage()));
+    }
+    return attempts.failures();
+  }
+
+  private GroupAuthority authority(GroupMembership member) {
+    String name = authorityName(member);
+    OwnerReference owner = Owners.reference(member.set());
+    // If another set creates it at the same moment, the conflict has this set reconciled again.
+    Secret live =
+        find(member, name)
+            .orElseGet(() ->
+                client
+                    .resource(secret(member, name, owner, GroupAuthority.newRoot(clock.instant())))
+                    .create());
+    var authority = new GroupAuthority(values(live), clock);
+    if (!live.hasOwnerReferenceFor(member.uid())) {
+      client
+          .resource(live)
+          .edit(secret ->
+              new SecretBuilder(secret)
+                  .editMetadata()
+                  .addToOwnerReferences(owner)
+                  .endMetadata()
+                  .build());
+    }
+    return authority;
+  }
+
+  private void issue(GroupMembership member, GroupAuthority authority) {
+    OwnerReference owner = Owners.controller(member.set());
+    Optional<Secret> live = find(member, member.secretName());
+    if (live.filter(
+            secret -> Owners.controls(member.set(), secret) && authority.isCurrent(values(secret)))
+        .isEmpty()) {
+      applier.applyTo(
+          secret(
+              member,
+              member.secretName(),
+              owner,
+              authority.issue(member.group().role(), member.dnsNames(domain))),
+          live);
+    }
+    String published = member.name() + "-ca-cert";
+    applier.applyTo(
+        secret(member, published, owner, Map.of(Names.KEY_AUTHORITY, authority.certificate())),
+        find(member, published));
+  }
+
+  private static String authorityName(GroupMembership member) {
+    return member.group().name() + "-cluster-ca";
+  }
+
+  private Optional<Secret> find(GroupMembership member, String name) {
+    return Optional.ofNullable(
+        client.secrets().inNamespace(member.namespace()).withName(name).get());
+  }
+
+  private static Secret secret(
+      GroupMembership member, String name, OwnerReference owner, Map<String, String> values) {
+    var data = new TreeMap<>(values);
+    data.replaceAll((_, value) -> Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
+    return new SecretBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withNamespace(member.namespace())
+        .withOwnerReferences(owner)
+        .endMetadata()
+        .withData(data)
+        .build();
+  }
+
+  private static Map<String, String> values(Secret secret) {
+    var values =
+        new TreeMap<>(Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()));
+    values.replaceAll((_, value) -> new String(Base64.getDecoder().decode(value), UTF_8));
+    return values;
+  }
+}
