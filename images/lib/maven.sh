@@ -11,14 +11,27 @@ publish_jars() {
 make_jars() {
   local work=$1 folder=$2 reference=$3 libraries=$4 system
   shift 4
-  system=$UPM_CACHE/rootfs/java-$(fingerprint "$IMAGES"/lib/{rootfs,maven}.sh).tar
-  once "$system" make_java_system
+  system=$(java_system)
   mkdir "$work/context"
   ln "$system" "$work/context/root.tar"
-  pom_with "$@" >"$work/pom.xml"
-  MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC" mvn -q -B -f "$work/pom.xml" "$MAVEN_DEPENDENCY_PLUGIN:copy-dependencies" -DincludeScope=runtime \
-    "-DoutputDirectory=$work/context/app$libraries" >&2
+  copy_jars "$work" "$work/context/app$libraries" "$@"
   image "$work" "$folder/Containerfile" "$reference"
+}
+
+# copy_jars WORK FOLDER GROUP:ARTIFACT:VERSION…: with their dependencies.
+copy_jars() {
+  local work=$1
+  pom_with "${@:3}" >"$work/pom.xml"
+  MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC" mvn -q -B -f "$work/pom.xml" "$MAVEN_DEPENDENCY_PLUGIN:copy-dependencies" -DincludeScope=runtime \
+    "-DoutputDirectory=$2" >&2
+}
+
+# Prints the archive of a Debian system with Java 17.
+java_system() {
+  local system
+  system=$UPM_CACHE/rootfs/java-$(fingerprint "$IMAGES"/lib/{rootfs,maven}.sh).tar
+  once "$system" make_java_system
+  echo "$system"
 }
 
 make_java_system() {
