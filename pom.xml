@@ -32,6 +32,7 @@
     <module>plugins/redis</module>
     <module>plugins/zookeeper</module>
     <module>plugins/kafka</module>
+    <module>plugins/elasticsearch</module>
     <module>plugins/postgresql</module>
     <module>acceptance</module>
   </modules>

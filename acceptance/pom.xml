@@ -23,6 +23,12 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-zookeeper</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-postgresql</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-kafka</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-elasticsearch</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>co.elastic.clients</groupId><artifactId>elasticsearch-java</artifactId><version>9.5.3</version><scope>test</scope>
+      <!-- The tests use Jackson 2. -->
+      <exclusions><exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>

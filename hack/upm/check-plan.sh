@@ -133,7 +133,7 @@ after_newer_image() {
 REDIS_PLUGIN=plugins/redis/src/main/java/io/upm/plugin/redis/RedisPlugin.java
 DEFAULT_TIER_LIST=$(listed)
 
-for engine in Mysql Postgres Redis Kafka Zookeeper; do
+for engine in Mysql Postgres Redis Kafka Zookeeper Elasticsearch; do
   check "the default tier has the smoke test of $engine" says " nodes/${engine}SmokeIT " echo "$DEFAULT_TIER_LIST"
 done
 check "… and the controllers' tests" says " runtime/ControllersIT " echo "$DEFAULT_TIER_LIST"

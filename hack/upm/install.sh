@@ -120,6 +120,11 @@ image_overrides() {
     echo "  kafka:"
     for name in 3.9 4.x; do override "upm.local/kafka:{version}" "$name"; done
   fi
+  if [[ -s $LOGS/elasticsearch-9.archive ]]; then
+    echo "  elasticsearch:"
+    for name in 7.17 8.19 9.x; do override "upm.local/elasticsearch:{version}" "$name"; done
+    for name in opensearch-2 opensearch-3; do override "upm.local/opensearch:{version}" "$name"; done
+  fi
   if [[ -s $LOGS/postgresql-17.archive ]]; then
     echo "  postgresql:"
     override "$(image_reference "$(archive_of postgresql-17)")" 17

@@ -20,7 +20,7 @@ sample_says() { sed -n "/^kind: UnitSet/,\$s/^  *$1: *\"\{0,1\}\([^\"]*\)\"\{0,1
 
 # The image that an engine runs on in samples and in tests on nodes, by the plugin's folder.
 declare -A NODE_IMAGE=([mysql]=mysql-8.0 [mysql-router]=mysql-router [redis]=redis-7.0 [zookeeper]=zookeeper-3.9 [kafka]=kafka-4
-  [postgresql]=postgresql-17)
+  [postgresql]=postgresql-17 [elasticsearch]=elasticsearch-9)
 
 # Prints the images that the sample or the demo needs, on one line.
 sample_images() {

@@ -11,15 +11,16 @@
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
-SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql runtime
-  acceptance authors release nodes alone demo)
+SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
+  elasticsearch runtime acceptance authors release nodes alone demo)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(cluster release demo)
-ENGINES=(mysql mysql-router redis zookeeper kafka postgresql)
+ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch)
 
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
-  [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [runtime]=upm-runtime [acceptance]=acceptance)
+  [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [elasticsearch]=plugins/elasticsearch
+  [runtime]=upm-runtime [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/java-arm64")
@@ -29,7 +30,8 @@ declare -A SERVER_IMAGES=([mysql]="mysql-8.0 mysql-9.7" [redis]="redis-7.0 redis
   [kafka]="kafka-3.9 kafka-4" [postgresql]="postgresql-15 postgresql-16 postgresql-17 postgresql-18")
 
 # Tags that ask for a further image on the nodes.
-declare -A TAG_IMAGE=([mysql-9.7]=mysql-9.7 [postgresql-debian]=postgresql-debian [base-image]=base)
+declare -A TAG_IMAGE=([mysql-9.7]=mysql-9.7 [postgresql-debian]=postgresql-debian [base-image]=base [elasticsearch-7]=elasticsearch-7
+  [elasticsearch-8]=elasticsearch-8 [opensearch-2]=opensearch-2 [opensearch-3]=opensearch-3)
 
 # An input is a file, a pattern or a folder. A folder stands for its files without pages (*.md) and integration tests (*IT.java), which are
 # inputs of their own. There are three special inputs: "." is every file, ":pages" every page, and ":code" every file but the pages.
@@ -49,6 +51,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [images]="images/agent/install images/java-arm64 hack/go.sh" [testkit]=upm-spi/api [agent]="agent/launcher agent/mover hack/go.sh"
   [mysql]=docs/reference/mysql.md [mysql-router]=docs/reference/mysql-router.md [redis]="docs/reference/redis*.md examples/redis-*.yaml"
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
+  [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
   [runtime]="crds docs/reference/cli.md" [acceptance]=.
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main

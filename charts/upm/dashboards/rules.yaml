@@ -405,3 +405,61 @@
       annotations:
         summary: "The present state of {{ $labels.pod }} can't be restored from its archive"
         description: "Make a physical-backup. upm status says what is missing."
+- name: upm-elasticsearch
+  rules:
+    - alert: UpmElasticsearchHasNoMaster
+      expr: 'elasticsearch_has_master == 0'
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: "{{ $labels.pod }} has no elected master"
+        description: "Run upm status to see which master-eligible units are missing."
+    - alert: UpmElasticsearchIsRed
+      expr: 'max by (namespace, unitset) (elasticsearch_cluster_health_status{color="red"}) == 1'
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: "The cluster of {{ $labels.unitset }} has an unassigned primary shard"
+        description: "upm status names the shard and the reason."
+    - alert: UpmElasticsearchIsYellow
+      expr: 'max by (namespace, unitset) (elasticsearch_cluster_health_status{color="yellow"}) == 1 and on (namespace, unitset) elasticsearch_cluster_nodes{kind="data"} > 1'
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: "The cluster of {{ $labels.unitset }} has unassigned replicas"
+        description: "upm status names a shard and the reason."
+    - alert: UpmElasticsearchDiskWatermark
+      expr: 'elasticsearch_disk_watermark_exceeded{watermark="low"} == 1'
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} is above the low disk watermark"
+        description: "Increase the size in spec.storages, add units, or delete indices."
+    - alert: UpmElasticsearchIndicesAreReadOnly
+      expr: 'max by (namespace, unitset) (elasticsearch_read_only_indices) > 0'
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        summary: "A full disk blocks writes in the cluster of {{ $labels.unitset }}"
+        description: "Add disk space. The server lifts the block below the high watermark."
+    - alert: UpmElasticsearchHeapPressure
+      expr: 'elasticsearch_heap_bytes{kind="old"} / ignoring (kind) elasticsearch_heap_bytes{kind="max"} > 0.85'
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "The heap of {{ $labels.pod }} is nearly full"
+        description: "Raise spec.resources.limits.memory, or reduce the number of shards."
+    - alert: UpmElasticsearchRejectsRequests
+      expr: 'rate(elasticsearch_thread_pool_rejections_total[5m]) > 0'
+      for: 10m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} rejects {{ $labels.pool }} requests"
+        description: "Add units or CPU, or send fewer concurrent requests."
+    - alert: UpmElasticsearchCertificateExpires
+      expr: 'elasticsearch_certificate_expiry_timestamp_seconds - time() < 14 * 86400'
+      for: 1h
+      labels: {severity: warning}
+      annotations:
+        summary: "The {{ $labels.layer }} certificate of {{ $labels.pod }} expires within 14 days"
+        description: "Renew your own certificate. If UPM issued it, upm status says why the renewal fails."

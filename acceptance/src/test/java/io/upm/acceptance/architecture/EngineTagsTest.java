@@ -33,7 +33,19 @@ class EngineTagsTest {
 
   /** The tags of further images of an engine, and that engine. */
   private static final Map<String, String> IMAGE_TAGS =
-      Map.of("mysql-9.7", "mysql", "postgresql-debian", "postgresql");
+      Map.of(
+          "mysql-9.7",
+          "mysql",
+          "postgresql-debian",
+          "postgresql",
+          "elasticsearch-7",
+          "elasticsearch",
+          "elasticsearch-8",
+          "elasticsearch",
+          "opensearch-2",
+          "elasticsearch",
+          "opensearch-3",
+          "elasticsearch");
 
   private static final Set<String> OTHER_TAGS =
       Set.of("quick", "side-by-side", "base-image", "docs", "scenarios");

@@ -54,7 +54,7 @@ class MonitoringTest {
 
   /** A misspelt one would stay silent for ever. */
   @ParameterizedTest
-  @ValueSource(strings = {"kafka", "mysql", "postgresql", "redis", "zookeeper"})
+  @ValueSource(strings = {"elasticsearch", "kafka", "mysql", "postgresql", "redis", "zookeeper"})
   void thoseOfAnEngineAreDocumented(String engine) throws IOException {
     String reference = Files.readString(Path.of("..", "docs", "reference", engine + ".md"));
 

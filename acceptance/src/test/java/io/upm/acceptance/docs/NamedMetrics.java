@@ -17,6 +17,7 @@ public final class NamedMetrics {
   static final List<Path> DASHBOARDS =
       Stream.of(
               "upm.json",
+              "upm-elasticsearch.json",
               "upm-kafka.json",
               "upm-mysql.json",
               "upm-postgresql.json",
@@ -30,7 +31,8 @@ public final class NamedMetrics {
   private static final Pattern EXPRESSION =
       Pattern.compile("\"?(?:expr|query)\"?: (?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)')");
   private static final Pattern NAME =
-      Pattern.compile("\\b(?:upm|kafka|mysql|postgresql|redis|zookeeper|jvm|process)_[a-z_]+");
+      Pattern.compile(
+          "\\b(?:upm|elasticsearch|kafka|mysql|postgresql|redis|zookeeper|jvm|process)_[a-z_]+");
 
   private NamedMetrics() {}
 
@@ -39,7 +41,7 @@ public final class NamedMetrics {
     return named().stream()
         .filter(name ->
             name.startsWith(engine + "_")
-                || !name.matches("(kafka|mysql|postgresql|redis|zookeeper)_.*"))
+                || !name.matches("(elasticsearch|kafka|mysql|postgresql|redis|zookeeper)_.*"))
         .toList();
   }
 

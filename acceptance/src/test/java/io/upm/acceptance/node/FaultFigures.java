@@ -105,7 +105,7 @@ final class FaultFigures {
   }
 
   /** The least value that so many are not above. */
-  private static String seconds(List<Long> millis, double share) {
+  static String seconds(List<Long> millis, double share) {
     if (millis.isEmpty()) {
       return "";
     }

@@ -22,6 +22,7 @@ final class Scene {
           "RedisCluster",
           "PostgresReplication",
           "KafkaCluster",
+          "ElasticsearchCluster",
           "ZookeeperEnsemble");
 
   private Scene() {}

@@ -1,10 +1,12 @@
 package io.upm.testkit.scenario;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.testkit.DataSafety;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,12 @@ public final class ScenarioSet {
   /** Returns the current value of a key of the set's Secret. */
   public String password(String key) {
     return Objects.requireNonNull(manifest.passwords.get(key), "The Secret has no key " + key);
+  }
+
+  /** Returns a value of any Secret in the set's namespace, such as the certificate of a CA. */
+  public String secretValue(String secret, String key) {
+    return new String(
+        Base64.getDecoder().decode(requireField("Secret", secret, "/data/" + key)), UTF_8);
   }
 
   /** Returns the IP address of a unit's Pod. It changes with each new Pod. */

@@ -1,0 +1,174 @@
+package io.upm.acceptance.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A UnitSet that is made from the example. All sets of a namespace share the example's Secret. */
+record ElasticsearchSet(Cluster cluster, String name) {
+  static final String ENGINE = "elasticsearch";
+  static final String KIND = "ElasticsearchCluster";
+  static final String NEWEST = "9.5.3";
+
+  /**
+   * Lifts the watermarks, because the nodes' volumes are folders on a disk that may be nearly full.
+   */
+  static String example() {
+    try {
+      return SmokeScenario.example("elasticsearch.yaml")
+          + """
+              cluster.routing.allocation.disk.watermark.low: 300mb
+              cluster.routing.allocation.disk.watermark.high: 200mb
+              cluster.routing.allocation.disk.watermark.flood_stage: 100mb
+          """;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Applies the set. Each of the further fields of the spec is one line of YAML. */
+  ElasticsearchSet apply(String version, String mode, int units, String... fields) {
+    cluster.apply(
+        example()
+                .replace("name: search\n", "name: " + name + "\n")
+                .replace(NEWEST, version)
+                .replace("mode: cluster", "mode: " + mode)
+                .replace("units: 3", "units: " + units)
+                .replace("cpu: 100m, memory: 1280Mi", "cpu: 100m, memory: 256Mi")
+            + (isOpenSearch(version) ? "  edition: opensearch\n" : "")
+            + Stream.of(fields).map(field -> "  " + field + "\n").collect(Collectors.joining()));
+    return this;
+  }
+
+  static boolean isOpenSearch(String version) {
+    return version.matches("[23]\\..*");
+  }
+
+  /** The field that makes another set join this one's cluster. */
+  String joined() {
+    return "env: [{name: ES_CLUSTER, value: %s}]".formatted(name);
+  }
+
+  ElasticsearchConnection.Login login() {
+    return new ElasticsearchConnection.Login(
+            name,
+            DatabaseClient.addressOf(cluster, name + "-readwrite", ElasticsearchConnection.PORT),
+            secret(name + "-ca-cert", "ca.crt"))
+        .as("elastic", secret("search-secret", "elastic"));
+  }
+
+  JsonNode send(String request) {
+    return login().send(request);
+  }
+
+  String secret(String secret, String key) {
+    return new String(
+        Base64.getDecoder()
+            .decode(
+                cluster
+                    .client
+                    .secrets()
+                    .inNamespace(cluster.namespace)
+                    .withName(secret)
+                    .require()
+                    .getData()
+                    .get(key)),
+        UTF_8);
+  }
+
+  /** A changed annotation makes the kubelet update a Pod's Secrets without its usual delay. */
+  void applySecret(String secret, Map<String, String> values) {
+    var data = new HashMap<>(values);
+    data.replaceAll((_, value) -> Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
+    cluster.apply(
+        "apiVersion: v1\nkind: Secret\nmetadata: {name: %s}\ndata: %s"
+            .formatted(secret, new ObjectMapper().valueToTree(data).toString()));
+    refreshSecrets();
+  }
+
+  void refreshSecrets() {
+    cluster
+        .client
+        .pods()
+        .inNamespace(cluster.namespace)
+        .resources()
+        .forEach(pod ->
+            pod.patch(
+                PatchContext.of(PatchType.JSON_MERGE),
+                "{\"metadata\":{\"annotations\":{\"refreshed\":\"%d\"}}}"
+                    .formatted(System.nanoTime())));
+  }
+
+  void set(String field, Object value) {
+    cluster.edit("UnitSet", name, spec -> spec.put(field, value));
+  }
+
+  @SuppressWarnings("unchecked")
+  void editParameters(Consumer<Map<String, Object>> change) {
+    cluster.edit(
+        "UnitSet", name, spec -> change.accept((Map<String, Object>) spec.get("parameters")));
+  }
+
+  String master() {
+    return send("GET /_cat/master?format=json").at("/0/node").asText();
+  }
+
+  String status() {
+    return new Tool(cluster.namespace).status(name).out().replaceAll("\\s+", " ");
+  }
+
+  void awaitStatus(String words) {
+    cluster.await(
+        "status of %s says \"%s\"".formatted(name, words),
+        Duration.ofSeconds(2),
+        () -> status().contains(words));
+  }
+
+  /** Waits until no change is under way, and status reports no problem. */
+  void awaitSettled(int units) {
+    cluster.await(
+        "%s has settled with %d units".formatted(name, units),
+        Duration.ofSeconds(1),
+        () ->
+            cluster.isReady(name, units)
+                && !cluster.is("UnitSet", name, "Progressing")
+                && new Tool(cluster.namespace).status(name).code() == 0);
+  }
+
+  void awaitPassing(String what, Runnable assertion) {
+    await(what)
+        .atMost(Cluster.PATIENCE)
+        .pollInterval(Duration.ofSeconds(1))
+        .ignoreExceptions()
+        .untilAsserted(assertion::run);
+  }
+
+  /** When each server of the cluster was started, by its name. */
+  Map<String, Long> startTimes() {
+    return send("GET /_nodes/jvm")
+        .path("nodes")
+        .valueStream()
+        .collect(
+            Collectors.toMap(
+                node -> node.path("name").asText(),
+                node -> node.at("/jvm/start_time_in_millis").asLong()));
+  }
+
+  void awaitMoreWrites(NumberedWriter writer) {
+    int before = writer.acknowledgedSoFar();
+    cluster.await("more writes are acknowledged", () -> writer.acknowledgedSoFar() > before + 10);
+  }
+}

@@ -1,0 +1,104 @@
+package io.upm.acceptance.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Upgrades, drains and shrinks clusters of several UnitSets while a client writes. */
+@Tag("side-by-side")
+@Tag("elasticsearch")
+@Tag("elasticsearch-7")
+@Tag("elasticsearch-8")
+@Tag("opensearch-2")
+@Tag("opensearch-3")
+class ElasticsearchUpgradeIT {
+  @ParameterizedTest
+  @CsvSource({"8.19.21, 9.5.3", "7.17.29, 8.19.21", "2.19.4, 3.4.0"})
+  void dataNodesAreUpgradedBeforeTheMaster(String from, String to) {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-from-" + from.charAt(0))) {
+      var masters = new ElasticsearchSet(cluster, "masters").apply(from, "master", 1);
+      var hot = new ElasticsearchSet(cluster, "hot").apply(from, "data_hot", 2, masters.joined());
+      hot.awaitSettled(2);
+      hot.send(
+          "PUT /ledger?wait_for_active_shards=all {'settings': {'number_of_shards': 2, 'number_of_replicas': 1}}");
+      var ledger = new ElasticsearchLedger(hot.login());
+      try (var writer = NumberedWriter.start(ledger, 10_000)) {
+        hot.awaitMoreWrites(writer);
+        masters.set("version", to);
+        masters.awaitStatus(
+            "UnitSet hot of the same cluster must run version %s first".formatted(to));
+        hot.set("version", to);
+        hot.awaitSettled(2);
+        masters.awaitSettled(1);
+        hot.awaitSettled(2);
+        hot.awaitMoreWrites(writer);
+        NumberedWriter.awaitRows(cluster, ledger, writer.stop());
+      }
+      assertThat(hot.send("GET /_cat/nodes?h=version&format=json").findValuesAsText("version"))
+          .containsExactly(to, to, to);
+      Map<String, Long> started = hot.startTimes();
+      assertThat(started.get("masters-0"))
+          .isGreaterThan(started.get("hot-0"))
+          .isGreaterThan(started.get("hot-1"));
+      assertThatThrownBy(() -> hot.set("version", from)).hasMessageContaining("no downgrade");
+    }
+  }
+
+  @Test
+  void stoppedVoterLeavesTheVotingConfiguration() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-stopped")) {
+      var set = new ElasticsearchSet(cluster, "search").apply("7.17.29", "cluster", 3);
+      set.awaitSettled(3);
+      new Tool(cluster.namespace).run("stop", "unit/search-2").expect(0);
+      set.set("units", 2);
+      set.awaitSettled(2);
+      assertThat(set.send("GET /_cluster/state/metadata").findValue("last_committed_config"))
+          .hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9.5.3", "7.17.29", "2.19.4"})
+  void shardsAndVotesLeaveBeforeTheirUnits(String version) {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-drain-" + version.charAt(0))) {
+      var set = new ElasticsearchSet(cluster, "search").apply(version, "cluster", 2);
+      var extra = new ElasticsearchSet(cluster, "extra").apply(version, "cluster", 1, set.joined());
+      set.awaitSettled(2);
+      extra.awaitSettled(1);
+      set.send(
+          "PUT /ledger?wait_for_active_shards=all {'settings': {'number_of_shards': 3, 'number_of_replicas': 1}}");
+      var ledger = new ElasticsearchLedger(set.login());
+      try (var writer = NumberedWriter.start(ledger, 10_000)) {
+        cluster.edit(ElasticsearchSet.KIND, "extra", spec -> spec.put("drain", true));
+        extra.awaitStatus("so it can be deleted");
+        cluster.delete("UnitSet", "extra");
+
+        set.set("units", 1);
+        set.awaitStatus("can't leave search-1, because every eligible node already has a copy");
+        set.set("units", 2);
+        set.awaitSettled(2);
+        assertThat(set.send("GET /_cluster/settings").toString()).doesNotContain("search-1");
+
+        set.set("units", 1);
+        set.awaitStatus("Change that index's replicas");
+        set.send("PUT /ledger/_settings {'number_of_replicas': 0}");
+        set.awaitSettled(1);
+        set.awaitMoreWrites(writer);
+        NumberedWriter.awaitRows(cluster, ledger, writer.stop());
+      }
+      set.awaitPassing(
+          "no voting exclusion is left",
+          () ->
+              assertThat(
+                      set.send("GET /_cluster/state/metadata")
+                          .findValue("voting_config_exclusions"))
+                  .isEmpty());
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.upm.plugin.elasticsearch;
+
+import io.upm.plugin.elasticsearch.cluster.ElasticsearchCluster;
+import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
+import io.upm.plugin.elasticsearch.node.AdmitNode;
+import io.upm.plugin.elasticsearch.node.ElasticsearchLifecycle;
+import io.upm.plugin.elasticsearch.node.RecoverNode;
+import io.upm.plugin.elasticsearch.security.ApplyElasticsearchUser;
+import io.upm.plugin.elasticsearch.security.DropElasticsearchUser;
+import io.upm.plugin.elasticsearch.snapshot.CheckIndices;
+import io.upm.plugin.elasticsearch.snapshot.DiscardSnapshot;
+import io.upm.plugin.elasticsearch.snapshot.RestoreCluster;
+import io.upm.plugin.elasticsearch.snapshot.RestoreIndices;
+import io.upm.plugin.elasticsearch.snapshot.TakeSnapshot;
+import io.upm.spi.EnginePlugin;
+import io.upm.spi.RuntimeContext;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetGroup;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.topology.TopologyManager;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs Elasticsearch and OpenSearch. */
+public final class ElasticsearchPlugin implements EnginePlugin {
+  @Override
+  public EngineDescriptor descriptor() {
+    return ElasticsearchEngine.DESCRIPTOR;
+  }
+
+  @Override
+  public ParameterCatalog parameters(EngineVersion version) {
+    return ElasticsearchConfig.PARAMETERS;
+  }
+
+  @Override
+  public Optional<String> edition(EngineVersion version) {
+    return Optional.of(Distribution.of(version))
+        .filter(Distribution.OPENSEARCH::equals)
+        .map(Distribution::program);
+  }
+
+  @Override
+  public Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
+    return Optional.of(
+        new SetGroup(
+            ElasticsearchEngine.clusterName(set, mode, settings),
+            SetGroup.Role.MEMBER,
+            NodeMode.of(mode).upgradeOrder()));
+  }
+
+  /** Data nodes have no vote, but a change of their mode would strand their shards. */
+  @Override
+  public boolean membersVote(String mode) {
+    return NodeMode.of(mode) != NodeMode.STANDALONE;
+  }
+
+  @Override
+  public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
+    return UpgradePaths.obstacle(from, to);
+  }
+
+  @Override
+  public ConfigRenderer config() {
+    return new ElasticsearchConfig();
+  }
+
+  @Override
+  public EngineLifecycle lifecycle(AgentContext context) {
+    return new ElasticsearchLifecycle(context);
+  }
+
+  @Override
+  public List<AgentAction<?>> actions(AgentContext context) {
+    return List.of(
+        new TakeSnapshot(context.clock()),
+        new DiscardSnapshot(),
+        new RestoreCluster(),
+        new RestoreIndices(),
+        new CheckIndices(),
+        new ApplyElasticsearchUser(),
+        new DropElasticsearchUser(),
+        new AdmitNode(),
+        new RecoverNode());
+  }
+
+  @Override
+  public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
+    return List.of(new ElasticsearchCluster());
+  }
+}

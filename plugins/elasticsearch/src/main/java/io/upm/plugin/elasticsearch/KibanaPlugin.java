@@ -1,0 +1,50 @@
+package io.upm.plugin.elasticsearch;
+
+import io.upm.plugin.elasticsearch.kibana.KibanaConfig;
+import io.upm.plugin.elasticsearch.kibana.KibanaLifecycle;
+import io.upm.spi.EnginePlugin;
+import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetGroup;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs Kibana for the cluster that {@code ES_CLUSTER} names. */
+public final class KibanaPlugin implements EnginePlugin {
+  @Override
+  public EngineDescriptor descriptor() {
+    return KibanaConfig.DESCRIPTOR;
+  }
+
+  @Override
+  public ParameterCatalog parameters(EngineVersion version) {
+    return KibanaConfig.PARAMETERS;
+  }
+
+  /** Kibana must not be newer than any node of its cluster, so it is upgraded last. */
+  @Override
+  public Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
+    return Optional.of(
+        new SetGroup(
+            ElasticsearchEngine.namedCluster(settings), SetGroup.Role.CLIENT, Integer.MAX_VALUE));
+  }
+
+  @Override
+  public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
+    return UpgradePaths.obstacle(from, to);
+  }
+
+  @Override
+  public ConfigRenderer config() {
+    return new KibanaConfig();
+  }
+
+  @Override
+  public EngineLifecycle lifecycle(AgentContext context) {
+    return new KibanaLifecycle(context.accounts());
+  }
+}

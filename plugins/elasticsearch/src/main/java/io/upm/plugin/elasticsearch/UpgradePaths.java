@@ -1,0 +1,30 @@
+package io.upm.plugin.elasticsearch;
+
+import io.upm.spi.engine.EngineVersion;
+import java.util.Optional;
+
+/** The upgrades that the makers support without a reindex. Pure. */
+final class UpgradePaths {
+  private UpgradePaths() {}
+
+  /** Returns what is allowed instead; empty if there is a path. */
+  static Optional<String> obstacle(EngineVersion from, EngineVersion to) {
+    if (Distribution.of(from) != Distribution.of(to)) {
+      return Optional.of(
+          "a version of the same edition, because Elasticsearch and OpenSearch can't read each other's data; reindex into a new UnitSet");
+    }
+    if (to.compareTo(from) < 0) {
+      return Optional.of(
+          "%s or later, because there is no downgrade; restore a backup of the older version into a new UnitSet"
+              .formatted(from));
+    }
+    if (to.at(0) - from.at(0) > 1) {
+      return Optional.of(
+          "a version of 8.19, because an upgrade from %s can't skip a major version"
+              .formatted(from));
+    }
+    return from.at(0) == 8 && to.at(0) == 9 && to.before("9.1")
+        ? Optional.of("9.1.0 or later, because 9.0 is older than 8.19")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,71 @@
+package io.upm.plugin.elasticsearch.client;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Puts the answer of the allocation explain API into one clause. */
+public final class AllocationExplanation {
+  private static final String PATH = "/_cluster/allocation/explain";
+
+  /** These refuse as a consequence of other reasons, or on nearly every cluster. */
+  private static final List<String> VAGUE_DECIDERS = List.of("restore_in_progress", "same_shard");
+
+  private AllocationExplanation() {}
+
+  /** Explains one unassigned shard, a primary if there is one. */
+  public static String ofUnassigned(RestApi api) {
+    RestResponse response = api.send("GET", PATH);
+    if (!response.succeeded()) {
+      return response.error();
+    }
+    return describe(response.require());
+  }
+
+  static String describe(JsonValue answer) {
+    return "%s shard %s of index %s is unassigned (%s): %s"
+        .formatted(
+            answer.text("primary").equals("true") ? "primary" : "replica",
+            answer.text("shard"),
+            answer.text("index"),
+            answer.text("unassigned_info", "reason"),
+            refusal(answer)
+                .orElse(answer.text("allocate_explanation").replaceFirst("\\.( .*)?$", "")));
+  }
+
+  /** Explains why a shard stays on its node; empty if another node would accept it. */
+  public static Optional<String> ofUnmoved(RestApi api, Map<String, ?> shard) {
+    RestResponse response = api.send("POST", PATH, shard);
+    return response.succeeded() && response.require().text("can_move_to_other_node").equals("no")
+        ? refusal(response.require()).or(() -> Optional.of("there is no other data node"))
+        : Optional.empty();
+  }
+
+  private static Optional<String> refusal(JsonValue answer) {
+    return answer.items("node_allocation_decisions").stream()
+        .flatMap(node -> node.items("deciders").stream())
+        .filter(decider -> decider.text("decision").equals("NO"))
+        .min(
+            Comparator.comparing(
+                    (JsonValue decider) -> decider.text("explanation").contains("[upm_"))
+                .thenComparing(decider -> VAGUE_DECIDERS.indexOf(decider.text("decider"))))
+        .map(decider ->
+            switch (decider.text("decider")) {
+              case "same_shard" -> "every eligible node already has a copy";
+              case "disk_threshold" -> "the eligible nodes are above a disk watermark";
+              case "max_retry" ->
+                  "its recovery failed repeatedly (%s). After fixing that, run POST _cluster/reroute?retry_failed=true"
+                      .formatted(rootCause(answer));
+              case "restore_in_progress" -> "its restore failed (%s)".formatted(rootCause(answer));
+              default -> decider.text("explanation").lines().findFirst().orElse("");
+            });
+  }
+
+  /** The details are a stack trace, or in older versions one line with the nested causes. */
+  private static String rootCause(JsonValue answer) {
+    String last =
+        answer.text("unassigned_info", "details").replaceFirst("(?s).*(Caused by|nested): ", "");
+    return last.lines().findFirst().orElse("no node accepted the shard").strip();
+  }
+}

@@ -1,0 +1,48 @@
+package io.upm.plugin.elasticsearch.client;
+
+import io.upm.spi.PluginException;
+import io.upm.spi.engine.EngineVersion;
+
+/**
+ * The cluster state that one node has applied last.
+ *
+ * @param master the name of the elected master; empty if the node has none
+ */
+public record LocalClusterState(String clusterUuid, String master, long version) {
+  /**
+   * Never waits for a master. From 9.2 on the API is always local, and deprecates the parameter.
+   */
+  public static LocalClusterState read(RestApi api, EngineVersion version) {
+    return read(api, version.atLeast("9.2") ? "" : "&local=true");
+  }
+
+  /** Returns the cluster's UUID, and fails if the node has no master. */
+  public static String requireCluster(RestApi api) {
+    LocalClusterState state = read(api, "&master_timeout=1s");
+    if (!state.hasMaster()) {
+      throw PluginException.retryable("The cluster has no elected master.", null);
+    }
+    return state.clusterUuid();
+  }
+
+  private static LocalClusterState read(RestApi api, String options) {
+    RestResponse response =
+        api.send(
+            "GET",
+            "/_cluster/state/version,master_node,nodes?filter_path=cluster_uuid,version,master_node,nodes.*.name"
+                + options);
+    if (!response.succeeded() && response.body().contains("state not recovered")) {
+      // Elasticsearch 9 answers like this until it has found its first master.
+      return new LocalClusterState("", "", 0);
+    }
+    JsonValue state = response.require();
+    return new LocalClusterState(
+        state.text("cluster_uuid"),
+        state.text("nodes", state.text("master_node"), "name"),
+        state.number("version"));
+  }
+
+  public boolean hasMaster() {
+    return !master.isEmpty();
+  }
+}

@@ -1,0 +1,57 @@
+package io.upm.plugin.elasticsearch.client;
+
+import com.google.gson.JsonParseException;
+import io.upm.spi.PluginException;
+import java.net.HttpURLConnection;
+import java.util.LinkedHashSet;
+
+/** The status and body of a response. */
+public record RestResponse(int status, String body) {
+  private static final int MAX_ERROR_LENGTH = 600;
+
+  public boolean succeeded() {
+    return status / 100 == 2;
+  }
+
+  public boolean isMissing() {
+    return status == HttpURLConnection.HTTP_NOT_FOUND;
+  }
+
+  /** Whether repeating the request can't help. */
+  public boolean isRefused() {
+    return status == HttpURLConnection.HTTP_BAD_REQUEST || isMissing();
+  }
+
+  /** Returns the body of a success, and throws the server's error otherwise. */
+  public JsonValue require() {
+    if (!succeeded()) {
+      String message = "The server answered: " + error();
+      throw isRefused() ? PluginException.user(message) : PluginException.retryable(message, null);
+    }
+    return JsonValue.parse(body);
+  }
+
+  /** The server's reason, followed by those of its causes. */
+  public String error() {
+    var reasons = new LinkedHashSet<String>();
+    try {
+      JsonValue json = JsonValue.parse(body);
+      for (JsonValue cause = json.at("error");
+          !cause.fields().isEmpty();
+          cause = cause.at("caused_by")) {
+        reasons.add(cause.text(cause.text("reason").isEmpty() ? "type" : "reason"));
+      }
+    } catch (JsonParseException e) {
+      // OpenSearch's security plugin answers in plain text.
+    }
+    String text =
+        (reasons.isEmpty() ? "HTTP %s %s".formatted(status, body) : String.join(": ", reasons))
+            .replaceAll("\\s+", " ")
+            .strip();
+    return text.length() <= MAX_ERROR_LENGTH
+        ? text
+        : text.substring(0, MAX_ERROR_LENGTH / 2)
+            + " … "
+            + text.substring(text.length() - MAX_ERROR_LENGTH / 2);
+  }
+}

@@ -1,0 +1,124 @@
+package io.upm.plugin.elasticsearch.cluster;
+
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Reports the units' roles, and routes clients to those that serve the remembered cluster. Pure.
+ */
+record ElasticsearchReport(ElasticsearchSituation situation) {
+  static final List<String> ROLES = List.of("Master", "MasterEligible", "Member", "None");
+
+  /**
+   * The detail with a node's number of shards, which is only there while the cluster has a master.
+   */
+  static final String SHARDS = "shards";
+
+  TopologyReport report() {
+    List<NodeReport> nodes = situation.units().stream().map(this::node).toList();
+    Optional<String> problem =
+        new ElasticsearchDecide(situation)
+            .next()
+            .flatMap(this::describe)
+            .or(() ->
+                nodes.stream()
+                    .filter(node -> !node.ready())
+                    .map(node -> node.name() + ": " + node.problem())
+                    .findFirst())
+            .or(() ->
+                situation
+                    .layout()
+                    .filter(layout -> layout.health().equals("red"))
+                    .map(this::summary));
+    return new TopologyReport(
+        nodes,
+        problem.isEmpty(),
+        problem.orElseGet(() -> summary(situation.layout().orElseThrow())));
+  }
+
+  private Optional<String> describe(Decision decision) {
+    return switch (decision) {
+      case Decision.WaitFor wait -> Optional.of("UPM waits until " + wait.predicate());
+      case Decision.Perform(Step step) -> Optional.of(step.reason());
+      case Decision.Call call -> Optional.of(call.node() + ": " + call.reason());
+      case Decision.Remember remember -> Optional.of(remember.reason());
+      default -> Optional.empty();
+    };
+  }
+
+  private String summary(RoutingView layout) {
+    return "Health is %s with %s %s, and the master is %s"
+            .formatted(
+                layout.health(),
+                layout.nodes().size(),
+                layout.nodes().size() == 1 ? "node" : "nodes",
+                layout.voting().master())
+        + layout.unassigned().or(layout::activity).map("; "::concat).orElse("")
+        + (situation.spec().drain()
+            ? ". This UnitSet has no shard and no vote, so it can be deleted"
+            : "");
+  }
+
+  private NodeReport node(String unit) {
+    Optional<String> problem = problem(unit);
+    // A server keeps running while its agent is upgraded.
+    boolean serves =
+        situation.hasData(unit)
+            && situation.agent(unit).map(Health::ready).orElse(true)
+            && situation.staying().contains(unit);
+    var details = new HashMap<String, Object>();
+    details.put(NodeReport.NEEDED, new RestartGuard(situation).whyNeeded(unit).orElse(""));
+    situation.layout().ifPresent(layout -> details.put(SHARDS, layout.shardsOn(unit).size()));
+    for (String fact :
+        List.of(ElasticsearchSituation.CLUSTER, ElasticsearchSituation.RECOVERED_FROM)) {
+      situation.memory().fact(fact).ifPresent(uuid -> details.put(fact, uuid));
+    }
+    return new NodeReport(
+        unit,
+        role(unit),
+        problem.isEmpty(),
+        problem.orElse(""),
+        OptionalLong.empty(),
+        "",
+        serves ? Optional.of(NodeReport.Route.READWRITE) : Optional.empty(),
+        details);
+  }
+
+  private String role(String unit) {
+    return situation
+        .layout()
+        .filter(layout -> layout.nodes().contains(unit))
+        .map(RoutingView::voting)
+        .map(voting ->
+            voting.master().equals(unit)
+                ? "Master"
+                : voting.eligible().contains(unit) ? "MasterEligible" : "Member")
+        .orElse("None");
+  }
+
+  private Optional<String> problem(String unit) {
+    if (!situation.staying().contains(unit)) {
+      return Optional.of("The node is leaving");
+    }
+    if (situation.isForeign(unit)) {
+      return Optional.of("The volume belongs to another cluster");
+    }
+    if (!situation.isReady(unit)) {
+      return situation
+          .agent(unit)
+          .map(Health::reason)
+          .filter(reason -> !reason.isEmpty())
+          .or(() -> Optional.of("The agent reports no ready node"));
+    }
+    return role(unit).equals("None")
+        ? Optional.of("The node is not known to be in the cluster")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,95 @@
+package io.upm.plugin.elasticsearch.cluster;
+
+import io.upm.spi.instance.Health;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Says why the cluster can't spare a node now. Pure.
+ *
+ * <p>It waits for the health that the cluster can reach, not for green: a replica that never fitted
+ * on a node holds up nothing. A node that is not in the cluster is never needed.
+ */
+record RestartGuard(ElasticsearchSituation situation) {
+  Optional<String> whyNeeded(String unit) {
+    Optional<RoutingView> known = situation.layout();
+    if (known.isEmpty()) {
+      if (onlyLacksItsMaster(unit)) {
+        return Optional.of(
+            "UnitSet %s has no elected master".formatted(situation.spec().joins().orElseThrow()));
+      }
+      boolean mayServe = situation.isReady(unit) || situation.stateWithMaster(unit).isPresent();
+      return mayServe && situation.units().size() > 1
+          ? Optional.of("the state of the cluster is unknown")
+          : Optional.empty();
+    }
+    RoutingView layout = known.get();
+    if (!layout.nodes().contains(unit)
+        || (situation.spec().allowUnavailableShards()
+            && !situation.spec().draining().contains(unit))) {
+      return Optional.empty();
+    }
+    return forQuorum(layout, unit)
+        .or(() -> layout.shardsOn(unit).isEmpty() ? Optional.empty() : forShards(layout, unit));
+  }
+
+  /**
+   * Such a node is unready, but a restart can't help it, and would hit all nodes of its set at
+   * once.
+   */
+  private boolean onlyLacksItsMaster(String unit) {
+    return situation.spec().joins().isPresent()
+        && !situation.spec().allowUnavailableShards()
+        && situation.joinedDetail(ElasticsearchReport.SHARDS).isEmpty()
+        && situation.joinedDetail(ElasticsearchSituation.CLUSTER).equals(situation.clusterOf(unit))
+        && situation.hasData(unit)
+        && situation.agent(unit).filter(Health::alive).isPresent()
+        && !new LostQuorum(situation).wasVoter(unit);
+  }
+
+  /** A single voter is restarted as it is, because nothing could be awaited. */
+  private static Optional<String> forQuorum(RoutingView layout, String unit) {
+    Set<String> voters = layout.voting().voters();
+    long present = voters.stream().filter(layout.nodes()::contains).count();
+    return voters.contains(unit) && present < voters.size() && (present - 1) * 2 <= voters.size()
+        ? Optional.of(
+            "without it the cluster has no quorum, because another master-eligible node is missing")
+        : Optional.empty();
+  }
+
+  private Optional<String> forShards(RoutingView layout, String unit) {
+    if (situation.spec().draining().contains(unit)) {
+      return Optional.of("its shards are being moved to other nodes");
+    }
+
+    return layout
+        .activity()
+        .or(() ->
+            onlyActiveCopy(layout, unit)
+                .map(copy ->
+                    "it has the only active copy of %s. Wait for the replica. If it can't come back, accept the interruption, and set the field to false again after the rollout: %s"
+                        .formatted(
+                            copy.shard(),
+                            situation.spec().patchCommand("allowUnavailableShards", "true"))));
+  }
+
+  private static Optional<ShardCopy> onlyActiveCopy(RoutingView layout, String unit) {
+    Set<String> degraded =
+        layout.shards().stream()
+            .filter(ShardCopy::isMissing)
+            .map(ShardCopy::shard)
+            .collect(Collectors.toCollection(HashSet::new));
+    if (degraded.isEmpty()) {
+      return Optional.empty();
+    }
+    layout.shards().stream()
+        .filter(copy -> copy.isActive() && !copy.node().equals(unit))
+        .map(ShardCopy::shard)
+        .forEach(degraded::remove);
+    return layout.shardsOn(unit).stream()
+        .filter(copy -> copy.isActive() && degraded.contains(copy.shard()))
+        .findFirst();
+  }
+}

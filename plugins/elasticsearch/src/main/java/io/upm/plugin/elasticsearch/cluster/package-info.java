@@ -1,0 +1,3 @@
+/** The topology kind ElasticsearchCluster. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.elasticsearch.cluster;

@@ -1,0 +1,148 @@
+package io.upm.plugin.elasticsearch.config;
+
+import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.elasticsearch.ElasticsearchEngine;
+import io.upm.plugin.elasticsearch.NodeMode;
+import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.OperatorIdentity;
+import io.upm.plugin.kit.ParameterTable;
+import io.upm.plugin.kit.config.ConfigCheck;
+import io.upm.plugin.kit.config.NormalValues;
+import io.upm.spi.Problem;
+import io.upm.spi.config.ConfigFile;
+import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.instance.Instance;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Checks and renders the parameters and the heap size. {@link ServerSettings} adds the rest at each
+ * start.
+ */
+public final class ElasticsearchConfig implements ConfigRenderer {
+  public static final ParameterCatalog PARAMETERS =
+      ParameterCatalog.of(ParameterTable.read(ElasticsearchConfig.class));
+  public static final String HEAP_FILE = "heap.options";
+  public static final String USER_NAME = "[A-Za-z0-9][A-Za-z0-9._@-]{0,127}";
+  public static final String USER_NAME_WORDS =
+      "up to 128 letters, digits, dots, dashes, underscores and @";
+
+  private static final String PARAMETERS_FILE = "parameters.json";
+
+  /** For the agent and the server's launcher. */
+  private static final long RESERVED_MIB = 256;
+
+  /** Above this, Java may lose compressed pointers. */
+  private static final long MAX_HEAP_MIB = 30 * 1024;
+
+  public static SortedMap<String, String> read(Path configuration) {
+    return FlatFile.read(configuration.resolve(PARAMETERS_FILE));
+  }
+
+  /** The host passes YAML's booleans as ON and OFF, and the server reads only true and false. */
+  public static String serverValue(String name, String value) {
+    String text = value.strip();
+    if (name.startsWith("logger.")) {
+      return text;
+    }
+    return text.matches("ON|(?i)true") ? "true" : text.matches("OFF|(?i)false") ? "false" : text;
+  }
+
+  @Override
+  public List<Problem> check(ConfigInput input) {
+    Instance instance = input.instance();
+    String admin = instance.user(ElasticsearchEngine.ADMIN);
+    String named = ElasticsearchEngine.namedCluster(instance.settings());
+    NodeMode mode = NodeMode.of(instance.mode());
+    boolean joins = !named.isEmpty() && !named.equals(instance.identity().set());
+    return new ConfigCheck(input, ElasticsearchEngine.DESCRIPTOR.minimum())
+        .parameters(PARAMETERS, _ -> checkParameters(input, mode))
+        .require(
+            admin.matches(USER_NAME) && !admin.equals(OperatorIdentity.USER),
+            "spec.env.ADM_USER",
+            admin,
+            USER_NAME_WORDS + ", but not " + OperatorIdentity.USER)
+        .require(
+            joins ? named.matches(ElasticsearchEngine.SET_NAME) : mode.isMasterEligible(),
+            "spec.env." + ElasticsearchEngine.CLUSTER_VARIABLE,
+            named,
+            "the name of the UnitSet in this namespace that has the cluster's master-eligible nodes")
+        .problems();
+  }
+
+  private static List<Problem> checkParameters(ConfigInput input, NodeMode mode) {
+    var problems = new ArrayList<Problem>();
+    Map<String, String> parameters = NormalValues.normalize(PARAMETERS, input.parameters());
+    parameters
+        .keySet()
+        .forEach(name ->
+            ParameterNames.refusal(name)
+                .ifPresent(allowed -> problems.add(new Problem("spec.parameters", name, allowed))));
+    String roles = parameters.get(ServerSettings.ROLES);
+    String master = Distribution.of(input.instance().version()).masterRole();
+    if (roles != null
+        && mode != NodeMode.STANDALONE
+        && List.of(roles.split("\\W+", -1)).contains(master) != mode.isMasterEligible()) {
+      problems.add(
+          new Problem(
+              "spec.parameters." + ServerSettings.ROLES,
+              roles,
+              "a list %s %s, because the mode is %s"
+                  .formatted(mode.isMasterEligible() ? "with" : "without", master, mode.text())));
+    }
+    return problems;
+  }
+
+  @Override
+  public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
+    Instance instance = input.instance();
+    NodeMode mode = NodeMode.of(instance.mode());
+    if (mode == NodeMode.STANDALONE
+        && !ElasticsearchEngine.namedCluster(instance.settings()).isEmpty()) {
+      return List.of(
+          "spec.env.ES_CLUSTER has no effect without spec.topology.mode: this node forms a cluster of its own");
+    }
+    return mode.isMasterEligible() && instance.peers().size() == 2
+        ? List.of(
+            "spec.units is 2: a cluster needs three master-eligible nodes to stay available when one stops")
+        : List.of();
+  }
+
+  @Override
+  public List<ConfigFile> render(ConfigInput input) {
+    var parameters = new TreeMap<>(NormalValues.normalize(PARAMETERS, input.parameters()));
+    parameters.replaceAll(ElasticsearchConfig::typedValue);
+    long memory = input.instance().limits().memoryMiB();
+    long heap = memory == 0 ? 1024 : Math.min(MAX_HEAP_MIB, (memory - RESERVED_MIB) / 2);
+    return List.of(
+        new ConfigFile(PARAMETERS_FILE, JsonValue.write(parameters), false),
+        new ConfigFile(HEAP_FILE, "-Xms%sm\n-Xmx%sm\n".formatted(heap, heap), false));
+  }
+
+  private static String typedValue(String name, String value) {
+    return switch (PARAMETERS.find(name).orElseThrow().type()) {
+      case BOOLEAN -> String.valueOf(value.matches("(?i)on|true|1"));
+      case SIZE -> Parameter.bytes(value).orElseThrow().toPlainString() + "b";
+      case ENUMERATION -> value.toLowerCase(Locale.ROOT);
+      default -> serverValue(name, withoutBrackets(value));
+    };
+  }
+
+  /**
+   * A parameter can't be a YAML list, so users quote one. The server wants commas, or strict JSON.
+   */
+  private static String withoutBrackets(String value) {
+    String text = value.strip();
+    return text.matches("\\[[^\"\\[\\]]+]")
+        ? text.substring(1, text.length() - 1).replaceAll("[\\s']", "")
+        : text;
+  }
+}

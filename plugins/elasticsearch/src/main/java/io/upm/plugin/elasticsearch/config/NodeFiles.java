@@ -1,0 +1,90 @@
+package io.upm.plugin.elasticsearch.config;
+
+import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.kit.FileWork;
+import io.upm.spi.engine.SetGroup;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Where a node's files are. */
+public record NodeFiles(Instance instance) {
+  public Distribution distribution() {
+    return Distribution.of(instance.version());
+  }
+
+  /** The server's {@code path.data}. */
+  public Path data() {
+    return instance.layout().data().resolve("data");
+  }
+
+  /** A file of the plugin on the data volume. */
+  public Path state(String name) {
+    return instance.layout().data().resolve("node-state").resolve(name);
+  }
+
+  /** A file that lasts as long as the container. */
+  public Path run(String name) {
+    return instance.layout().run().resolve(name);
+  }
+
+  /** A file in the server's configuration directory, outside of which it may read nothing. */
+  public Path config(String name) {
+    return run("server-config").resolve(name);
+  }
+
+  /** The settings that the server was started with. */
+  public Path serverSettings() {
+    return config(distribution().program() + ".yml");
+  }
+
+  /** Returns a value of the Secret that the runtime keeps for the cluster. */
+  public String clusterSecret(String key) {
+    return FlatFile.readText(instance.layout().volumeOrData(SetGroup.VOLUME).resolve(key));
+  }
+
+  /** Returns the files of a mounted Secret or ConfigMap in base64, by name. */
+  public SortedMap<String, String> mounted(String volume) {
+    var values = new TreeMap<String, String>();
+    Path folder = instance.layout().volumes().get(volume);
+    if (folder != null) {
+      FileWork.run(
+          "Volume %s can't be read".formatted(volume),
+          () -> {
+            try (Stream<Path> files = Files.list(folder)) {
+              for (Path file : files.filter(Files::isRegularFile).toList()) {
+                values.put(
+                    file.getFileName().toString(),
+                    Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
+              }
+            }
+          });
+    }
+    return values;
+  }
+
+  /** Describes a run of the server's start script, or of the tool with that suffix. */
+  public ProcessSpec command(String suffix, Path configuration, List<String> arguments) {
+    String script =
+        distribution().home().resolve("bin").resolve(distribution().program() + suffix).toString();
+    String prefix = distribution().variablePrefix();
+    return new ProcessSpec(
+        Stream.concat(Stream.of(script), arguments.stream()).toList(),
+        Map.of(
+            prefix + "_PATH_CONF",
+            configuration.toString(),
+            prefix + "_TMPDIR",
+            run("tmp").toString(),
+            // The launcher stays in memory beside the server, and needs no optimising compiler.
+            "CLI_JAVA_OPTS",
+            "-XX:TieredStopAtLevel=1 " + instance.settings().getOrDefault("CLI_JAVA_OPTS", "")),
+        instance.layout().run());
+  }
+}

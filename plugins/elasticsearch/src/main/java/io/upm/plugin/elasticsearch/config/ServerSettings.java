@@ -1,0 +1,156 @@
+package io.upm.plugin.elasticsearch.config;
+
+import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.elasticsearch.ElasticsearchEngine;
+import io.upm.plugin.elasticsearch.NodeMode;
+import io.upm.spi.engine.SetGroup;
+import io.upm.spi.instance.Instance;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Computes the contents of {@code elasticsearch.yml} or {@code opensearch.yml}. Pure. */
+public final class ServerSettings {
+  public static final String ROLES = "node.roles";
+  public static final String ALLOW_MMAP = "node.store.allow_mmap";
+  public static final String HTTP_TLS = "xpack.security.http.ssl.enabled";
+  public static final String ZONE = "node.attr.zone";
+
+  private static final String SEED_HOSTS = "discovery.seed_hosts";
+
+  private ServerSettings() {}
+
+  /**
+   * What is only known when a node starts.
+   *
+   * @param roles empty for all
+   * @param bootstraps whether this node starts a new cluster
+   * @param canMap whether the kernel allows enough memory maps
+   */
+  public record StartConditions(String zone, String roles, boolean bootstraps, boolean canMap) {}
+
+  public static Map<String, Object> of(
+      Instance instance, StartConditions conditions, Map<String, String> parameters) {
+    var files = new NodeFiles(instance);
+    Instance.Identity self = instance.identity();
+    NodeMode mode = NodeMode.of(instance.mode());
+    var settings =
+        new TreeMap<String, Object>(
+            Distribution.isOpenSearch(instance) ? openSearchSecurity() : elasticSecurity(instance));
+    settings.put("cluster.name", ElasticsearchEngine.clusterName(instance));
+    settings.put("node.name", self.unit());
+    settings.put("node.attr." + ElasticsearchEngine.unitAttribute(self.set()), self.unit());
+    settings.put(ZONE, conditions.zone());
+    settings.put("cluster.routing.allocation.awareness.attributes", "zone");
+    settings.put("path.data", files.data().toString());
+    settings.put("path.logs", files.run("logs").toString());
+    settings.put("network.host", "0.0.0.0");
+    settings.put("http.port", ElasticsearchEngine.port(instance, ElasticsearchEngine.HTTP));
+    settings.put(
+        "transport.port", ElasticsearchEngine.port(instance, ElasticsearchEngine.TRANSPORT));
+    settings.put("action.destructive_requires_name", true);
+    settings.put(ALLOW_MMAP, conditions.canMap());
+
+    mode.tier().ifPresent(tier -> settings.put("node.attr.temp", tier));
+    if (conditions.bootstraps()) {
+      settings.put(
+          "cluster.initial_%s_nodes".formatted(files.distribution().masterRole()), self.unit());
+    }
+    settings.putAll(parameters);
+    settings.put(ROLES, conditions.roles());
+    settings.remove(ROLES, "");
+    settings.merge(
+        SEED_HOSTS,
+        seedHosts(instance),
+        (given, own) -> own + "," + given.toString().replaceAll("^\\[\"|\"]$|[\"\\s]", ""));
+    if (mode == NodeMode.STANDALONE) {
+      // A test restore has the original's parameters, but must find no other node.
+      settings.put(SEED_HOSTS, seedHosts(instance));
+    }
+    return settings;
+  }
+
+  /**
+   * The roles that the spec asks for; empty for all, which a test restore needs whatever its
+   * parameters say.
+   */
+  public static String roles(Instance instance, Map<String, String> parameters) {
+    NodeMode mode = NodeMode.of(instance.mode());
+    return mode == NodeMode.STANDALONE
+        ? ""
+        : parameters.getOrDefault(
+            ROLES, mode.roles(Distribution.of(instance.version())).orElse(""));
+  }
+
+  /** A headless Service resolves to all Pods of its set, whether they are ready or not. */
+  private static String seedHosts(Instance instance) {
+    var sets = new TreeSet<>(Set.of(ElasticsearchEngine.clusterName(instance)));
+    if (NodeMode.of(instance.mode()).isMasterEligible()) {
+      sets.add(instance.identity().set());
+    }
+    return sets.stream()
+        .map(set -> "%s-headless-svc.%s.svc".formatted(set, instance.identity().namespace()))
+        .collect(Collectors.joining(","));
+  }
+
+  private static Map<String, Object> elasticSecurity(Instance instance) {
+    var settings = new HashMap<String, Object>();
+    settings.put("xpack.security.enabled", true);
+    if (instance.version().atLeast("8")) {
+      settings.put("xpack.security.autoconfiguration.enabled", false);
+    }
+    for (String layer : List.of("http", "transport")) {
+      String prefix = "xpack.security.%s.ssl.".formatted(layer);
+      settings.putAll(
+          Map.of(
+              prefix + "enabled",
+              true,
+              prefix + "key",
+              "tls/" + layer + ".key",
+              prefix + "certificate",
+              "tls/" + layer + ".crt"));
+    }
+    settings.put("xpack.security.transport.ssl.certificate_authorities", "tls/ca.crt");
+    // Nodes connect by IP address, and the CA signs only for this cluster.
+    settings.put("xpack.security.transport.ssl.verification_mode", "certificate");
+    // Without the reserved realm, the user elastic can have a password in each of the other two.
+    settings.put("xpack.security.authc.reserved_realm.enabled", false);
+    settings.put("xpack.security.authc.realms.file.default_file.order", -100);
+    settings.put("xpack.security.authc.realms.native.default_native.order", -99);
+    settings.put("resource.reload.interval.high", "2s");
+    return settings;
+  }
+
+  private static Map<String, Object> openSearchSecurity() {
+    var settings = new HashMap<String, Object>();
+    for (String layer : List.of("http", "transport")) {
+      String prefix = "plugins.security.ssl.%s.".formatted(layer);
+      settings.putAll(
+          Map.of(
+              prefix + "enabled",
+              true,
+              prefix + "pemkey_filepath",
+              "tls/" + layer + ".key",
+              prefix + "pemcert_filepath",
+              "tls/" + layer + ".crt",
+              prefix + "pemtrustedcas_filepath",
+              "tls/ca.crt",
+              prefix + "enforce_cert_reload_dn_verification",
+              false));
+    }
+    settings.put("plugins.security.ssl.transport.enforce_hostname_verification", false);
+    settings.put("plugins.security.ssl.transport.resolve_hostname", false);
+    settings.put("plugins.security.ssl.certificates_hot_reload.enabled", true);
+    settings.put("plugins.security.nodes_dn", List.of("CN=" + SetGroup.MEMBER_NAME));
+    settings.put("plugins.security.authcz.admin_dn", List.of("CN=" + SetGroup.OPERATOR_NAME));
+    settings.put("plugins.security.allow_default_init_securityindex", true);
+    settings.put(
+        "plugins.security.restapi.roles_enabled",
+        List.of("all_access", "security_rest_api_access"));
+    return settings;
+  }
+}

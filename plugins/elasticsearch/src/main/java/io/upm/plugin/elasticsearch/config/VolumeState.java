@@ -1,0 +1,63 @@
+package io.upm.plugin.elasticsearch.config;
+
+import io.upm.spi.instance.Instance;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What the agent has learnt about a data volume. The topology reads it from the agent's facts.
+ *
+ * @param id a random name, so that a decision about one volume never applies to its replacement
+ * @param cluster the UUID of the cluster that it has joined; empty before that
+ * @param version the version that has last run with it
+ * @param stateVersion that of the last cluster state that the agent saw, to compare survivors
+ */
+public record VolumeState(String id, String cluster, String version, long stateVersion) {
+  private static final String FILE = "volume.json";
+
+  public static Optional<VolumeState> read(Instance instance) {
+    return from(FlatFile.read(new NodeFiles(instance).state(FILE)));
+  }
+
+  public static Optional<VolumeState> from(Map<String, String> facts) {
+    return Optional.ofNullable(facts.get("volume"))
+        .map(id ->
+            new VolumeState(
+                id,
+                facts.getOrDefault("clusterUuid", ""),
+                facts.getOrDefault("dataVersion", ""),
+                Long.parseLong(facts.getOrDefault("stateVersion", "0"))));
+  }
+
+  public static void createIfMissing(Instance instance) {
+    if (read(instance).isEmpty()) {
+      new VolumeState(UUID.randomUUID().toString(), "", "", 0).write(instance);
+    }
+  }
+
+  /** Whether it has never been part of a cluster. */
+  public boolean isEmpty() {
+    return version.isEmpty();
+  }
+
+  public Map<String, String> facts() {
+    return Map.of(
+        "volume",
+        id,
+        "clusterUuid",
+        cluster,
+        "dataVersion",
+        version,
+        "stateVersion",
+        String.valueOf(stateVersion));
+  }
+
+  public VolumeState withStateVersion(long value) {
+    return new VolumeState(id, cluster, version, value);
+  }
+
+  public void write(Instance instance) {
+    FlatFile.write(new NodeFiles(instance).state(FILE), facts());
+  }
+}

@@ -1,0 +1,148 @@
+package io.upm.plugin.elasticsearch.health;
+
+import io.upm.plugin.elasticsearch.client.AllocationExplanation;
+import io.upm.plugin.elasticsearch.client.ClusterSettings;
+import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Finds what harms a node or its cluster. Only the master reports on the cluster, so each finding
+ * appears once.
+ */
+public record NodeAudit(RestApi api) {
+  /** The parent circuit breaker rejects requests at 95 percent. */
+  private static final int HEAP_PRESSURE_PERCENT = 85;
+
+  private static final String FLOOD_STAGE_BLOCK = "12";
+
+  /** The settings behind the cluster-wide blocks, by the blocks' ids. */
+  private static final Map<String, String> CLUSTER_BLOCKS =
+      Map.of(
+          "6",
+          "cluster.blocks.read_only",
+          "10",
+          "cluster.blocks.create_index",
+          "13",
+          "cluster.blocks.read_only_allow_delete");
+
+  public Map<String, String> ofNode() {
+    JsonValue stats = stats("jvm,fs");
+    var advice = new HashMap<String, String>();
+    heapPressure(stats).ifPresent(message -> advice.put("heap", message));
+    DiskWatermarks.of(diskSettings(), stats)
+        .advice()
+        .ifPresent(message -> advice.put("disk", message));
+    return advice;
+  }
+
+  public Map<String, String> ofNodeAndCluster() {
+    Map<String, String> advice = ofNode();
+    JsonValue health = api.get("/_cluster/health?local=true");
+    unassignedShards(health).ifPresent(message -> advice.put("shards", message));
+    JsonValue blocks = blocks();
+    CLUSTER_BLOCKS.forEach((id, setting) -> {
+      if (blocks.fields("global").containsKey(id)) {
+        advice.put(
+            setting,
+            "A block of the whole cluster refuses writes. To lift it, set %s to null with PUT _cluster/settings"
+                .formatted(setting));
+      }
+    });
+    naming(blocks.fields("indices").keySet())
+        .ifPresent(indices ->
+            advice.put(
+                "blocks",
+                "Writes to %s are blocked by index.blocks.read_only_allow_delete. The server lifts the block when its nodes are below the high disk watermark again"
+                    .formatted(indices)));
+    naming(indicesWith("index.translog.durability", "async"))
+        .ifPresent(indices ->
+            advice.put(
+                "durability",
+                "index.translog.durability is async for %s, so a crash can lose acknowledged writes. Set it to request"
+                    .formatted(indices)));
+    if (health.number("number_of_data_nodes") > 1) {
+      Set<String> unreplicated = indicesWith("index.number_of_replicas", "0");
+      unreplicated.removeAll(indicesWith("index.store.type", "snapshot"));
+      unreplicated.removeIf(index -> index.startsWith(".") && !index.startsWith(".ds-"));
+      naming(unreplicated)
+          .ifPresent(indices ->
+              advice.put(
+                  "replicas",
+                  "index.number_of_replicas is 0 for %s, so a restart interrupts requests and a lost volume loses documents. Set it to 1"
+                      .formatted(indices)));
+    }
+    return advice;
+  }
+
+  static Optional<String> heapPressure(JsonValue stats) {
+    JsonValue old = stats.at("jvm", "mem", "pools", "old");
+    return old.number("max_in_bytes") > 0
+            && old.number("used_in_bytes") * 100
+                > old.number("max_in_bytes") * HEAP_PRESSURE_PERCENT
+        ? Optional.of(
+            "Heap pressure is above %s%%, so requests may be rejected. Raise spec.resources.limits.memory, or reduce the number of shards"
+                .formatted(HEAP_PRESSURE_PERCENT))
+        : Optional.empty();
+  }
+
+  /** A recovery ends by itself, and a single data node can't have replicas. */
+  private Optional<String> unassignedShards(JsonValue health) {
+    boolean recovering =
+        health.number("initializing_shards")
+                + health.number("number_of_in_flight_fetch")
+                + health.number("delayed_unassigned_shards")
+            > 0;
+    boolean expected =
+        health.text("status").equals("yellow") && health.number("number_of_data_nodes") == 1;
+    return health.number("unassigned_shards") == 0 || recovering || expected
+        ? Optional.empty()
+        : Optional.of(
+            "Cluster health is %s, because %s"
+                .formatted(health.text("status"), AllocationExplanation.ofUnassigned(api)));
+  }
+
+  JsonValue stats(String groups) {
+    return api.get("/_nodes/_local/stats/" + groups).fields("nodes").values().stream()
+        .findFirst()
+        .orElse(JsonValue.MISSING);
+  }
+
+  Map<String, String> diskSettings() {
+    JsonValue all =
+        api.get(
+            "/_cluster/settings?include_defaults=true&master_timeout=1s&filter_path=*.cluster.routing.allocation.disk");
+    return ClusterSettings.merge(all);
+  }
+
+  /** Other index blocks are set on purpose, by users and by lifecycle policies. */
+  JsonValue blocks() {
+    return api.get(
+            "/_cluster/state/blocks?master_timeout=1s&filter_path=blocks.global,blocks.indices.*."
+                + FLOOD_STAGE_BLOCK
+                + ".retryable")
+        .at("blocks");
+  }
+
+  private Set<String> indicesWith(String setting, String value) {
+    return api
+        .get("/*/_settings/%s?flat_settings=true&expand_wildcards=open,hidden".formatted(setting))
+        .fields()
+        .entrySet()
+        .stream()
+        .filter(index -> index.getValue().text("settings", setting).equalsIgnoreCase(value))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static Optional<String> naming(Set<String> indices) {
+    return indices.stream()
+        .findFirst()
+        .map(first -> "index " + first + (indices.size() > 1 ? " and others" : ""));
+  }
+}

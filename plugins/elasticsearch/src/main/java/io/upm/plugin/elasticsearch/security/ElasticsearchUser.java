@@ -1,0 +1,114 @@
+package io.upm.plugin.elasticsearch.security;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.elasticsearch.ElasticsearchEngine;
+import io.upm.plugin.elasticsearch.client.OperatorIdentity;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
+import io.upm.plugin.kit.action.DeclaredUsers;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.instance.Instance;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of the action that applies a DatabaseUser. */
+public record ElasticsearchUser(
+    @JsonPropertyDescription("The user's name.")
+        @NotNull
+        @Pattern(
+            regexp = ElasticsearchConfig.USER_NAME,
+            message = ElasticsearchConfig.USER_NAME_WORDS)
+        String name,
+    @JsonPropertyDescription("The key of the password in the Secret.") @NotBlank String passwordKey,
+    @JsonPropertyDescription("The privileges of the user's own role.") List<IndexGrant> grants,
+    @JsonPropertyDescription("Further roles.") @Nullable RoleOptions options,
+    @JsonPropertyDescription("Whether the previous password stops working.")
+        @Nullable Boolean discardFormer) {
+  private static final String CLUSTER = "cluster:";
+
+  /** Privileges on indices, or on the cluster. */
+  public record IndexGrant(
+      @JsonPropertyDescription(
+              "An index, alias or data stream, which may have wildcards; or cluster: for cluster privileges.")
+          @NotBlank
+          String database,
+      @JsonPropertyDescription("Elasticsearch's privileges, or OpenSearch's action groups.")
+          @NotEmpty
+          List<String> privileges) {
+    List<String> normalized() {
+      return privileges.stream()
+          .map(String::strip)
+          .map(name ->
+              name.contains(":") ? name : name.toLowerCase(Locale.ROOT).replaceAll("[- ]", "_"))
+          .toList();
+    }
+  }
+
+  /** The engine's own fields. */
+  public record RoleOptions(
+      @JsonPropertyDescription("The names of existing roles, with commas between them.")
+          @Pattern(
+              regexp = "[A-Za-z0-9._@, -]*",
+              message = "names of roles, with commas between them")
+          @Nullable String roles) {}
+
+  static String ownRole(String user) {
+    return "upm-user-" + user;
+  }
+
+  static void refuseReserved(String user, Instance instance) {
+    DeclaredUsers.refuseOwn(user, ElasticsearchEngine.DESCRIPTOR, instance);
+    if (user.equals(OperatorIdentity.USER)) {
+      throw DeclaredUsers.own(user);
+    }
+  }
+
+  List<String> furtherRoles() {
+    return Optional.ofNullable(options).map(RoleOptions::roles).stream()
+        .flatMap(roles -> Stream.of(roles.split(",", -1)))
+        .map(String::strip)
+        .filter(role -> !role.isEmpty())
+        .toList();
+  }
+
+  List<String> allRoles() {
+    return Stream.concat(Stream.of(ownRole(name)), furtherRoles().stream()).toList();
+  }
+
+  List<String> clusterPrivileges() {
+    return grants.stream()
+        .filter(grant -> grant.database().strip().equalsIgnoreCase(CLUSTER))
+        .flatMap(grant -> grant.normalized().stream())
+        .toList();
+  }
+
+  /** Returns the index grants as JSON objects with these two fields. */
+  List<Map<String, List<String>>> indexPrivileges(String namesField, String privilegesField) {
+    return grants.stream()
+        .filter(grant -> !grant.database().strip().equalsIgnoreCase(CLUSTER))
+        .map(grant ->
+            Map.of(
+                namesField, List.of(grant.database().strip()), privilegesField, grant.normalized()))
+        .toList();
+  }
+
+  /** The servers accept a role that doesn't exist, and grant nothing for it. */
+  void requireRoles(RestApi api, String rolesPath) {
+    for (String role : furtherRoles()) {
+      if (api.send("GET", rolesPath + RestApi.segment(role)).isMissing()) {
+        throw PluginException.user(
+            new Problem("spec.options.roles", role, "a role that exists in the cluster")
+                .sentence());
+      }
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.upm.plugin.elasticsearch.security;
+
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.NodeFiles;
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps users in the index of OpenSearch's security plugin. */
+public record OpenSearchUsers(RestApi api) {
+  private static final String API = "/_plugins/_security/api/";
+  private static final String USERS = API + "internalusers/";
+  private static final String ROLES = API + "roles/";
+  private static final String ROLES_FIELD = "opendistro_security_roles";
+
+  /**
+   * Replaces the image's demo users, whose passwords are public, before a new cluster loads them.
+   */
+  public static void writeInitialConfiguration(NodeFiles files) {
+    for (String name : List.of("internal_users", "roles_mapping")) {
+      FlatFile.write(
+          files.config("opensearch-security/" + name + ".yml"),
+          Map.of("_meta", Map.of("type", name.replace("_", ""), "config_version", 2)));
+    }
+  }
+
+  /** Returns why no user can log in yet. A request to the plugin's API would hang meanwhile. */
+  public Optional<String> awaited() {
+    return api.send("GET", "/_plugins/_security/health").succeeded()
+        ? Optional.empty()
+        : Optional.of("The security plugin has not loaded its index yet");
+  }
+
+  /** Only UPM's certificate can change a reserved user. */
+  void putAdministrator(String user, Password password) {
+    awaited()
+        .ifPresent(reason -> {
+          throw PluginException.retryable(reason, null);
+        });
+    api.put(
+        USERS + user,
+        Map.of(
+            "hash",
+            PasswordHashes.forOpenSearch(password),
+            "reserved",
+            true,
+            ROLES_FIELD,
+            List.of("all_access")));
+  }
+
+  void apply(ElasticsearchUser user, Password password) {
+    user.requireRoles(api, ROLES);
+    Set<String> groups = api.get(API + "actiongroups").fields().keySet();
+    for (String privilege :
+        user.grants().stream().flatMap(grant -> grant.normalized().stream()).toList()) {
+      if (!privilege.contains(":") && !groups.contains(privilege)) {
+        throw PluginException.user(
+            new Problem(
+                    "spec.grants.privileges",
+                    privilege,
+                    "a permission, or one of the action groups " + String.join(", ", groups))
+                .sentence());
+      }
+    }
+    api.put(
+        ROLES + ElasticsearchUser.ownRole(user.name()),
+        Map.of(
+            "cluster_permissions",
+            user.clusterPrivileges(),
+            "index_permissions",
+            user.indexPrivileges("index_patterns", "allowed_actions")));
+    api.put(
+        USERS + user.name(),
+        Map.of("hash", PasswordHashes.forOpenSearch(password), ROLES_FIELD, user.allRoles()));
+  }
+
+  void drop(String user) {
+    api.deleteIfExists(USERS + user);
+    api.deleteIfExists(ROLES + ElasticsearchUser.ownRole(user));
+  }
+}

@@ -1,0 +1,82 @@
+package io.upm.plugin.elasticsearch.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.elasticsearch.config.VolumeState;
+import io.upm.plugin.kit.topology.ClientServices;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Reading;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Decisions for a data node whose server runs and has no master. */
+class JoinedSetTest {
+  private static ElasticsearchSituation whileMastersReport(Map<String, Object> details) {
+    var member = new ElasticsearchMember("hot-0", "hot-0", 9200, Optional.empty());
+    var spec =
+        new ElasticsearchClusterSpec(
+            "hot",
+            Optional.of("masters"),
+            List.of(member),
+            List.of(),
+            Optional.empty(),
+            false,
+            false,
+            Optional.empty(),
+            new ClientServices("ClusterIP"));
+    var health =
+        new Health(
+            true, false, "", "", new VolumeState("volume", "uuid", "9.5.3", 1).facts(), Map.of());
+    return new ElasticsearchSituation(
+        spec,
+        new ElasticsearchObservation(
+            Map.of("hot-0", health),
+            Map.of(),
+            Reading.unknown(Instant.EPOCH, ""),
+            details,
+            Instant.EPOCH),
+        Memory.EMPTY.with(Map.of("clusterUuid", "uuid", "joins", "masters")));
+  }
+
+  @Test
+  void followsTheClusterThatAllItsVolumesHaveJoined() {
+    ElasticsearchSituation now = whileMastersReport(Map.of("clusterUuid", "uuid"));
+    var outdated =
+        new ElasticsearchSituation(
+            now.spec(), now.observed(), now.memory().with("clusterUuid", "lost"));
+    assertThat(
+            ((Decision.Remember) new ElasticsearchDecide(outdated).next().orElseThrow()).memory())
+        .isEqualTo(now.memory());
+  }
+
+  @Test
+  void isRestartedOnlyIfTheFaultIsItsOwn() {
+    assertThat(
+            new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid"))).whyNeeded("hot-0"))
+        .contains("UnitSet masters has no elected master");
+    assertThat(
+            new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid", "shards", 0)))
+                .whyNeeded("hot-0"))
+        .isEmpty();
+  }
+
+  @Test
+  void statusNamesAMissingCluster() {
+    assertThat(new ElasticsearchDecide(whileMastersReport(Map.of())).next().toString())
+        .contains("ES_CLUSTER is masters, but no such cluster");
+  }
+
+  @Test
+  void isNeverDetachedForAnUnrelatedCluster() {
+    assertThat(
+            new ElasticsearchDecide(whileMastersReport(Map.of("clusterUuid", "new")))
+                .next()
+                .toString())
+        .contains("Keep these volumes");
+  }
+}

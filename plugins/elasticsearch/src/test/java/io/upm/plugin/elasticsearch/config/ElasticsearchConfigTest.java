@@ -1,0 +1,85 @@
+package io.upm.plugin.elasticsearch.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.elasticsearch.SampleNode;
+import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.spi.config.ConfigInput;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ElasticsearchConfigTest {
+  private static final Path ROOT = Path.of("/data");
+
+  private static ConfigInput input(String name, String value) {
+    return new ConfigInput(SampleNode.at(ROOT, "cluster", Map.of()), Map.of(name, value));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          HTTP_MAX_CONTENT_LENGTH | 1 MiB | http.max_content_length | 1048576b
+          node.store.allow-mmap | no | node.store.allow_mmap | false
+          http.cors.enabled | ON | http.cors.enabled | true
+          logger.org.elasticsearch | OFF | logger.org.elasticsearch | OFF
+          node.roles | [ master, data ] | node.roles | master,data
+          node.attr.rack | a", "path.data": "/x | node.attr.rack | a", "path.data": "/x
+          """)
+  void rendersWhatPeopleType(String name, String value, String setting, String expected) {
+    assertThat(new ElasticsearchConfig().check(input(name, value))).isEmpty();
+    assertThat(
+            JsonValue.parse(
+                    new ElasticsearchConfig().render(input(name, value)).getFirst().content())
+                .flatten())
+        .isEqualTo(Map.of(setting, expected));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster.initial_master_nodes,UPM sets it",
+    "discovery.type,UPM sets it",
+    "s3.client.default.secret_key,secure-settings",
+    "index.number_of_shards,index template",
+    "max_connections,as the manual writes it",
+    "node.roles,a list with master"
+  })
+  void refusesWithOneMessage(String name, String advice) {
+    assertThat(new ElasticsearchConfig().check(input(name, "data")))
+        .singleElement()
+        .asString()
+        .contains(name, advice);
+  }
+
+  @Test
+  void dataNodesNeedACluster() {
+    assertThat(
+            new ElasticsearchConfig()
+                .check(new ConfigInput(SampleNode.at(ROOT, "data", Map.of()), Map.of())))
+        .singleElement()
+        .asString()
+        .contains("ES_CLUSTER is missing");
+  }
+
+  @Test
+  void testRestoreOfADataSetStaysOutOfItsCluster() {
+    Map<String, Object> settings =
+        ServerSettings.of(
+            SampleNode.at(ROOT, "", Map.of("ES_CLUSTER", "production")),
+            new ServerSettings.StartConditions(
+                "a",
+                ServerSettings.roles(
+                    SampleNode.at(ROOT, "", Map.of()), Map.of("node.roles", "data_warm")),
+                true,
+                true),
+            Map.of("node.roles", "data_warm", "discovery.seed_hosts", "production-0"));
+    assertThat(settings)
+        .doesNotContainKey("node.roles")
+        .containsEntry("cluster.initial_master_nodes", "search-0");
+    assertThat(settings.toString()).doesNotContain("production");
+  }
+}
