@@ -22,12 +22,7 @@ public final class ElasticsearchEngine {
   public static final Port HTTP = new Port("https", 9200, true);
   public static final Port TRANSPORT = new Port("transport", 9300, false);
   public static final Account ADMIN =
-      new Account(
-          "admin",
-          "ADM_USER",
-          "elastic",
-          true,
-          "The superuser for people and tools. UPM doesn't log in with it.");
+      new Account("admin", "ADM_USER", "elastic", true, "The superuser for people and tools.");
 
   private static final String IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:{version}";
   private static final String OPENSEARCH_IMAGE = "opensearchproject/opensearch:{version}";

@@ -99,9 +99,7 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
       return Optional.empty();
     }
     Optional<String> unknown =
-        situation.units().stream()
-            .filter(unit -> situation.volume(unit).filter(VolumeState::isEmpty).isEmpty())
-            .findFirst();
+        situation.units().stream().filter(unit -> !situation.hasEmptyVolume(unit)).findFirst();
     if (unknown.isPresent()) {
       return unknown.map(unit ->
           Decision.WaitFor.forUser(
@@ -146,9 +144,8 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
         && memory.fact(ElasticsearchSituation.JOINS).isEmpty()
         && !new LostQuorum(situation).hasVotersElsewhere()
         && situation.units().stream()
-            .allMatch(unit ->
-                situation.volume(unit).filter(VolumeState::isEmpty).isPresent()
-                    && situation.clusterOf(unit).isEmpty());
+            .allMatch(
+                unit -> situation.hasEmptyVolume(unit) && situation.clusterOf(unit).isEmpty());
   }
 
   private Optional<Decision> admit(ElasticsearchMember member) {

@@ -45,6 +45,11 @@ record ElasticsearchSituation(
     return VolumeState.from(facts(unit));
   }
 
+  /** False if the agent hasn't reported the volume, because an unknown volume may hold data. */
+  boolean hasEmptyVolume(String unit) {
+    return volume(unit).filter(VolumeState::isEmpty).isPresent();
+  }
+
   Optional<LocalClusterState> stateWithMaster(String unit) {
     return Optional.ofNullable(observed.states().get(unit))
         .flatMap(Reading::value)

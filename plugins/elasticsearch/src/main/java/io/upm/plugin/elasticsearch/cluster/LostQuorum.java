@@ -104,8 +104,7 @@ record LostQuorum(ElasticsearchSituation situation) {
     Set<String> voters = VOTERS.in(situation.memory());
     List<String> lost =
         situation.units().stream()
-            .filter(unit ->
-                situation.volume(unit).filter(VolumeState::isEmpty).isPresent() && wasVoter(unit))
+            .filter(unit -> situation.hasEmptyVolume(unit) && wasVoter(unit))
             .toList();
     if (lost.isEmpty()
         || lost.size() * 2 < voters.size()

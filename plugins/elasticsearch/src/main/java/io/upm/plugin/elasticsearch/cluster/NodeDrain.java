@@ -1,6 +1,5 @@
 package io.upm.plugin.elasticsearch.cluster;
 
-import io.upm.plugin.elasticsearch.config.VolumeState;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Step;
 import java.util.List;
@@ -96,7 +95,7 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
   }
 
   private boolean mayHaveData(String unit) {
-    return situation.volume(unit).filter(VolumeState::isEmpty).isEmpty();
+    return !situation.hasEmptyVolume(unit);
   }
 
   /** A cluster keeps three voters even if one is gone, and knows an absent one only by its id. */

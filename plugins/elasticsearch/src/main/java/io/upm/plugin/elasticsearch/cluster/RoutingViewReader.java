@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch.cluster;
 
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
+import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.RestApi;
@@ -106,7 +107,7 @@ record RoutingViewReader(RestApi api, ElasticsearchClusterSpec spec) {
   }
 
   private static Optional<String> activity(JsonValue state, JsonValue health) {
-    if (health.number("initializing_shards") + health.number("number_of_in_flight_fetch") > 0) {
+    if (ClusterHealth.isRecovering(health)) {
       return Optional.of("shards are recovering");
     }
     return state.items("snapshots", "snapshots").isEmpty()

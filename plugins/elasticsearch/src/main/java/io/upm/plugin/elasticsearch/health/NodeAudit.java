@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch.health;
 
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
+import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.RestApi;
@@ -94,10 +95,7 @@ public record NodeAudit(RestApi api) {
   /** A recovery ends by itself, and a single data node can't have replicas. */
   private Optional<String> unassignedShards(JsonValue health) {
     boolean recovering =
-        health.number("initializing_shards")
-                + health.number("number_of_in_flight_fetch")
-                + health.number("delayed_unassigned_shards")
-            > 0;
+        ClusterHealth.isRecovering(health) || health.number("delayed_unassigned_shards") > 0;
     boolean expected =
         health.text("status").equals("yellow") && health.number("number_of_data_nodes") == 1;
     return health.number("unassigned_shards") == 0 || recovering || expected

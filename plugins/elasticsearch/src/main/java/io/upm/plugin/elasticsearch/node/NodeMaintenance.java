@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch.node;
 
 import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
@@ -164,9 +165,7 @@ final class NodeMaintenance implements AutoCloseable {
    */
   private static Optional<String> recovery(JsonValue health) {
     boolean recovering =
-        health.text("status").equals("yellow")
-            && health.number("initializing_shards") + health.number("number_of_in_flight_fetch")
-                > 0;
+        health.text("status").equals("yellow") && ClusterHealth.isRecovering(health);
     return recovering ? Optional.of("Replica shards are recovering") : Optional.empty();
   }
 

@@ -16,12 +16,12 @@ import java.util.Optional;
  * Keeps declared users in Elasticsearch's native realm. During a rotation the new password is in
  * the file realm of every node, so both work until the old one is discarded.
  */
-record NativeUsers(LocalServer server, RestApi api, SharedSecrets shared) {
+record NativeUsers(RestApi api, SharedSecrets shared) {
   private static final String ROLES = "/_security/role/";
   static final String AUTHENTICATE = "/_security/_authenticate";
 
   NativeUsers(LocalServer server) {
-    this(server, server.connect(), SharedSecrets.of(server));
+    this(server.connect(), SharedSecrets.of(server));
   }
 
   static String path(String user) {

@@ -2,6 +2,7 @@ package io.upm.plugin.elasticsearch.snapshot;
 
 import io.upm.plugin.elasticsearch.NodeMode;
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
+import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.RestApi;
@@ -100,7 +101,7 @@ public record PendingRestore(NodeFiles files) {
       return Optional.of(
           "The restore waits until all units of this UnitSet and a data node have joined");
     }
-    if (health.number("initializing_shards") + health.number("number_of_in_flight_fetch") > 0) {
+    if (ClusterHealth.isRecovering(health)) {
       return Optional.of("The restore waits for recovering shards");
     }
     return attempts() < MAX_ATTEMPTS
