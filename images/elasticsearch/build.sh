@@ -18,7 +18,7 @@ make_search() {
   unzip_artifact "$work" "org.$product.distribution.integ-test-zip:$product:$version" "$work"
   mv "$work/$product-$version" "$home"
   rm -rf "$home"/bin/*.{bat,exe} "$home"/lib/platform/{darwin,windows}-* "$home"/modules/transport-grpc
-  # Tests and samples start many servers on a small machine, and these options halve the cost of a start.
+  # Tests and samples start many servers on a small machine, so they skip the optimizing compiler and bytecode verification.
   printf '%s\n' -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote >"$home/config/jvm.options.d/start.options"
   lower_file_limit_check "$work" "$home/lib/$product-$version.jar" "$product"
   "complete_$product" "$work" "$home" "$version"
