@@ -18,13 +18,17 @@ import java.util.stream.Stream;
  * @param nodes the nodes that were observed
  * @param report what is told of them
  * @param decision what is to be done
- * @param serviceType type of the Services
+ * @param services the Services that it asks for
  */
 record Finding(
-    Record spec, ReachedNodes nodes, TopologyReport report, Decision decision, String serviceType) {
+    Record spec,
+    ReachedNodes nodes,
+    TopologyReport report,
+    Decision decision,
+    ServiceOptions services) {
   /** The same, with another decision. */
   Finding with(Decision other) {
-    return new Finding(spec, nodes, report, other, serviceType);
+    return new Finding(spec, nodes, report, other, services);
   }
 
   FollowedTopology forFollowers(String kind, long epoch) {

@@ -146,7 +146,7 @@ final class Looks {
   private static ServiceNames services(TopologyResource object, Finding finding) {
     return new ServiceNames(
         Children.serviceName(object.name(), Route.READWRITE),
-        finding.endpoints().size() > 1
+        finding.services().hasReadOnlyService(finding.endpoints())
             ? Optional.of(Children.serviceName(object.name(), Route.READONLY))
             : Optional.empty());
   }

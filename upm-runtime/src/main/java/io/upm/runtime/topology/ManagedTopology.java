@@ -99,8 +99,10 @@ final class ManagedTopology {
     return call("credentials", manager -> List.copyOf(manager.credentials(spec)));
   }
 
-  String serviceType(Record spec) {
-    return call("serviceType", manager -> manager.serviceType(spec));
+  ServiceOptions services(Record spec) {
+    return call(
+        "serviceType",
+        manager -> new ServiceOptions(manager.serviceType(spec), manager.hasReadOnlyService()));
   }
 
   Object observe(Record spec, Nodes nodes) {

@@ -343,7 +343,7 @@ final class ObjectLoop implements AutoCloseable {
                     finding.unread(),
                     Routes.writer(turn.memory(), turn.object().paused().isPresent()),
                     isUnderWay(turn, finding)),
-                finding.serviceType(),
+                finding.services(),
                 siblings.names(object.namespace()),
                 isUnderWay(turn, finding) && trouble == null && !isLate(turn)));
   }

@@ -89,8 +89,9 @@ final class Observer {
         ask(topology, "decide", THINKING, () -> topology.decide(spec, observed, memory));
     TopologyReport report =
         ask(topology, "report", THINKING, () -> topology.report(spec, observed, memory));
-    String serviceType = ask(topology, "service-type", THINKING, () -> topology.serviceType(spec));
-    return new Finding(spec, nodes, report, decision, serviceType);
+    ServiceOptions services =
+        ask(topology, "service-type", THINKING, () -> topology.services(spec));
+    return new Finding(spec, nodes, report, decision, services);
   }
 
   /** Says how long it is until the next look at most. */

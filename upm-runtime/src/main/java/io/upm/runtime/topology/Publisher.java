@@ -59,7 +59,6 @@ final class Publisher {
    * @param children makes the objects
    * @param endpoints nodes of the spec
    * @param managed those that have a Unit
-   * @param serviceType type of both Services
    * @param others names of other topology objects of the kind in the namespace
    * @param passing whether the next look follows at once
    */
@@ -68,7 +67,7 @@ final class Publisher {
       List<Endpoint> endpoints,
       Set<String> managed,
       Routes routes,
-      String serviceType,
+      ServiceOptions services,
       Collection<String> others,
       boolean passing) {
     HasMetadata owner() {
@@ -92,9 +91,8 @@ final class Publisher {
       return children.labels();
     }
 
-    /** Nothing leads to a lone node that is not also the one for writes. */
     boolean readonly() {
-      return endpoints.size() > 1;
+      return services.hasReadOnlyService(endpoints);
     }
   }
 
@@ -283,7 +281,7 @@ final class Publisher {
           .ifPresent(service -> attempt(problems, () -> client.resource(service).delete()));
       return;
     }
-    Service desired = request.children().service(route, request.serviceType(), port, target);
+    Service desired = request.children().service(route, request.services().type(), port, target);
     attempt(problems, () -> applier.apply(desired, known.orElse(null)));
   }
 

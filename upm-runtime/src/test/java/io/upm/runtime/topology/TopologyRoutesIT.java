@@ -147,7 +147,7 @@ final class TopologyRoutesIT extends TopologyScene {
                           Set.of("demo-0"),
                           false,
                           Optional.of("demo-1")),
-                      "ClusterIP",
+                      new ServiceOptions("ClusterIP", true),
                       List.of("demo"),
                       true));
       assertThat(problems).isEmpty();

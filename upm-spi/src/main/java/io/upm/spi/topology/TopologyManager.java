@@ -60,6 +60,14 @@ public interface TopologyManager<S extends Record, O> {
     return speaking(spec, "serviceType").serviceType();
   }
 
+  /**
+   * Whether a topology of several nodes gets a read-only Service. Return false if every node
+   * accepts writes, because that Service would have no endpoints. Pure.
+   */
+  default boolean hasReadOnlyService() {
+    return true;
+  }
+
   /** Reads every node in parallel, each read bounded. The only method that reads. */
   O observe(S spec, Nodes nodes);
 

@@ -68,6 +68,11 @@ public final class ElasticsearchCluster
   }
 
   @Override
+  public boolean hasReadOnlyService() {
+    return false;
+  }
+
+  @Override
   public List<String> follows(ElasticsearchClusterSpec spec) {
     return spec.joins().stream().toList();
   }

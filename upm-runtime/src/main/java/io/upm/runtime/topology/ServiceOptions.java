@@ -1,0 +1,17 @@
+package io.upm.runtime.topology;
+
+import io.upm.spi.topology.Endpoint;
+import java.util.List;
+
+/**
+ * The Services that a topology asks for.
+ *
+ * @param type the type of both Services
+ * @param readOnly whether the plugin ever routes clients to read-only nodes
+ */
+record ServiceOptions(String type, boolean readOnly) {
+  /** A single node is reached only through the read-write Service. */
+  boolean hasReadOnlyService(List<Endpoint> nodes) {
+    return readOnly && nodes.size() > 1;
+  }
+}
