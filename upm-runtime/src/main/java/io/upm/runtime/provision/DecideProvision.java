@@ -151,7 +151,7 @@ final class DecideProvision {
     if (same.isPresent()
         && !doubtful
         && unit.filter(now -> !now.equals(same.get().unit())).isEmpty()) {
-      return known.formerUntil().isPresent() ? settled(same.get()) : check(same.get());
+      return mayCheck(same.get()) ? check(same.get()) : settled(same.get());
     }
     Optional<Lacking> lacking = lacking();
     if (lacking.isPresent()) {
@@ -163,7 +163,15 @@ final class DecideProvision {
         .orElseGet(() -> make(order, underWay("is given to " + order.unit(), same)));
   }
 
-  /** Not while a previous password is valid: each call would extend that time. */
+  /**
+   * The end of a password overlap applies the user anyway, so only a restart is checked earlier.
+   */
+  private boolean mayCheck(AppliedStatus applied) {
+    boolean due =
+        view.hasJustRestarted(applied) || known.begun().filter(ProvisionOrder::checks).isPresent();
+    return known.formerUntil().map(end -> due && view.now().isBefore(end)).orElse(true);
+  }
+
   private ProvisionDecision check(AppliedStatus applied) {
     Optional<AppliedStatus> same = Optional.of(applied);
     boolean begun = known.begun().filter(ProvisionOrder::checks).isPresent();
@@ -213,7 +221,9 @@ final class DecideProvision {
             view.secretVersion().orElse(null),
             message,
             values);
-    Optional<Instant> until = kept ? Optional.of(ended(status).plus(OVERLAP)) : known.formerUntil();
+    boolean sameOverlap = ProvisionOrder.checks(order.name()) && known.formerUntil().isPresent();
+    Optional<Instant> until =
+        kept && !sameOverlap ? Optional.of(ended(status).plus(OVERLAP)) : known.formerUntil();
     return ProvisionDecision.is(
             true, APPLIED, message, new Known(Optional.of(applied), until, Optional.empty()))
         .again(PAUSE);

@@ -132,13 +132,16 @@ record ProvisionView(
    * restart of long ago is left to the periodic comparison, which is paced.
    */
   boolean isCheckDue(AppliedStatus applied) {
-    boolean restarted =
-        timing
-            .writerStarted()
-            .filter(Instant.parse(applied.time())::isBefore)
-            .filter(now.minus(CheckTurns.INTERVAL)::isBefore)
-            .isPresent();
-    return restarted || timing.nextCheck().filter(due -> !now.isBefore(due)).isPresent();
+    return hasJustRestarted(applied)
+        || timing.nextCheck().filter(due -> !now.isBefore(due)).isPresent();
+  }
+
+  boolean hasJustRestarted(AppliedStatus applied) {
+    return timing
+        .writerStarted()
+        .filter(Instant.parse(applied.time())::isBefore)
+        .filter(now.minus(CheckTurns.INTERVAL)::isBefore)
+        .isPresent();
   }
 
   Optional<GrpcCall> call(String name) {

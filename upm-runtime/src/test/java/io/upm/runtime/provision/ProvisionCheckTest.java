@@ -10,11 +10,14 @@ import static io.upm.runtime.provision.Declarations.user;
 import static io.upm.runtime.provision.Declarations.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.runtime.api.DatabaseUser;
 import io.upm.runtime.api.GrpcCall;
 import io.upm.runtime.api.GrpcCallStatus.Phase;
+import io.upm.runtime.api.ProvisionStatus;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.runtime.provision.ProvisionView.Timing;
+import io.upm.runtime.testing.TestManifests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -84,6 +87,26 @@ class ProvisionCheckTest {
     assertThat(DecideProvision.decide(noted(at(LATER))))
         .extracting(ProvisionDecision::step, ProvisionDecision::ready)
         .containsExactly(Step.MAKE, true);
+  }
+
+  @Test
+  void restartDuringAPasswordOverlapIsCheckedWithoutExtendingIt() {
+    Map<String, String> kept = Map.of("formerPasswordKept", "true");
+    ProvisionStatus status = user.getStatus();
+    String end = DUE.toString();
+    ObjectNode rotating =
+        TestManifests.SERIALIZATION
+            .convertValue(status, ObjectNode.class)
+            .put("formerPasswordUntil", end);
+    user.setStatus(TestManifests.SERIALIZATION.convertValue(rotating, ProvisionStatus.class));
+    timing = timing(BEFORE, LATER, DUE);
+
+    ProvisionView restarted = noted(at(LATER));
+    assertThat(DecideProvision.decide(restarted).step()).isEqualTo(Step.MAKE);
+
+    noted(at(LATER, call(restarted, Phase.SUCCEEDED, 1, kept)));
+    assertThat(user.getStatus().formerPasswordUntil()).isEqualTo(end);
+    assertThat(DecideProvision.decide(at(LATER)).order()).isEmpty();
   }
 
   @Test
