@@ -25,6 +25,7 @@ import io.upm.runtime.plugin.PluginRules;
 import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
 import io.upm.runtime.unit.UnitRules;
+import io.upm.runtime.unitset.JoiningSet;
 import io.upm.runtime.unitset.SetValidation;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetNotes;
@@ -170,6 +171,7 @@ public final class Review {
         && judgeSet(request, set, request.path("oldObject"))
             instanceof SetValidation.Verdict.Fine fine) {
       notes.addAll(SetValidation.warnings(fine.plan()));
+      joining(set).flatMap(one -> one.warning(sets.find(one.founder()))).ifPresent(notes::add);
     }
     independentUnits(set, set.getSpec().units()).forEach(notes::add);
     return notes;
@@ -237,8 +239,23 @@ public final class Review {
     return switch (judgeSet(request, set, old)) {
       case SetValidation.Verdict.Wrong wrong -> wrong.problems();
       case SetValidation.Verdict.Fine fine ->
-          old.isObject() ? List.of() : SetValidation.problemsOfNewSet(fine.plan());
+          old.isObject()
+              ? List.of()
+              : Stream.concat(
+                      SetValidation.problemsOfNewSet(fine.plan()).stream(),
+                      joining(set).flatMap(this::joinProblem).stream())
+                  .toList();
     };
+  }
+
+  private Optional<JoiningSet> joining(UnitSet set) {
+    return engines.find(set.getSpec().type()).flatMap(engine -> JoiningSet.of(set, engine));
+  }
+
+  private Optional<Problem> joinProblem(JoiningSet set) {
+    return sets.find(set.founder())
+        .flatMap(founder ->
+            engines.find(founder.getSpec().type()).flatMap(engine -> set.problem(founder, engine)));
   }
 
   private SetValidation.Verdict judgeSet(JsonNode request, UnitSet set, JsonNode old) {

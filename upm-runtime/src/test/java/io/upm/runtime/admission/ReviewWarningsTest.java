@@ -11,11 +11,13 @@ import io.upm.runtime.validation.SetSubject.Surroundings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Warnings about a set without a topology. */
+/** Warnings about a set without a topology, and checks of one that joins another. */
 class ReviewWarningsTest {
   private final AcmeEngine engine = new AcmeEngine();
+  private UnitSet stored = TestManifests.set("spec/units=1");
   private final Review review =
       new Review(
           TestManifests.SERIALIZATION,
@@ -30,8 +32,7 @@ class ReviewWarningsTest {
 
             @Override
             public Optional<UnitSet> find(SetRef set) {
-              return Optional.of(TestManifests.set("spec/units=1"))
-                  .filter(_ -> set.equals(new SetRef("demo", "db")));
+              return Optional.of(stored).filter(_ -> set.equals(new SetRef("demo", "db")));
             }
           });
 
@@ -85,6 +86,43 @@ class ReviewWarningsTest {
         .singleElement()
         .asString()
         .contains("spec.unitService", "spec.topology.mode to pair");
+  }
+
+  @Test
+  void refusesASetThatCanNeverJoinItsCluster() {
+    assertThat(joining("db")).isEqualTo(new Review.Verdict(List.of(), List.of()));
+    assertThat(joining("db", "spec/version='2.1'", "spec/edition=fork").problems())
+        .singleElement()
+        .asString()
+        .contains("spec.version", "the edition of UnitSet db");
+
+    stored = TestManifests.set("spec/env/+={name: GROUP, value: first}");
+    assertThat(joining("db").problems())
+        .singleElement()
+        .asString()
+        .contains("db itself joins first");
+  }
+
+  @Test
+  void warnsOfAMissingClusterAndOfAnotherSecret() {
+    assertThat(joining("typo").warnings())
+        .singleElement()
+        .asString()
+        .contains("UnitSet typo, which doesn't exist");
+    assertThat(joining("db", "spec/secret/name=other").warnings())
+        .singleElement()
+        .asString()
+        .contains("spec.secret.name differs");
+  }
+
+  private Review.Verdict joining(String cluster, String... changes) {
+    engine.withGroupsAndEditions();
+    Stream<String> joins =
+        Stream.of(
+            "metadata/name=more",
+            "spec/units=1",
+            "spec/env/+={name: GROUP, value: %s}".formatted(cluster));
+    return review.judge(creation(Stream.concat(joins, Stream.of(changes)).toArray(String[]::new)));
   }
 
   private static ObjectNode creation(String... changes) {
