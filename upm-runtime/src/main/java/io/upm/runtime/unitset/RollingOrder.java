@@ -107,7 +107,9 @@ final class RollingOrder {
     Stream<String> why =
         outdated.stream()
             .filter(held)
-            .map(unit -> "%s, which is needed: %s".formatted(unit.name(), needed.get(unit.name())));
+            .map(unit ->
+                "a safe moment to restart%s: %s"
+                    .formatted(left.size() == 1 ? "" : " " + unit.name(), needed.get(unit.name())));
     String awaited =
         Stream.concat(Stream.of(waitingFor(units, turn.now())), why)
             .filter(text -> !text.isEmpty())

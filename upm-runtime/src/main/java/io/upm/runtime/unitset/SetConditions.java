@@ -136,7 +136,11 @@ final class SetConditions {
       return Wanted.is(
           PROGRESSING,
           "RollingOut",
-          "%s wait for %s".formatted(String.join(", ", roll.left()), roll.waitingFor()));
+          "%s %s for %s"
+              .formatted(
+                  String.join(", ", roll.left()),
+                  roll.left().size() == 1 ? "waits" : "wait",
+                  roll.waitingFor()));
     }
     List<Unit> unsettled =
         view.units().stream().filter(unit -> !UnitState.isSettled(unit)).toList();

@@ -134,7 +134,7 @@ class DecideRollOutTest {
     assertThat(image(world.unit(2))).as("it takes the writes").isEqualTo("acme:1.2.3");
     assertThat(restarting(world)).contains("db-2");
     assertThat(condition(world, "Progressing").getMessage())
-        .isEqualTo("db-2 wait for db-0 to take over");
+        .isEqualTo("db-2 waits for db-0 to take over");
     world.topology = Optional.of(new TopologyState(false, "db-0 takes over", "db-2"));
     world.run();
     assertThat(image(world.unit(2))).as("it still takes the writes").isEqualTo("acme:1.2.3");

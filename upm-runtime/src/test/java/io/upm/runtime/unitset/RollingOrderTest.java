@@ -194,7 +194,8 @@ class RollingOrderTest {
         .containsExactly(1);
     var halted = RollingOrder.next(units("nno"), ROLLING, source(""), needed);
     assertThat(halted.now()).isEmpty();
-    assertThat(halted.waitingFor()).isEqualTo("db-2, which is needed: orders-3 has no other copy");
+    assertThat(halted.waitingFor())
+        .isEqualTo("a safe moment to restart: orders-3 has no other copy");
   }
 
   @Test
