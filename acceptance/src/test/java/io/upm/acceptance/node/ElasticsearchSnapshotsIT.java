@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("elasticsearch")
 @Tag("opensearch-3")
 class ElasticsearchSnapshotsIT {
-  private static final String VERSION = System.getProperty("upm.elasticsearch.snapshots", "3.4.0");
+  private static final String VERSION = "3.4.0";
 
   private Cluster cluster;
   private HostStore store;

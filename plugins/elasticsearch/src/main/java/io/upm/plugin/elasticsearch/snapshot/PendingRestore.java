@@ -1,5 +1,6 @@
 package io.upm.plugin.elasticsearch.snapshot;
 
+import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.NodeMode;
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
 import io.upm.plugin.elasticsearch.client.ClusterHealth;
@@ -121,6 +122,9 @@ public record PendingRestore(NodeFiles files) {
       FlatFile.writeText(files.state(REPEATING), "true");
       removeAllocationRules(new ClusterSettings(api));
       JsonValue snapshot = api.get(path).items("snapshots").getFirst();
+      if (Distribution.isOpenSearch(files.instance())) {
+        deleteRestoredDataStreams(api, snapshot, request);
+      }
       closeRestoredIndices(api, snapshot, request);
       // The first attempt has restored the global state, which would bring those rules back.
       overrides.put("include_global_state", false);
@@ -170,6 +174,18 @@ public record PendingRestore(NodeFiles files) {
     rules.replaceAll((_, _) -> "");
     if (!rules.isEmpty()) {
       settings.update(rules).require();
+    }
+  }
+
+  /**
+   * OpenSearch can't close the write index of a data stream. The cluster has not served yet, so the
+   * stream has only what the backup has.
+   */
+  private static void deleteRestoredDataStreams(
+      RestApi api, JsonValue snapshot, Map<String, String> request) {
+    for (String stream : snapshot.texts("data_streams")) {
+      api.deleteIfExists(
+          "/_data_stream/" + RestApi.segment(RestoreSelection.targetName(request, stream)));
     }
   }
 
