@@ -16,11 +16,32 @@ public final class AllocationExplanation {
 
   /** Explains one unassigned shard, a primary if there is one. */
   public static String ofUnassigned(RestApi api) {
-    RestResponse response = api.send("GET", PATH);
-    if (!response.succeeded()) {
-      return response.error();
-    }
-    return describe(response.require());
+    // Without a body, the server picks any unassigned copy.
+    Map<String, ?> primary = unassignedPrimary(api);
+    RestResponse response = api.send(primary.isEmpty() ? "GET" : "POST", PATH, primary);
+    return response.succeeded() ? describe(response.require()) : response.error();
+  }
+
+  private static Map<String, ?> unassignedPrimary(RestApi api) {
+    return api
+        .get(
+            "/_cluster/health?local=true&level=shards&filter_path=indices.*.shards.*.primary_active")
+        .fields("indices")
+        .entrySet()
+        .stream()
+        .flatMap(index ->
+            index.getValue().fields("shards").entrySet().stream()
+                .filter(shard -> shard.getValue().text("primary_active").equals("false"))
+                .<Map<String, ?>>map(shard ->
+                    Map.of(
+                        "index",
+                        index.getKey(),
+                        "shard",
+                        Integer.parseInt(shard.getKey()),
+                        "primary",
+                        true)))
+        .findFirst()
+        .orElse(Map.of());
   }
 
   static String describe(JsonValue answer) {

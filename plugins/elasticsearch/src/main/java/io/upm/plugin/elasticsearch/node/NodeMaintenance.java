@@ -156,7 +156,8 @@ final class NodeMaintenance implements AutoCloseable {
     if (setup.isDone() || !credentials.isEmpty()) {
       NodeKeystore.storeShared(files, credentials.values());
     }
-    new FileRealm(files).storeRotating(shared.decode(SharedSecrets.USER, settings));
+    var realm = new FileRealm(files);
+    realm.storeRotating(shared.decodeOrKeep(SharedSecrets.USER, settings, realm.rotating()));
   }
 
   /**

@@ -37,6 +37,13 @@ record ServerLaunch(NodeFiles files) {
       appender.console.layout.pattern = [%d{ISO8601}][%p][%c{1}] [%node_name]%marker %m%n
       rootLogger.level = info
       rootLogger.appenderRef.console.ref = console
+      # Without a master, each of the agent's probes would log a stack trace.
+      logger.rest.name = rest.suppressed
+      logger.rest.level = warn
+      logger.rest.filter.probe.type = RegexFilter
+      logger.rest.filter.probe.regex = .*/_cluster/state/version,master_node,nodes.*
+      logger.rest.filter.probe.onMatch = DENY
+      logger.rest.filter.probe.onMismatch = NEUTRAL
       # Each deprecation is logged once, and sent to the client.
       appender.once.type = Console
       appender.once.name = once

@@ -35,6 +35,15 @@ public record FileRealm(NodeFiles files) {
     install();
   }
 
+  /** Returns the name, hash and roles of each declared user that has a second password. */
+  public Map<String, Map<String, String>> rotating() {
+    var users = new TreeMap<String, Map<String, String>>();
+    JsonValue.parse(FlatFile.readText(files.state(ROTATING)))
+        .fields()
+        .forEach((key, user) -> users.put(key, user.flatten()));
+    return users;
+  }
+
   public void storeRotating(Map<String, Map<String, String>> users) {
     FlatFile.write(files.state(ROTATING), users);
     install();

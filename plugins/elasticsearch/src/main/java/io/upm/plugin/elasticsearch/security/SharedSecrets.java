@@ -56,6 +56,18 @@ public record SharedSecrets(ClusterSettings settings, Password token) {
     return entries;
   }
 
+  /**
+   * As {@link #decode}, but an entry that was encrypted before the CA and its token were replaced
+   * keeps its known value.
+   */
+  public SortedMap<String, Map<String, String>> decodeOrKeep(
+      String kind, Map<String, String> clusterSettings, Map<String, Map<String, String>> known) {
+    var entries = new TreeMap<>(known);
+    entries.keySet().removeIf(name -> !clusterSettings.containsKey(prefix(kind) + name));
+    entries.putAll(decode(kind, clusterSettings));
+    return entries;
+  }
+
   public SortedMap<String, Map<String, String>> read(String kind) {
     return decode(kind, settings.read());
   }

@@ -58,6 +58,20 @@ class NodeSecretsTest {
   }
 
   @Test
+  void rotatingPasswordOutlivesAReplacedTokenUntilItsEntryIsRemoved() {
+    var settings = new ClusterSettings(new RestApi("unused", Optional.empty()));
+    String name = "cluster.metadata.upm.user.a";
+    Map<String, String> user = Map.of("hash", "hidden");
+    String sealed = new SharedSecrets(settings, Password.of("old")).encrypt(name, user);
+    var replaced = new SharedSecrets(settings, Password.of("new"));
+
+    assertThat(
+            replaced.decodeOrKeep(
+                SharedSecrets.USER, Map.of(name, sealed), Map.of("a", user, "removed", user)))
+        .isEqualTo(Map.of("a", user));
+  }
+
+  @Test
   void endOfTheOverlapRemovesTheOldPasswordFromTheFileRealm(@TempDir Path root) {
     var files = new NodeFiles(SampleNode.at(root, "cluster", Map.of()));
     FlatFile.writeText(root.resolve(SetGroup.VOLUME).resolve(SetGroup.OPERATOR), "token,,,");
