@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,6 +123,10 @@ record ElasticsearchSet(Cluster cluster, String name) {
         "UnitSet", name, spec -> change.accept((Map<String, Object>) spec.get("parameters")));
   }
 
+  String settings() {
+    return send("GET /_cluster/settings?flat_settings=true").toString();
+  }
+
   String master() {
     return send("GET /_cat/master?format=json").at("/0/node").asText();
   }
@@ -170,5 +175,13 @@ record ElasticsearchSet(Cluster cluster, String name) {
   void awaitMoreWrites(NumberedWriter writer) {
     int before = writer.acknowledgedSoFar();
     cluster.await("more writes are acknowledged", () -> writer.acknowledgedSoFar() > before + 10);
+  }
+
+  /** Returns the numbers that were acknowledged. */
+  Set<Long> writeSome() {
+    try (var writer = NumberedWriter.start(new ElasticsearchLedger(login()), 30_000)) {
+      awaitMoreWrites(writer);
+      return writer.stop();
+    }
   }
 }

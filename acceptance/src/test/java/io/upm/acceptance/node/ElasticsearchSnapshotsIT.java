@@ -44,9 +44,9 @@ class ElasticsearchSnapshotsIT {
       set.send(
           "PUT /_cluster/settings {'persistent': {'cluster.routing.allocation.include._name': 'search-*,data-*'}}");
       set.send("PUT /.app {'aliases': {'app': {'is_write_index': true}}}");
-      var acknowledged = new HashSet<>(writeSome(set));
+      var acknowledged = new HashSet<>(set.writeSome());
       assertThat(backUp("outdated", "search", "")).isEqualTo("Succeeded");
-      acknowledged.addAll(writeSome(set));
+      acknowledged.addAll(set.writeSome());
       assertThat(backUp("good", "search", ", verify: {}")).isEqualTo("Succeeded");
       assertThat(set.send("GET /_cluster/state").toString()).doesNotContain(store.secretKey());
 
@@ -120,7 +120,7 @@ class ElasticsearchSnapshotsIT {
     assertThat(restored.send("GET /events/_count").path("count").asInt()).isOne();
     restored.send("GET /_index_template/events");
     restored.awaitSettled(2);
-    acknowledged.addAll(writeSome(restored));
+    acknowledged.addAll(restored.writeSome());
     cluster.delete("BackupSchedule", "nightly");
     assertThat(backUp("second", "restored", "")).isEqualTo("Succeeded");
     cluster.delete("UnitSet", "restored");
@@ -149,13 +149,6 @@ class ElasticsearchSnapshotsIT {
   private static Set<Long> read(ElasticsearchSet set, String index) throws IOException {
     try (Ledger.Page page = new ElasticsearchLedger(set.login(), index).open(30_000, 30_000)) {
       return page.from(0);
-    }
-  }
-
-  private static Set<Long> writeSome(ElasticsearchSet set) {
-    try (var writer = NumberedWriter.start(new ElasticsearchLedger(set.login()), 30_000)) {
-      set.awaitMoreWrites(writer);
-      return writer.stop();
     }
   }
 

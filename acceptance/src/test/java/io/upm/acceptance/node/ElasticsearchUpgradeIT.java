@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("opensearch-2")
 @Tag("opensearch-3")
 class ElasticsearchUpgradeIT {
+  private static final String REMOVED_IN_8 = "cluster.routing.allocation.disk.include_relocations";
+
   @ParameterizedTest
   @CsvSource({"8.19.21, 9.5.3", "7.17.29, 8.19.21", "2.19.4, 3.4.0"})
   void dataNodesAreUpgradedBeforeTheMaster(String from, String to) {
@@ -27,6 +29,11 @@ class ElasticsearchUpgradeIT {
       hot.awaitSettled(2);
       hot.send(
           "PUT /ledger?wait_for_active_shards=all {'settings': {'number_of_shards': 2, 'number_of_replicas': 1}}");
+      if (from.startsWith("7.")) {
+        masters.editParameters(all -> all.put(REMOVED_IN_8, true));
+        hot.awaitPassing(
+            "the setting is in force", () -> assertThat(hot.settings()).contains(REMOVED_IN_8));
+      }
       var ledger = new ElasticsearchLedger(hot.login());
       try (var writer = NumberedWriter.start(ledger, 10_000)) {
         hot.awaitMoreWrites(writer);
@@ -35,6 +42,9 @@ class ElasticsearchUpgradeIT {
             "UnitSet hot of the same cluster must run version %s first".formatted(to));
         hot.set("version", to);
         hot.awaitSettled(2);
+        if (from.startsWith("7.")) {
+          archivedSettingGoesWithItsParameter(masters);
+        }
         masters.awaitSettled(1);
         hot.awaitSettled(2);
         hot.awaitMoreWrites(writer);
@@ -48,6 +58,14 @@ class ElasticsearchUpgradeIT {
           .isGreaterThan(started.get("hot-1"));
       assertThatThrownBy(() -> hot.set("version", from)).hasMessageContaining("no downgrade");
     }
+  }
+
+  private static void archivedSettingGoesWithItsParameter(ElasticsearchSet set) {
+    set.awaitStatus("An upgrade has archived the setting " + REMOVED_IN_8);
+    set.editParameters(all -> all.remove(REMOVED_IN_8));
+    set.awaitPassing(
+        "the archived setting is removed",
+        () -> assertThat(set.settings()).doesNotContain(REMOVED_IN_8));
   }
 
   @Test

@@ -54,6 +54,7 @@ class ElasticsearchVersionsIT {
           .awaitSettled(1);
       Map<String, Long> started = set.startTimes();
       set.send("PUT /shop-1/_doc/1 {}");
+      sniffedAddressMatchesTheCertificate(set);
       boolean openSearch = ElasticsearchSet.isOpenSearch(version);
       Stories.atOnce(
           () -> parametersAreClassifiedByTheServer(set),
@@ -75,6 +76,18 @@ class ElasticsearchVersionsIT {
     }
   }
 
+  private static void sniffedAddressMatchesTheCertificate(ElasticsearchSet set) {
+    String published = set.send("GET /_nodes/http").findValue("publish_address").asText();
+    assertThat(published).startsWith("search-0.");
+    var login = set.login();
+    new ElasticsearchConnection.Login(
+            published.replaceFirst("/.*", ""),
+            set.cluster().podAddress("search-0"),
+            login.authority(),
+            login.authorization())
+        .send("GET /shop-1");
+  }
+
   private static void parametersAreClassifiedByTheServer(ElasticsearchSet set) {
     set.editParameters(all ->
         all.putAll(
@@ -89,7 +102,7 @@ class ElasticsearchVersionsIT {
                 "7%")));
     set.awaitStatus("indices.queries.cache.size");
     assertThat(set.status()).doesNotContain("keep_alive", "cancellation");
-    assertThat(settings(set))
+    assertThat(set.settings())
         .contains("keep_alive\":\"7m", "cancellation\":\"false", "per_sec\":\"8388608b");
 
     set.send("PUT /_cluster/settings {'persistent': {'search.default_keep_alive': '9m'}}");
@@ -99,16 +112,12 @@ class ElasticsearchVersionsIT {
         all.keySet().removeIf(name -> name.matches("(search|indices)\\..*|node.store.allow_mmap")));
     set.awaitPassing(
         "removed parameters are reset",
-        () -> assertThat(settings(set)).doesNotContain("search.", "indices."));
+        () -> assertThat(set.settings()).doesNotContain("search.", "indices."));
     if (!MemoryMaps.ofThisNode().suffice()) {
       set.awaitStatus(
           "on node %s, and mmap needs 262144".formatted(set.cluster().nodeOf("search-0")));
     }
     set.editParameters(all -> all.put("node.store.allow_mmap", false));
-  }
-
-  private static String settings(ElasticsearchSet set) {
-    return set.send("GET /_cluster/settings?flat_settings=true").toString();
   }
 
   private static void fullDiskIsReportedAndHeals(ElasticsearchSet set) {
@@ -176,7 +185,7 @@ class ElasticsearchVersionsIT {
     }
     set.applySecret("secure", Map.of(known, "hidden-value\n"));
     set.awaitStatus(known + " takes effect after a restart");
-    assertThat(set.status() + settings(set)).doesNotContain("hidden-value", "max_buckets");
+    assertThat(set.status() + set.settings()).doesNotContain("hidden-value", "max_buckets");
     set.applySecret("secure", Map.of());
   }
 
@@ -188,17 +197,29 @@ class ElasticsearchVersionsIT {
         apiVersion: upm.syntropycloud.io/v1alpha1
         kind: DatabaseUser
         metadata: {name: shop}
-        spec: {unitSet: search, deletionPolicy: Delete, secretRef: {name: shop, key: %s}, grants: [{database: "shop-*", privileges: [READ]}]}
+        spec: {unitSet: search, deletionPolicy: Delete, secretRef: {name: shop, key: %s}, grants: [{database: "shop-*", privileges: [READ, write]}]}
         """;
     cluster.apply(user.formatted("first"));
     var first = set.login().as("shop", "x");
     set.awaitPassing("the user can read", () -> first.send("GET /shop-1/_doc/1"));
     assertThatThrownBy(() -> first.send("DELETE /shop-1")).hasMessageContaining("403");
 
+    first.send("PUT /shop-1/_doc/own {}");
+    assertThatThrownBy(() -> first.send("PUT /foreign/_doc/1 {}")).hasMessageContaining("403");
+    String internalUser = "/_plugins/_security/api/internalusers/shop";
+    if (openSearch) {
+      set.send(
+          "PATCH "
+              + internalUser
+              + " [{'op': 'add', 'path': '/backend_roles', 'value': ['kept']}]");
+    }
+
     cluster.apply(user.formatted("second"));
     var second = first.as("shop", ODD_PASSWORD);
     set.awaitPassing("the new password works", () -> second.send("GET /shop-1/_doc/1"));
-    if (!openSearch) {
+    if (openSearch) {
+      assertThat(set.send("GET " + internalUser).toString()).contains("kept");
+    } else {
       first.send("GET /shop-1/_doc/1");
     }
     var discard =

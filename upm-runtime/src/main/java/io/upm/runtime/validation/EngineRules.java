@@ -234,8 +234,11 @@ public final class EngineRules {
             new Problem(
                 "spec.topology.mode",
                 wanted,
-                "\"%s\", as the set has %d units that vote; to leave it, first set spec.units to 1 and wait until the others are gone"
-                    .formatted(mode, held.size())));
+                engine.group(subject.name(), mode, Map.of()).isPresent()
+                    ? "\"%s\", because the units hold the data or votes of that mode; add a UnitSet with the new mode to the cluster instead"
+                        .formatted(mode)
+                    : "\"%s\", as the set has %d units that vote; to leave it, first set spec.units to 1 and wait until the others are gone"
+                        .formatted(mode, held.size())));
   }
 
   private static void topologyMode(SetSubject subject, Mode mode, List<Problem> problems) {

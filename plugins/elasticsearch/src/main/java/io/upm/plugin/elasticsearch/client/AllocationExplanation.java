@@ -70,10 +70,13 @@ public final class AllocationExplanation {
         .min(
             Comparator.comparing(
                     (JsonValue decider) -> decider.text("explanation").contains("[upm_"))
-                .thenComparing(decider -> VAGUE_DECIDERS.indexOf(decider.text("decider"))))
+                .thenComparingInt(decider -> VAGUE_DECIDERS.indexOf(decider.text("decider"))))
         .map(decider ->
             switch (decider.text("decider")) {
               case "same_shard" -> "every eligible node already has a copy";
+              case "enable" ->
+                  decider.text("explanation")
+                      + ". Reset that setting, because UPM's restarts don't need it";
               case "disk_threshold" -> "the eligible nodes are above a disk watermark";
               case "max_retry" ->
                   "its recovery failed repeatedly (%s). After fixing that, run POST _cluster/reroute?retry_failed=true"

@@ -29,10 +29,11 @@ public record LocalClusterState(String clusterUuid, String master, long version)
     RestResponse response =
         api.send(
             "GET",
-            "/_cluster/state/version,master_node,nodes?filter_path=cluster_uuid,version,master_node,nodes.*.name"
+            "/_cluster/state/version,master_node,nodes,blocks?filter_path=cluster_uuid,version,master_node,nodes.*.name,blocks.global"
                 + options);
-    if (!response.succeeded() && response.body().contains("state not recovered")) {
-      // Elasticsearch 9 answers like this until it has found its first master.
+    if (response.body().contains("state not recovered")) {
+      // Elasticsearch 9 fails with this block, and the other versions list it. The node serves
+      // nothing meanwhile.
       return new LocalClusterState("", "", 0);
     }
     JsonValue state = response.require();

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  */
 record RestartGuard(ElasticsearchSituation situation) {
   Optional<String> whyNeeded(String unit) {
+    if (situation.spec().allowUnavailableShards() && !situation.spec().draining().contains(unit)) {
+      return Optional.empty();
+    }
     Optional<RoutingView> known = situation.layout();
     if (known.isEmpty()) {
       if (onlyLacksItsMaster(unit)) {
@@ -22,13 +25,11 @@ record RestartGuard(ElasticsearchSituation situation) {
       }
       boolean mayServe = situation.isReady(unit) || situation.stateWithMaster(unit).isPresent();
       return mayServe && situation.units().size() > 1
-          ? Optional.of("the state of the cluster is unknown")
+          ? Optional.of("the state of the cluster is unknown. If that lasts, " + howToOverride())
           : Optional.empty();
     }
     RoutingView layout = known.get();
-    if (!layout.nodes().contains(unit)
-        || (situation.spec().allowUnavailableShards()
-            && !situation.spec().draining().contains(unit))) {
+    if (!layout.nodes().contains(unit)) {
       return Optional.empty();
     }
     return forQuorum(layout, unit)
@@ -41,7 +42,6 @@ record RestartGuard(ElasticsearchSituation situation) {
    */
   private boolean onlyLacksItsMaster(String unit) {
     return situation.spec().joins().isPresent()
-        && !situation.spec().allowUnavailableShards()
         && situation.joinedDetail(ElasticsearchReport.SHARDS).isEmpty()
         && situation.joinedDetail(ElasticsearchSituation.CLUSTER).equals(situation.clusterOf(unit))
         && situation.hasData(unit)
@@ -69,10 +69,16 @@ record RestartGuard(ElasticsearchSituation situation) {
         .or(() ->
             onlyActiveCopy(layout, unit)
                 .map(copy ->
-                    "it has the only active copy of %s. Wait for the replica. If it can't come back, accept the interruption, and set the field to false again after the rollout: %s"
+                    "it has the only active copy of %s%s. If the replica can't come back, %s"
                         .formatted(
                             copy.shard(),
-                            situation.spec().patchCommand("allowUnavailableShards", "true"))));
+                            layout.unassigned().map(", and "::concat).orElse(""),
+                            howToOverride())));
+  }
+
+  private String howToOverride() {
+    return "accept the interruption, and set the field to false again after the rollout: "
+        + situation.spec().patchCommand("allowUnavailableShards", "true");
   }
 
   private static Optional<ShardCopy> onlyActiveCopy(RoutingView layout, String unit) {

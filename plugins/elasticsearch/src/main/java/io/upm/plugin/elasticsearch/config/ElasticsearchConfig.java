@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Checks and renders the parameters and the heap size. {@link ServerSettings} adds the rest at each
@@ -87,23 +89,38 @@ public final class ElasticsearchConfig implements ConfigRenderer {
             ParameterNames.refusal(name)
                 .ifPresent(allowed -> problems.add(new Problem("spec.parameters", name, allowed))));
     String roles = parameters.get(ServerSettings.ROLES);
-    String master = Distribution.of(input.instance().version()).masterRole();
-    if (roles != null
-        && mode != NodeMode.STANDALONE
-        && List.of(roles.split("\\W+", -1)).contains(master) != mode.isMasterEligible()) {
-      problems.add(
-          new Problem(
-              "spec.parameters." + ServerSettings.ROLES,
-              roles,
-              "a list %s %s, because the mode is %s"
-                  .formatted(mode.isMasterEligible() ? "with" : "without", master, mode.text())));
+    if (roles != null && mode != NodeMode.STANDALONE) {
+      RoleNames.refusal(roles, input.instance())
+          .ifPresent(allowed ->
+              problems.add(new Problem("spec.parameters." + ServerSettings.ROLES, roles, allowed)));
     }
     return problems;
   }
 
   @Override
   public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
-    Instance instance = input.instance();
+    return Stream.concat(
+            modeWarnings(input.instance()).stream(), heapWarning(input.instance()).stream())
+        .toList();
+  }
+
+  private static Optional<String> heapWarning(Instance instance) {
+    String variable = Distribution.of(instance.version()).variablePrefix() + "_JAVA_OPTS";
+    long limit = instance.limits().memoryMiB();
+    return Stream.of(instance.settings().getOrDefault(variable, "").split("\\s+", -1))
+        .filter(option -> option.startsWith("-Xmx"))
+        .filter(option ->
+            limit > 0
+                && Parameter.bytes(option.replace("-Xmx", ""))
+                    .filter(heap -> heap.longValue() >> 20 > limit - RESERVED_MIB)
+                    .isPresent())
+        .findFirst()
+        .map(option ->
+            "spec.env.%s has %s, but the memory limit is %s MiB: the server will be killed for lack of memory. Remove the option, and UPM sizes the heap"
+                .formatted(variable, option, limit));
+  }
+
+  private static List<String> modeWarnings(Instance instance) {
     NodeMode mode = NodeMode.of(instance.mode());
     if (mode == NodeMode.STANDALONE
         && !ElasticsearchEngine.namedCluster(instance.settings()).isEmpty()) {

@@ -9,7 +9,7 @@ final class ParameterNames {
           + "|cluster\\.routing\\.allocation\\.exclude\\.upm_.*|discovery\\.type|(network|http|transport)\\.(host|bind_host|port)"
           + "|xpack\\.security\\.(enabled|autoconfiguration\\.enabled|transport\\.ssl\\.(enabled|verification_mode|client_authentication))"
           + "|xpack\\.security\\.(http|transport)\\.ssl\\.(key|certificate|keystore\\..*)"
-          + "|xpack\\.security\\.authc\\.(reserved_realm\\.enabled|password_hashing\\.algorithm|realms\\.(file|native)\\..*)"
+          + "|xpack\\.security\\.authc\\.(reserved_realm\\.enabled|password_hashing\\.algorithm|realms\\.(file|native)\\.[\\w-]+\\.(order|enabled|authentication\\.enabled))"
           + "|plugins\\.security\\.(disabled|ssl_only|authcz\\.admin_dn|password\\.hashing\\.algorithm|ssl\\.\\w+\\.(enabled|clientauth_mode|pem.*|keystore.*))";
   private static final String SECURE =
       ".*[._](password|passphrase|secret|secret_key|access_key|session_token|sas_token|credentials_file)|.*\\.secure_\\w+";
@@ -24,6 +24,18 @@ final class ParameterNames {
     }
     if (name.matches(OWNED)) {
       return Optional.of("leave it out, as UPM sets it");
+    }
+    if (name.matches("xpack\\.security\\.authc\\.realms\\.(file|native)\\.(?!default_\\1\\.).*")) {
+      return Optional.of(
+          "the realm default_file or default_native, because a node has only one of each type");
+    }
+    if (name.matches("xpack\\.security\\.(http|transport)\\.filter\\.deny")) {
+      return Optional.of(
+          "use a NetworkPolicy, because Pods change their addresses, and an IP filter that locks UPM out can't be reverted");
+    }
+    if (name.startsWith("cluster.blocks.read_only")) {
+      return Optional.of(
+          "set it with PUT _cluster/settings, because it also blocks the changes of other parameters");
     }
     if (name.matches(SECURE)) {
       return Optional.of(

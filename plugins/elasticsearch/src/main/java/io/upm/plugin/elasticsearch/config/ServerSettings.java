@@ -8,10 +8,13 @@ import io.upm.spi.instance.Instance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes the contents of {@code elasticsearch.yml} or {@code opensearch.yml}. Pure. */
 public final class ServerSettings {
@@ -22,6 +25,8 @@ public final class ServerSettings {
 
   private static final String SEED_HOSTS = "discovery.seed_hosts";
 
+  private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
+
   private ServerSettings() {}
 
   /**
@@ -30,8 +35,10 @@ public final class ServerSettings {
    * @param roles empty for all
    * @param bootstraps whether this node starts a new cluster
    * @param canMap whether the kernel allows enough memory maps
+   * @param hostName the Pod's name in the certificate, which sniffing clients connect to
    */
-  public record StartConditions(String zone, String roles, boolean bootstraps, boolean canMap) {}
+  public record StartConditions(
+      String zone, String roles, boolean bootstraps, boolean canMap, Optional<String> hostName) {}
 
   public static Map<String, Object> of(
       Instance instance, StartConditions conditions, Map<String, String> parameters) {
@@ -60,7 +67,12 @@ public final class ServerSettings {
       settings.put(
           "cluster.initial_%s_nodes".formatted(files.distribution().masterRole()), self.unit());
     }
-    settings.putAll(parameters);
+    conditions.hostName().ifPresent(name -> settings.put("http.publish_host", name));
+    parameters.forEach((name, value) ->
+        settings.merge(
+            name,
+            value,
+            (own, _) -> own instanceof List<?> trusted ? extend(trusted, name, value) : value));
     settings.put(ROLES, conditions.roles());
     settings.remove(ROLES, "");
     settings.merge(
@@ -84,6 +96,18 @@ public final class ServerSettings {
         ? ""
         : parameters.getOrDefault(
             ROLES, mode.roles(Distribution.of(instance.version())).orElse(""));
+  }
+
+  /**
+   * A parameter adds to a list that UPM needs. A distinguished name has commas, so several need a
+   * JSON list.
+   */
+  private static List<?> extend(List<?> own, String name, String value) {
+    Stream<String> added =
+        value.startsWith("[")
+            ? QUOTED.matcher(value).results().map(item -> item.group(1))
+            : name.endsWith("_dn") ? Stream.of(value) : Stream.of(value.split("\\s*,\\s*", -1));
+    return Stream.concat(own.stream(), added).distinct().toList();
   }
 
   /** A headless Service resolves to all Pods of its set, whether they are ready or not. */
@@ -113,8 +137,9 @@ public final class ServerSettings {
               "tls/" + layer + ".key",
               prefix + "certificate",
               "tls/" + layer + ".crt"));
+      // HTTP needs it too, for UPM's own certificate where client certificates are required.
+      settings.put(prefix + "certificate_authorities", List.of("tls/ca.crt"));
     }
-    settings.put("xpack.security.transport.ssl.certificate_authorities", "tls/ca.crt");
     // Nodes connect by IP address, and the CA signs only for this cluster.
     settings.put("xpack.security.transport.ssl.verification_mode", "certificate");
     // Without the reserved realm, the user elastic can have a password in each of the other two.
@@ -148,9 +173,7 @@ public final class ServerSettings {
     settings.put("plugins.security.nodes_dn", List.of("CN=" + SetGroup.MEMBER_NAME));
     settings.put("plugins.security.authcz.admin_dn", List.of("CN=" + SetGroup.OPERATOR_NAME));
     settings.put("plugins.security.allow_default_init_securityindex", true);
-    settings.put(
-        "plugins.security.restapi.roles_enabled",
-        List.of("all_access", "security_rest_api_access"));
+    settings.put("plugins.security.restapi.roles_enabled", "all_access,security_rest_api_access");
     return settings;
   }
 }

@@ -46,12 +46,24 @@ public record NodeAudit(RestApi api) {
     Map<String, String> advice = ofNode();
     JsonValue health = api.get("/_cluster/health?local=true");
     unassignedShards(health).ifPresent(message -> advice.put("shards", message));
+    api
+        .get("/_cluster/settings?master_timeout=1s&filter_path=persistent.archived")
+        .at("persistent", "archived")
+        .flatten()
+        .keySet()
+        .stream()
+        .findFirst()
+        .ifPresent(name ->
+            advice.put(
+                "archived",
+                "An upgrade has archived the setting %s, which blocks changes of settings, and so backups and scale-ins. Remove it from spec.parameters if it is there, or else set archived.* to null with PUT _cluster/settings"
+                    .formatted(name)));
     JsonValue blocks = blocks();
     CLUSTER_BLOCKS.forEach((id, setting) -> {
       if (blocks.fields("global").containsKey(id)) {
         advice.put(
             setting,
-            "A block of the whole cluster refuses writes. To lift it, set %s to null with PUT _cluster/settings"
+            "A block of the whole cluster refuses writes, and may hold up changes of parameters. To lift it, set %s to null with PUT _cluster/settings"
                 .formatted(setting));
       }
     });

@@ -30,6 +30,7 @@ import java.util.function.Predicate;
  * settings.
  */
 final class DynamicSettings implements LiveParameters {
+  private static final String ARCHIVED = "archived.";
   private static final String DESIRED = "desired-parameters.json";
   private static final String OFFERED = "offered-parameters.json";
   private static final String KNOWN_DYNAMIC = "dynamic-parameters.json";
@@ -115,7 +116,16 @@ final class DynamicSettings implements LiveParameters {
     changes.stream()
         .filter(change -> !change.after().isEmpty() || dynamic.test(change.name()))
         .forEach(change -> updates.put(change.name(), change.after()));
-    var settings = new ClusterSettings(new LocalServer(files).connect());
+    send(new ClusterSettings(new LocalServer(files).connect()), updates);
+    Map<String, String> learnt = FlatFile.read(files.state(KNOWN_DYNAMIC));
+    learnt.putAll(updates);
+    FlatFile.write(files.state(KNOWN_DYNAMIC), learnt);
+    FlatFile.write(files.state(OFFERED), desired);
+  }
+
+  /** Removes from the updates those that the server calls static, and applies the others. */
+  private static void send(ClusterSettings settings, Map<String, String> updates) {
+    redirectToArchive(updates, settings.read().keySet());
     while (!updates.isEmpty()) {
       RestResponse response = settings.update(updates);
       if (!updates.keySet().removeIf(name -> ClusterSettings.refusesAsStatic(response, name))) {
@@ -128,10 +138,21 @@ final class DynamicSettings implements LiveParameters {
         break;
       }
     }
-    Map<String, String> learnt = FlatFile.read(files.state(KNOWN_DYNAMIC));
-    learnt.putAll(updates);
-    FlatFile.write(files.state(KNOWN_DYNAMIC), learnt);
-    FlatFile.write(files.state(OFFERED), desired);
+  }
+
+  /**
+   * An upgrade archives the settings that the new version lacks, and the server then refuses even
+   * to reset their old names.
+   */
+  private static void redirectToArchive(Map<String, String> updates, Set<String> stored) {
+    for (String name : List.copyOf(updates.keySet())) {
+      if (stored.contains(ARCHIVED + name)) {
+        updates.put(ARCHIVED + name, "");
+      }
+      if (!stored.contains(name)) {
+        updates.remove(name, "");
+      }
+    }
   }
 
   @Override
@@ -145,11 +166,14 @@ final class DynamicSettings implements LiveParameters {
             dynamic.test(parameter.getKey())
                 && !parameter.getValue().equals(actual.getOrDefault(parameter.getKey(), "")))
         .map(parameter ->
-            "%s is %s in the cluster settings, but the parameter is %s. Change the parameter, or set it back with PUT _cluster/settings"
-                .formatted(
-                    parameter.getKey(),
-                    actual.getOrDefault(parameter.getKey(), "not set"),
-                    parameter.getValue()))
+            actual.containsKey(ARCHIVED + parameter.getKey())
+                ? "This version doesn't accept %s, and has archived it. Remove it from spec.parameters"
+                    .formatted(parameter.getKey())
+                : "%s is %s in the cluster settings, but the parameter is %s. Change the parameter, or set it back with PUT _cluster/settings"
+                    .formatted(
+                        parameter.getKey(),
+                        actual.getOrDefault(parameter.getKey(), "not set"),
+                        parameter.getValue()))
         .toList();
   }
 

@@ -96,7 +96,7 @@ public final class NodeProbe implements AutoCloseable {
         .ifPresent(advice -> facts.put(Health.ADVICE + "mmap", advice));
     String reason =
         lastMaster.plus(ELECTION_GRACE).isBefore(clock.instant())
-            ? "The node has not found an elected master"
+            ? withoutMaster(files)
             : maintenance.awaited(files).orElse("");
     boolean master = state.master().equals(instance.identity().unit());
     Health health =
@@ -105,6 +105,17 @@ public final class NodeProbe implements AutoCloseable {
             new Health(true, reason.isEmpty(), master ? "master" : "", reason, facts, Map.of()));
     var check = new NodeAudit(api);
     return audit.addTo(health, master ? check::ofNodeAndCluster : check::ofNode);
+  }
+
+  private static String withoutMaster(NodeFiles files) {
+    return "The node has not found an elected master"
+        + FlatFile.read(files.serverSettings()).entrySet().stream()
+            .filter(setting -> setting.getKey().matches("gateway\\.recover_after_\\w*nodes"))
+            .findFirst()
+            .map(setting ->
+                ", or fewer nodes have joined than the %s of %s"
+                    .formatted(setting.getValue(), setting.getKey()))
+            .orElse("");
   }
 
   private static VolumeState recordCluster(

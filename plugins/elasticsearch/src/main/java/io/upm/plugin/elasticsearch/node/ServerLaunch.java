@@ -89,7 +89,8 @@ record ServerLaunch(NodeFiles files) {
             admission.map(StartPermit::zone).orElse(StartPermit.NO_ZONE),
             NodeRoles.of(files).choose(),
             bootstraps,
-            MemoryMaps.ofThisNode().suffice());
+            MemoryMaps.ofThisNode().suffice(),
+            hostName());
     FileWork.run(
         "The server's directories can't be created",
         () -> {
@@ -114,6 +115,18 @@ record ServerLaunch(NodeFiles files) {
     if (Distribution.isOpenSearch(instance)) {
       OpenSearchUsers.writeInitialConfiguration(files);
     }
+  }
+
+  /** The server must resolve the name when it starts, which may be before DNS has the new Pod. */
+  private Optional<String> hostName() {
+    String prefix =
+        files.instance().identity().unit()
+            + "."
+            + files.instance().identity().set()
+            + "-headless-svc.";
+    return Stream.of(FlatFile.readText(Path.of("/etc/hosts")).split("\\s+", -1))
+        .filter(name -> name.startsWith(prefix))
+        .findFirst();
   }
 
   /** Plugins read their own files from the directory, so it starts as a copy of the image's. */

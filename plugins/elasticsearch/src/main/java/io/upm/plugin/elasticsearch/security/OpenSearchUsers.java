@@ -1,15 +1,18 @@
 package io.upm.plugin.elasticsearch.security;
 
 import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.client.RestResponse;
 import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Keeps users in the index of OpenSearch's security plugin. */
 public record OpenSearchUsers(RestApi api) {
@@ -17,6 +20,18 @@ public record OpenSearchUsers(RestApi api) {
   private static final String USERS = API + "internalusers/";
   private static final String ROLES = API + "roles/";
   private static final String ROLES_FIELD = "opendistro_security_roles";
+
+  /**
+   * OpenSearch checks these on the cluster first, and then on each index. Even a single write is a
+   * bulk request.
+   */
+  private static final List<String> COMPOSITE_REQUESTS =
+      List.of(
+          "indices:data/write/bulk",
+          "indices:data/read/mget",
+          "indices:data/read/msearch",
+          "indices:data/read/mtv",
+          "indices:data/read/scroll");
 
   /**
    * Replaces the image's demo users, whose passwords are public, before a new cluster loads them.
@@ -71,12 +86,24 @@ public record OpenSearchUsers(RestApi api) {
         ROLES + ElasticsearchUser.ownRole(user.name()),
         Map.of(
             "cluster_permissions",
-            user.clusterPrivileges(),
+            Stream.concat(user.clusterPrivileges().stream(), COMPOSITE_REQUESTS.stream()).toList(),
             "index_permissions",
             user.indexPrivileges("index_patterns", "allowed_actions")));
-    api.put(
-        USERS + user.name(),
+    Map<String, Object> body = undeclaredFields(user.name());
+    body.putAll(
         Map.of("hash", PasswordHashes.forOpenSearch(password), ROLES_FIELD, user.allRoles()));
+    api.put(USERS + user.name(), body);
+  }
+
+  /** The API replaces the whole user, so the fields that no DatabaseUser declares are sent back. */
+  private Map<String, Object> undeclaredFields(String user) {
+    var fields = new HashMap<String, Object>();
+    RestResponse existing = api.send("GET", USERS + user);
+    if (!existing.isMissing()) {
+      existing.require().fields(user).forEach((name, value) -> fields.put(name, value.element()));
+    }
+    fields.keySet().retainAll(Set.of("attributes", "backend_roles", "description"));
+    return fields;
   }
 
   void drop(String user) {

@@ -6,10 +6,13 @@ import io.upm.plugin.elasticsearch.SampleNode;
 import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.spi.config.ConfigInput;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ElasticsearchConfigTest {
   private static final Path ROOT = Path.of("/data");
@@ -43,6 +46,10 @@ class ElasticsearchConfigTest {
   @CsvSource({
     "cluster.initial_master_nodes,UPM sets it",
     "discovery.type,UPM sets it",
+    "xpack.security.authc.realms.file.default_file.order,UPM sets it",
+    "xpack.security.authc.realms.native.mine.cache.ttl,default_native",
+    "xpack.security.http.filter.deny,NetworkPolicy",
+    "cluster.blocks.read_only,PUT _cluster/settings",
     "s3.client.default.secret_key,secure-settings",
     "index.number_of_shards,index template",
     "max_connections,as the manual writes it",
@@ -53,6 +60,51 @@ class ElasticsearchConfigTest {
         .singleElement()
         .asString()
         .contains(name, advice);
+  }
+
+  @Test
+  void builtInRealmsCanBeTuned() {
+    assertThat(
+            new ElasticsearchConfig()
+                .check(input("xpack.security.authc.realms.native.default_native.cache.ttl", "1m")))
+        .isEmpty();
+  }
+
+  @Test
+  void misspeltRoleIsRefused() {
+    assertThat(new ElasticsearchConfig().check(input("node.roles", "master, dta")))
+        .singleElement()
+        .asString()
+        .contains("data_hot");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-Xms8g -Xmx8g,1", "-Xmx2g,0", "-Xmxmuch,0"})
+  void heapBeyondTheMemoryLimitGetsAWarning(String options, int warnings) {
+    var input =
+        new ConfigInput(SampleNode.at(ROOT, "cluster", Map.of("ES_JAVA_OPTS", options)), Map.of());
+
+    assertThat(new ElasticsearchConfig().warnings(input, 0)).hasSize(warnings);
+  }
+
+  @Test
+  void foundingSetMustBeElectable() {
+    assertThat(new ElasticsearchConfig().check(input("node.roles", "master,voting_only")))
+        .singleElement()
+        .asString()
+        .contains("without voting_only");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"files/a.crt, files/b.crt", "[\"files/a.crt\", \"files/b.crt\"]"})
+  void remoteClustersAreTrustedBesideTheOwnNodes(String value) {
+    String name = "xpack.security.transport.ssl.certificate_authorities";
+    var conditions = new ServerSettings.StartConditions("a", "", false, true, Optional.empty());
+
+    assertThat(
+            ServerSettings.of(
+                SampleNode.at(ROOT, "cluster", Map.of()), conditions, Map.of(name, value)))
+        .containsEntry(name, List.of("tls/ca.crt", "files/a.crt", "files/b.crt"));
   }
 
   @Test
@@ -75,7 +127,8 @@ class ElasticsearchConfigTest {
                 ServerSettings.roles(
                     SampleNode.at(ROOT, "", Map.of()), Map.of("node.roles", "data_warm")),
                 true,
-                true),
+                true,
+                Optional.empty()),
             Map.of("node.roles", "data_warm", "discovery.seed_hosts", "production-0"));
     assertThat(settings)
         .doesNotContainKey("node.roles")

@@ -1,0 +1,151 @@
+package io.upm.acceptance.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.runtime.api.Names;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Follows the procedures of the manual and the advice of status, on the version that starts
+ * fastest.
+ */
+@Tag("side-by-side")
+@Tag("elasticsearch")
+@Tag("elasticsearch-7")
+class ElasticsearchAdviceIT {
+  private static final String VERSION = "7.17.29";
+
+  @Test
+  void nodeWithAllRolesBecomesADedicatedMaster() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-dedicated")) {
+      var set = new ElasticsearchSet(cluster, "search").apply(VERSION, "cluster", 1);
+      set.awaitSettled(1);
+      var ledger = new ElasticsearchLedger(set.login());
+      Set<Long> acknowledged = set.writeSome();
+      var data = new ElasticsearchSet(cluster, "data");
+      assertThatThrownBy(() -> data.apply("9.5.3", "data", 1, set.joined()))
+          .hasMessageContaining("the version 7.17.29 and the edition of UnitSet search");
+      data.apply(VERSION, "data", 1, set.joined()).awaitSettled(1);
+
+      set.editParameters(all ->
+          all.putAll(
+              Map.of(
+                  "cluster.routing.allocation.exclude._name", "search-0", "node.roles", "master")));
+      set.awaitStatus("new roles take effect after a restart: upm restart unitset/search");
+      new Tool(cluster.namespace).run("restart", "unitset/search").expect(0);
+
+      set.awaitSettled(1);
+      assertThat(set.send("GET /_nodes/search-0/process").findValue("roles"))
+          .hasToString("[\"master\"]");
+      NumberedWriter.awaitRows(cluster, ledger, acknowledged);
+    }
+  }
+
+  @Test
+  void requiredClientCertificatesDoNotLockUpmOut() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-mutual")) {
+      var set =
+          new ElasticsearchSet(cluster, "search")
+              .apply(
+                  VERSION,
+                  "cluster",
+                  1,
+                  "  xpack.security.http.ssl.client_authentication: required");
+
+      set.awaitSettled(1);
+      var withoutCertificate = set.login();
+      assertThatThrownBy(() -> withoutCertificate.send("GET /"))
+          .isInstanceOf(UncheckedIOException.class);
+    }
+  }
+
+  @Test
+  void stuckClusterHealsByTheAdviceOfStatus() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-advice")) {
+      var set = new ElasticsearchSet(cluster, "search").apply(VERSION, "cluster", 2);
+      set.awaitSettled(2);
+      Set<Long> acknowledged = set.writeSome();
+
+      assertThatThrownBy(() -> set.set("topology", Map.of("mode", "master")))
+          .hasMessageContaining("add a UnitSet with the new mode");
+      disabledAllocationIsNamed(set);
+      unreachableGatewayCountIsReverted(set);
+      NumberedWriter.awaitRows(cluster, new ElasticsearchLedger(set.login()), acknowledged);
+      emptyClusterGetsItsUserInMidRotation(set);
+    }
+  }
+
+  /** Disabling allocation is the first step of a rolling restart in Elastic's manual. */
+  private static void disabledAllocationIsNamed(ElasticsearchSet set) {
+    String allocation =
+        "PUT /_cluster/settings {'persistent': {'cluster.routing.allocation.enable': %s}}";
+    set.send("PUT /ledger/_settings {'auto_expand_replicas': false, 'number_of_replicas': 1}");
+    set.send(allocation.formatted("'primaries'"));
+    set.cluster().annotate("UnitSet", set.name(), Names.ANNOTATION_RESTART, "once");
+    set.awaitPassing(
+        "the held rollout names the setting",
+        () ->
+            assertThat(set.status())
+                .containsPattern(
+                    "only active copy[^.]*cluster.routing.allocation.enable=primaries]. Reset that setting"));
+
+    set.send(allocation.formatted("null"));
+    set.awaitSettled(2);
+  }
+
+  private static void unreachableGatewayCountIsReverted(ElasticsearchSet set) {
+    String setting = "gateway.recover_after_data_nodes";
+    Cluster cluster = set.cluster();
+    set.editParameters(all -> all.put(setting, 5));
+    set.awaitStatus(setting);
+    cluster.client.pods().inNamespace(cluster.namespace).delete();
+    set.awaitStatus("fewer nodes have joined than the 5 of " + setting);
+
+    set.editParameters(all -> all.remove(setting));
+    new Tool(cluster.namespace).run("restart", "unitset/search").expect(0);
+    set.awaitSettled(2);
+  }
+
+  private static void emptyClusterGetsItsUserInMidRotation(ElasticsearchSet set) {
+    Cluster cluster = set.cluster();
+    set.applySecret("shop", Map.of("first", "first", "second", "second"));
+    for (String key : List.of("first", "second")) {
+      cluster.apply(
+          """
+          apiVersion: upm.syntropycloud.io/v1alpha1
+          kind: DatabaseUser
+          metadata: {name: shop}
+          spec: {unitSet: search, secretRef: {name: shop, key: %s}, grants: [{database: ledger, privileges: [read]}]}
+          """
+              .formatted(key));
+      awaitLogin(set, key);
+    }
+    cluster.await(
+        "the overlap has begun",
+        () ->
+            Cluster.at(
+                    cluster.find("DatabaseUser", "shop").orElseThrow(),
+                    "status",
+                    "formerPasswordUntil")
+                != null);
+    cluster.client.persistentVolumeClaims().inNamespace(cluster.namespace).delete();
+    cluster.client.pods().inNamespace(cluster.namespace).delete();
+    set.awaitStatus("delete elasticsearchcluster search");
+
+    cluster.delete(ElasticsearchSet.KIND, "search");
+    set.awaitSettled(2);
+    awaitLogin(set, "second");
+  }
+
+  private static void awaitLogin(ElasticsearchSet set, String password) {
+    set.awaitPassing(
+        "the user can log in",
+        () -> set.login().as("shop", password).send("GET /_security/_authenticate"));
+  }
+}
