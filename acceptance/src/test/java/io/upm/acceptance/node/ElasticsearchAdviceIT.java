@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.runtime.api.Names;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,7 @@ class ElasticsearchAdviceIT {
   private static final String VERSION = "7.17.29";
 
   @Test
-  void nodeWithAllRolesBecomesADedicatedMaster() {
+  void nodeBecomesADedicatedMasterWhoseOutageHoldsARollout() {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-dedicated")) {
       var set = new ElasticsearchSet(cluster, "search").apply(VERSION, "cluster", 1);
       set.awaitSettled(1);
@@ -31,7 +32,7 @@ class ElasticsearchAdviceIT {
       var data = new ElasticsearchSet(cluster, "data");
       assertThatThrownBy(() -> data.apply("9.5.3", "data", 1, set.joined()))
           .hasMessageContaining("the version 7.17.29 and the edition of UnitSet search");
-      data.apply(VERSION, "data", 1, set.joined()).awaitSettled(1);
+      data.apply(VERSION, "data", 2, set.joined()).awaitSettled(2);
 
       set.editParameters(all ->
           all.putAll(
@@ -43,8 +44,34 @@ class ElasticsearchAdviceIT {
       set.awaitSettled(1);
       assertThat(set.send("GET /_nodes/search-0/process").findValue("roles"))
           .hasToString("[\"master\"]");
+      dataNodesRestartOneAtATimeAfterAnOutage(set, data);
       NumberedWriter.awaitRows(cluster, ledger, acknowledged);
     }
+  }
+
+  private static void dataNodesRestartOneAtATimeAfterAnOutage(
+      ElasticsearchSet masters, ElasticsearchSet data) {
+    Cluster cluster = data.cluster();
+    var tool = new Tool(cluster.namespace);
+    List<String> pods = List.of("data-0", "data-1");
+    Map<String, Long> before = data.startTimes();
+    tool.run("stop", masters.name()).expect(0);
+    data.awaitStatus("0 of 2 ready");
+    data.awaitStatus("restarts of this set wait for one");
+    cluster.annotate("UnitSet", data.name(), Names.ANNOTATION_RESTART, "once");
+    tool.run("start", masters.name()).expect(0);
+    data.awaitSettled(2);
+
+    Map<String, Long> started = data.startTimes();
+    assertThat(pods).allMatch(pod -> started.get(pod) > before.get(pod));
+    long firstServer = pods.stream().mapToLong(started::get).min().orElseThrow();
+    assertThat(pods)
+        .as("the Pods that were created after the first new server had started")
+        .filteredOn(pod ->
+            Instant.parse(cluster.pod(pod).orElseThrow().getMetadata().getCreationTimestamp())
+                    .toEpochMilli()
+                > firstServer)
+        .hasSize(1);
   }
 
   @Test
@@ -95,8 +122,31 @@ class ElasticsearchAdviceIT {
                 .containsPattern(
                     "only active copy[^.]*cluster.routing.allocation.enable=primaries]. Reset that setting"));
 
+    assertThat(set.status())
+        .contains("kubectl -n " + set.cluster().namespace + " patch")
+        .doesNotContain("All is as it should be");
+    awaitAllowedEvictions(set, 0);
+
     set.send(allocation.formatted("null"));
     set.awaitSettled(2);
+    awaitAllowedEvictions(set, 1);
+  }
+
+  private static void awaitAllowedEvictions(ElasticsearchSet set, int allowed) {
+    var budget =
+        set.cluster()
+            .client
+            .policy()
+            .v1()
+            .podDisruptionBudget()
+            .inNamespace(set.cluster().namespace)
+            .withName("search-pdb");
+    set.awaitPassing(
+        "the budget allows %d evictions".formatted(allowed),
+        () ->
+            assertThat(budget.require().getStatus())
+                .extracting("currentHealthy", "disruptionsAllowed")
+                .containsExactly(2, allowed));
   }
 
   private static void unreachableGatewayCountIsReverted(ElasticsearchSet set) {

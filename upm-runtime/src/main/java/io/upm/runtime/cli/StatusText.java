@@ -284,7 +284,10 @@ final class StatusText {
 
   private List<String> concerns() {
     if (view.healthy()) {
-      return List.of(style.good("All is as it should be."));
+      return List.of(
+          view.warnings().isEmpty()
+              ? style.good("All is as it should be.")
+              : "Apart from that, nothing needs attention.");
     }
     var lines = new ArrayList<String>();
     if (!view.concerns().isEmpty()) {

@@ -15,6 +15,11 @@ final class WaitingRollout {
         .filter(conditions -> Conditions.isTrue(conditions, "Ready"))
         .flatMap(conditions -> Conditions.find(conditions, "Progressing"))
         .filter(progressing -> "RollingOut".equals(progressing.getReason()))
-        .map(progressing -> "The rollout is waiting: " + progressing.getMessage());
+        .map(progressing -> "The rollout is waiting: " + progressing.getMessage())
+        .map(message ->
+            TypedCommands.complete(
+                new Trouble.Subject(
+                    set.getKind(), set.getMetadata().getNamespace(), set.getMetadata().getName()),
+                message));
   }
 }

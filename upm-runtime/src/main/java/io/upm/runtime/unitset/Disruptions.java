@@ -32,9 +32,10 @@ record Disruptions(
   static Disruptions decide(SetPlan plan, ObservedSet view) {
     long running = running(view.units());
     List<PodDisruptionBudget> users = users(plan, view);
-    if (running > 1 && users.isEmpty()) {
+    long staying = clusterNeedsAUnit(plan, view) ? running : running - 1;
+    if (staying > 0 && users.isEmpty()) {
       return new Disruptions(
-          Optional.of(budget(plan, Math.toIntExact(running - 1))), List.of(), List.of());
+          Optional.of(budget(plan, Math.toIntExact(staying))), List.of(), List.of());
     }
     return new Disruptions(
         Optional.empty(),
@@ -47,6 +48,17 @@ record Disruptions(
             .map(budget -> budget.getMetadata().getName())
             .sorted()
             .toList());
+  }
+
+  /**
+   * In a cluster of several sets, the number of this set's ready Pods says nothing about the copies
+   * in the others. So its topology closes the budget.
+   */
+  private static boolean clusterNeedsAUnit(SetPlan plan, ObservedSet view) {
+    return view.topology().state().stream()
+            .flatMap(state -> state.needed().values().stream())
+            .anyMatch(reason -> !reason.isEmpty())
+        && GroupMembership.of(plan.set(), plan.engine()).isPresent();
   }
 
   /** What is wrong with budgets of the user's; empty for nothing. */

@@ -11,8 +11,10 @@ import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +34,25 @@ class DisruptionsTest {
         .containsEntry("unit-operator/unitset.name", "db");
     assertThat(budget.getMetadata().getOwnerReferences().getFirst().getUid()).isEqualTo("set-uid");
     assertThat(Budgets.owner(budget)).contains("db");
+  }
+
+  @Test
+  void allowsNoEvictionWhileAClusterOfSetsNeedsAUnit() {
+    var world = new SetWorld(TOPOLOGY);
+    world.topology =
+        Optional.of(
+            new TopologyState(
+                true, "", "db-0", Set.of(), Set.of(), Map.of("db-1", "it has the only copy")));
+    world.run();
+    assertThat(staying(world)).as("outside of a group").isEqualTo(2);
+
+    world.engine.withGroupsAndEditions();
+    world.step();
+    assertThat(staying(world)).isEqualTo(3);
+
+    world.topology = Optional.of(new TopologyState(true, "", "db-0"));
+    world.step();
+    assertThat(staying(world)).isEqualTo(2);
   }
 
   @Test

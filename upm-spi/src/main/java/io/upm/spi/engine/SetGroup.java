@@ -8,7 +8,8 @@ import java.util.Objects;
  * <p>The host keeps a CA for each group, and mounts a Secret with certificates and tokens in each
  * set's Pods as the volume {@value #VOLUME}. It has {@code ca.crt}, {@code tls.crt} and {@code
  * tls.key}, which is in PKCS #8. The host renews them. It also restarts the units of one member set
- * at a time, and upgrades the sets in their order.
+ * at a time, and upgrades the sets in their order. A set's disruption budget allows no eviction
+ * while its topology needs a unit.
  *
  * @param name the name that all sets of the cluster give; a DNS label
  * @param role what this set is to the cluster

@@ -15,6 +15,7 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
     return forgetReturned()
         .or(quorum::recover)
         .or(new ClusterBootstrap(situation)::next)
+        .or(new MasterOutage(situation)::next)
         .or(this::chooseSource)
         .or(() ->
             situation
@@ -82,6 +83,10 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
   }
 
   private String adviceOnJoining(String set) {
+    if (new MasterOutage(situation).isUnderWay()) {
+      return "UnitSet %s has no elected master, and restarts of this set wait for one. Check it with: upm status %s"
+          .formatted(set, set);
+    }
     return situation.observed().joined().isEmpty()
         ? "ES_CLUSTER is %s, but no such cluster reports in this namespace. Name the UnitSet that bootstraps the cluster"
             .formatted(set)

@@ -1,6 +1,5 @@
 package io.upm.plugin.elasticsearch.cluster;
 
-import io.upm.spi.instance.Health;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -17,12 +16,12 @@ record RestartGuard(ElasticsearchSituation situation) {
     if (situation.spec().allowUnavailableShards() && !situation.spec().draining().contains(unit)) {
       return Optional.empty();
     }
+    return new MasterOutage(situation).whyNeeded(unit).or(() -> forCluster(unit));
+  }
+
+  private Optional<String> forCluster(String unit) {
     Optional<RoutingView> known = situation.layout();
     if (known.isEmpty()) {
-      if (onlyLacksItsMaster(unit)) {
-        return Optional.of(
-            "UnitSet %s has no elected master".formatted(situation.spec().joins().orElseThrow()));
-      }
       boolean mayServe = situation.isReady(unit) || situation.stateWithMaster(unit).isPresent();
       return mayServe && situation.units().size() > 1
           ? Optional.of("the state of the cluster is unknown. If that lasts, " + howToOverride())
@@ -34,19 +33,6 @@ record RestartGuard(ElasticsearchSituation situation) {
     }
     return forQuorum(layout, unit)
         .or(() -> layout.shardsOn(unit).isEmpty() ? Optional.empty() : forShards(layout, unit));
-  }
-
-  /**
-   * Such a node is unready, but a restart can't help it, and would hit all nodes of its set at
-   * once.
-   */
-  private boolean onlyLacksItsMaster(String unit) {
-    return situation.spec().joins().isPresent()
-        && situation.joinedDetail(ElasticsearchReport.SHARDS).isEmpty()
-        && situation.joinedDetail(ElasticsearchSituation.CLUSTER).equals(situation.clusterOf(unit))
-        && situation.hasData(unit)
-        && situation.agent(unit).filter(Health::alive).isPresent()
-        && !new LostQuorum(situation).wasVoter(unit);
   }
 
   /** A single voter is restarted as it is, because nothing could be awaited. */

@@ -49,9 +49,7 @@ class JoinedSetTest {
     var outdated =
         new ElasticsearchSituation(
             now.spec(), now.observed(), now.memory().with("clusterUuid", "lost"));
-    assertThat(
-            ((Decision.Remember) new ElasticsearchDecide(outdated).next().orElseThrow()).memory())
-        .isEqualTo(now.memory());
+    assertThat(remembered(outdated)).isEqualTo(now.memory());
   }
 
   @Test
@@ -63,6 +61,35 @@ class JoinedSetTest {
             new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid", "shards", 0)))
                 .whyNeeded("hot-0"))
         .isEmpty();
+  }
+
+  @Test
+  void getsTimeToRejoinAfterAnElection() {
+    ElasticsearchSituation elected = whileMastersReport(Map.of("clusterUuid", "uuid", "shards", 0));
+    Memory outage = remembered(whileMastersReport(Map.of("clusterUuid", "uuid")));
+    Memory grace = remembered(at(elected, outage, Instant.EPOCH));
+    Instant late = Instant.EPOCH.plus(MasterOutage.REJOIN_GRACE).plusSeconds(1);
+
+    assertThat(List.of(outage, grace))
+        .allSatisfy(memory ->
+            assertThat(new RestartGuard(at(elected, memory, Instant.EPOCH)).whyNeeded("hot-0"))
+                .isPresent());
+    assertThat(new MasterOutage(at(elected, grace, Instant.EPOCH)).next()).isEmpty();
+    assertThat(remembered(at(elected, grace, late))).isEqualTo(elected.memory());
+  }
+
+  private static Memory remembered(ElasticsearchSituation situation) {
+    return ((Decision.Remember) new ElasticsearchDecide(situation).next().orElseThrow()).memory();
+  }
+
+  private static ElasticsearchSituation at(
+      ElasticsearchSituation situation, Memory memory, Instant now) {
+    ElasticsearchObservation seen = situation.observed();
+    return new ElasticsearchSituation(
+        situation.spec(),
+        new ElasticsearchObservation(
+            seen.agents(), seen.states(), seen.layout(), seen.joined(), now),
+        memory);
   }
 
   @Test
