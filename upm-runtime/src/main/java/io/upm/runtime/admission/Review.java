@@ -240,7 +240,10 @@ public final class Review {
       case SetValidation.Verdict.Wrong wrong -> wrong.problems();
       case SetValidation.Verdict.Fine fine ->
           old.isObject()
-              ? List.of()
+              ? JoiningSet.changeOfCluster(
+                      serialization.convertValue(old, UnitSet.class), set, fine.plan().engine())
+                  .stream()
+                  .toList()
               : Stream.concat(
                       SetValidation.problemsOfNewSet(fine.plan()).stream(),
                       joining(set).flatMap(this::joinProblem).stream())

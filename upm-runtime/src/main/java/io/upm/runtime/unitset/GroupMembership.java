@@ -48,12 +48,15 @@ record GroupMembership(UnitSet set, SetGroup group) {
                         .flatMap(unit -> Documents.group(unit, wanted.name(), engine).stream())
                         .filter(running -> !running.name().equals(wanted.group.name()))
                         .findFirst()
-                        .map(running ->
-                            new Problem(
-                                "spec.env",
-                                wanted.group.name(),
-                                "the cluster \"%s\", which the units are part of; create a new UnitSet for another cluster"
-                                    .formatted(running.name())))));
+                        .map(wanted::mustStayIn)));
+  }
+
+  Problem mustStayIn(SetGroup running) {
+    return new Problem(
+        "spec.env",
+        group.name(),
+        "the cluster \"%s\", which the units are part of; create a new UnitSet for another cluster"
+            .formatted(running.name()));
   }
 
   String name() {

@@ -2,14 +2,18 @@ package io.upm.runtime.unitset;
 
 import io.upm.runtime.api.SecretSpec;
 import io.upm.runtime.api.UnitSet;
+import io.upm.runtime.api.UnitSetStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.kube.Conditions;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.SetGroup;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Compares a new UnitSet with the one whose cluster it joins, for the admission webhook. Pure. */
+/** Compares a UnitSet with the one whose cluster it joins, for the admission webhook. Pure. */
 public final class JoiningSet {
   private final GroupMembership own;
   private final Engine engine;
@@ -24,6 +28,26 @@ public final class JoiningSet {
     return GroupMembership.of(set, engine)
         .filter(member -> !member.group().name().equals(member.name()))
         .map(member -> new JoiningSet(member, engine));
+  }
+
+  /**
+   * Refuses the move of a serving set to another cluster. A stored spec that isn't in force binds
+   * nothing, so it can be reverted.
+   */
+  public static Optional<Problem> changeOfCluster(UnitSet stored, UnitSet changed, Engine engine) {
+    UnitSetStatus status = stored.getStatus();
+    if (status == null
+        || !Objects.equals(status.observedGeneration(), stored.getMetadata().getGeneration())
+        || !Stream.of("Valid", "Ready")
+            .allMatch(type -> Conditions.isTrue(status.conditions(), type))) {
+      return Optional.empty();
+    }
+    return GroupMembership.of(stored, engine)
+        .map(GroupMembership::group)
+        .flatMap(running ->
+            GroupMembership.of(changed, engine)
+                .filter(member -> !member.group().name().equals(running.name()))
+                .map(member -> member.mustStayIn(running)));
   }
 
   /** The set that bootstraps the cluster. */

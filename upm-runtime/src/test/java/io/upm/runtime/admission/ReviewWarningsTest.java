@@ -104,6 +104,27 @@ class ReviewWarningsTest {
   }
 
   @Test
+  void servingSetKeepsItsClusterUnlessItRevertsAnInvalidSpec() {
+    engine.withGroupsAndEditions();
+    ObjectNode request = creation("spec/env/+={name: GROUP, value: other}");
+    String status =
+        "status={observedGeneration: 1, conditions: [{type: Ready, status: 'True'}, {type: Valid, status: '%s'}]}";
+
+    request.set(
+        "oldObject",
+        TestManifests.tree(TestManifests.SET, "metadata/generation=1", status.formatted("True")));
+    assertThat(review.judge(request).problems())
+        .singleElement()
+        .asString()
+        .contains("which the units are part of");
+
+    request.set(
+        "oldObject",
+        TestManifests.tree(TestManifests.SET, "metadata/generation=1", status.formatted("False")));
+    assertThat(review.judge(request).problems()).isEmpty();
+  }
+
+  @Test
   void warnsOfAMissingClusterAndOfAnotherSecret() {
     assertThat(joining("typo").warnings())
         .singleElement()
