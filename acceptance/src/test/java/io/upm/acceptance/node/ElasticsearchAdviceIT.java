@@ -184,13 +184,36 @@ class ElasticsearchAdviceIT {
                     "status",
                     "formerPasswordUntil")
                 != null);
-    cluster.client.persistentVolumeClaims().inNamespace(cluster.namespace).delete();
-    cluster.client.pods().inNamespace(cluster.namespace).delete();
+    // The future founder is already waiting to join when the last volume goes.
+    var tool = new Tool(cluster.namespace);
+    tool.run("stop", "unit/search-1").expect(0);
+    int calls = admissions(cluster);
+    loseVolume(cluster, "search-0");
+    cluster.await("the empty volume is admitted", () -> admissions(cluster) > calls);
+    loseVolume(cluster, "search-1");
+    cluster.edit("Unit", "search-1", spec -> spec.put("startup", true));
     set.awaitStatus("delete elasticsearchcluster search");
 
     cluster.delete(ElasticsearchSet.KIND, "search");
     set.awaitSettled(2);
     awaitLogin(set, "second");
+  }
+
+  private static int admissions(Cluster cluster) {
+    return cluster.list("GrpcCall").stream()
+        .filter(call -> "admit".equals(Cluster.at(call, "spec", "action")))
+        .toList()
+        .size();
+  }
+
+  private static void loseVolume(Cluster cluster, String unit) {
+    cluster
+        .client
+        .persistentVolumeClaims()
+        .inNamespace(cluster.namespace)
+        .withName(unit + "-data")
+        .delete();
+    cluster.client.pods().inNamespace(cluster.namespace).withName(unit).delete();
   }
 
   private static void awaitLogin(ElasticsearchSet set, String password) {

@@ -86,7 +86,8 @@ public final class ElasticsearchPlugin implements EnginePlugin {
         new CheckIndices(),
         new ApplyElasticsearchUser(),
         new DropElasticsearchUser(),
-        new AdmitNode(),
+        new AdmitNode(AdmitNode.NAME),
+        new AdmitNode(AdmitNode.WITH_RESTART),
         new RecoverNode());
   }
 

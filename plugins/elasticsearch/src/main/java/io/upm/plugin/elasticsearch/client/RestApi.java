@@ -20,7 +20,8 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Sends requests to one server. It uses the JDK's connections, because Elastic's client refuses
- * OpenSearch and other major versions, and its low-level client keeps threads in the agent.
+ * OpenSearch and other major versions, and its low-level client doesn't fit the agent's memory
+ * budget.
  */
 public record RestApi(
     String address,

@@ -121,10 +121,6 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
         .isPresent();
   }
 
-  /**
-   * If all volumes are lost, the units stay stopped, so that one can still become the founder of a
-   * new cluster.
-   */
   private Optional<Decision> admit() {
     if (hasLostAllVolumes()) {
       return Optional.of(
@@ -164,7 +160,7 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
     return Optional.of(
         new Decision.Call(
             member.name(),
-            AdmitNode.NAME,
+            founder && given.isPresent() ? AdmitNode.WITH_RESTART : AdmitNode.NAME,
             parameters,
             "admit-" + Sha256.shortHex(parameters + " after " + given),
             founder ? "it bootstraps the cluster" : "it joins the cluster"));

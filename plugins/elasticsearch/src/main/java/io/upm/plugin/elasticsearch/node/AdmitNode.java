@@ -15,6 +15,19 @@ import java.util.Map;
 public final class AdmitNode implements AgentAction<AdmitNode.AdmitParameters> {
   public static final String NAME = "admit";
 
+  /**
+   * The variant that stops the server, which reads {@code cluster.initial_master_nodes} only when
+   * it starts.
+   */
+  public static final String WITH_RESTART = "readmit";
+
+  private final String name;
+
+  /** Creates the action {@link #NAME} or {@link #WITH_RESTART}. */
+  public AdmitNode(String name) {
+    this.name = name;
+  }
+
   /** The parameters of the action. */
   public record AdmitParameters(
       @JsonPropertyDescription("The id of the volume that this was decided for.") @NotBlank
@@ -31,12 +44,18 @@ public final class AdmitNode implements AgentAction<AdmitNode.AdmitParameters> {
   @Override
   public ActionDescriptor<AdmitParameters> descriptor() {
     return new ActionDescriptor<>(
-        NAME, AdmitParameters.class, false, ActionDescriptor.Engine.ANY, false);
+        name,
+        AdmitParameters.class,
+        false,
+        name.equals(WITH_RESTART) ? ActionDescriptor.Engine.STOPPED : ActionDescriptor.Engine.ANY,
+        false);
   }
 
   @Override
   public String description() {
-    return "Lets a new node bootstrap or join the cluster, and sets its zone. The topology runs it.";
+    return name.equals(WITH_RESTART)
+        ? "Restarts an empty node that was waiting to join a lost cluster, so that it bootstraps a new one. The topology runs it."
+        : "Lets a new node bootstrap or join the cluster, and sets its zone. The topology runs it.";
   }
 
   @Override

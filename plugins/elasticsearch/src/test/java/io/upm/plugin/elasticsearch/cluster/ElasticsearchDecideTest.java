@@ -67,6 +67,20 @@ class ElasticsearchDecideTest {
   }
 
   @Test
+  void nodeThatWaitedToJoinIsRestartedToBootstrap() {
+    SimulatedNodeSet model = formed(3);
+    List.of("es-0", "es-1", "es-2").forEach(model::loseVolume);
+    model.down.add("es-2");
+    model.settle();
+    assertThat(model.permits).containsKey("es-0");
+
+    model.down.clear();
+    model.memory = Memory.EMPTY;
+    assertThat(model.settle()).isInstanceOf(Decision.Nothing.class);
+    assertThat(model.bootstraps).isEqualTo(2);
+  }
+
+  @Test
   void lostQuorumIsRecoveredFromTheLatestStateAndOnlyWithConsent() {
     SimulatedNodeSet model = formed(5);
     model.volumes.compute(

@@ -52,6 +52,9 @@ final class SimulatedNodeSet {
   /** The names of the voters, by the ids of their volumes. */
   private final Map<String, String> voters = new TreeMap<>();
 
+  /** A server reads its permit only when it starts. */
+  private final Map<String, StartPermit> startedWith = new TreeMap<>();
+
   private final ElasticsearchCluster manager = new ElasticsearchCluster();
   private Optional<ElasticsearchClusterSpec> spec = Optional.empty();
   private String uuid = "";
@@ -80,8 +83,7 @@ final class SimulatedNodeSet {
     Decision decision = manager.decide(spec(), observe(), memory);
     switch (decision) {
       case Decision.Remember remember -> memory = remember.memory();
-      case Decision.Call call when call.action().equals(AdmitNode.NAME) ->
-          permits.put(call.node(), StartPermit.from(call.parameters()).orElseThrow());
+      case Decision.Call call when call.parameters().containsKey("zone") -> admit(call);
       case Decision.Call call -> recover(call.node(), call.parameters().get("command"));
       case Decision.Perform(Step step) ->
           perform(step.kind(), NamesFact.split(step.argument("nodes")));
@@ -118,7 +120,7 @@ final class SimulatedNodeSet {
 
   void advanceServers() {
     for (String unit : running()) {
-      if (permits.get(unit).bootstrap() && volumes.get(unit).isEmpty()) {
+      if (startedWith.get(unit).bootstrap() && volumes.get(unit).isEmpty()) {
         bootstraps++;
         startCluster(unit);
         copies.add(unit);
@@ -151,6 +153,13 @@ final class SimulatedNodeSet {
             misplaced.ifPresent(copies::remove);
             copies.add(target);
           });
+    }
+  }
+
+  private void admit(Decision.Call call) {
+    StartPermit permit = StartPermit.from(call.parameters()).orElseThrow();
+    if (permits.put(call.node(), permit) == null || call.action().equals(AdmitNode.WITH_RESTART)) {
+      startedWith.put(call.node(), permit);
     }
   }
 
