@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,9 @@ class ElasticsearchUpgradeIT {
           .isGreaterThan(started.get("hot-0"))
           .isGreaterThan(started.get("hot-1"));
       assertThatThrownBy(() -> hot.set("version", from)).hasMessageContaining("no downgrade");
+      if (from.startsWith("7.")) {
+        indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(hot, to);
+      }
     }
   }
 
@@ -66,6 +70,18 @@ class ElasticsearchUpgradeIT {
     set.awaitPassing(
         "the archived setting is removed",
         () -> assertThat(set.settings()).doesNotContain(REMOVED_IN_8));
+  }
+
+  private static void indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(
+      ElasticsearchSet set, String running) {
+    Set<Long> acknowledged = set.writeSome();
+    set.set("version", ElasticsearchSet.NEWEST);
+    set.awaitStatus("during its last start");
+    set.awaitStatus("The index [ledger");
+
+    set.set("version", running);
+    set.awaitSettled(2);
+    NumberedWriter.awaitRows(set.cluster(), new ElasticsearchLedger(set.login()), acknowledged);
   }
 
   @Test

@@ -44,6 +44,7 @@ final class EngineKeeper {
   private RestartBackoff backoff = RestartBackoff.none(System.nanoTime());
   private Trouble trouble = Trouble.NONE;
   private Starting starting = Starting.FREE;
+  private String failedStart = "";
   private boolean terminating;
   private boolean paused;
   private boolean awaitsRestore;
@@ -169,12 +170,13 @@ final class EngineKeeper {
 
   private void ended(EngineState.Ended ended) {
     config.engineEnded();
+    failedStart = ended.noteForNextStart();
     if (ended.asked()) {
       LOG.info("the engine {}", ended.how());
       return;
     }
     LOG.warn("the engine {} without being asked", ended.how());
-    backoff = backoff.died(System.nanoTime(), ended.ranFor());
+    backoff = backoff.died(System.nanoTime(), ended.recoveredFor());
     trouble = new Trouble(Phase.CRASHED, "the engine " + ended.how());
   }
 
@@ -378,7 +380,7 @@ final class EngineKeeper {
           case CRASHED -> trouble.reason();
           case INITIALIZING -> "the data volume is made an instance" + lastTrouble();
           case AWAITING_RESTORE -> "the data volume is empty, and is to be restored to";
-          case STARTING -> "the engine starts";
+          case STARTING -> "the engine starts" + failedStart;
           case STOPPING -> "the engine stops";
           case STOPPED ->
               terminating

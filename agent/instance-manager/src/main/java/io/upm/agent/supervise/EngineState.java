@@ -32,8 +32,21 @@ final class EngineState {
    * @param how half a sentence
    * @param asked whether it was asked to
    * @param ranFor how long it ran, as far as this agent saw it
+   * @param answered whether it ever answered a probe
    */
-  record Ended(String how, boolean asked, Duration ranFor) {}
+  record Ended(String how, boolean asked, Duration ranFor, boolean answered) {
+    /** A start that fails is no recovery, however long it took. */
+    Duration recoveredFor() {
+      return answered ? ranFor : Duration.ZERO;
+    }
+
+    /** What status adds during the next start, which may take longer than the pause before it. */
+    String noteForNextStart() {
+      return asked || answered
+          ? ""
+          : " again, because it %s during its last start; its log has the error".formatted(how);
+    }
+  }
 
   EngineState(DetachedEngine engine) {
     this.engine = engine;
@@ -59,7 +72,8 @@ final class EngineState {
     boolean asked = stopping || engine.wasMeant(current);
     crashCause =
         !asked && engine.endedBySigkill(current) ? Status.Cause.ENGINE_KILLED : Status.Cause.NONE;
-    var ended = new Ended(engine.ending(current), asked, Duration.ofNanos(nowNanos - sinceNanos));
+    var ended =
+        new Ended(engine.ending(current), asked, Duration.ofNanos(nowNanos - sinceNanos), answered);
     run = null;
     stopping = false;
     killed = false;

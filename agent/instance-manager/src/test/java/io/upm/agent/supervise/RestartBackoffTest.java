@@ -51,4 +51,17 @@ class RestartBackoffTest {
     assertThat(backoff.pausing(late + 20)).isTrue();
     assertThat(backoff.pausing(late + RestartBackoff.FIRST.toNanos())).isFalse();
   }
+
+  @Test
+  void slowStartsThatFailAreCountedAndReported() {
+    Duration slow = RestartBackoff.RECOVERED.multipliedBy(2);
+    var failedStart = new EngineState.Ended("ended with exit code 1", false, slow, false);
+    var crash = new EngineState.Ended("ended with exit code 1", false, slow, true);
+    RestartBackoff once = RestartBackoff.none(0).died(0, failedStart.recoveredFor());
+
+    assertThat(once.died(0, failedStart.recoveredFor()).pausing(0)).isTrue();
+    assertThat(failedStart.noteForNextStart()).contains("exit code 1 during its last start");
+    assertThat(once.died(0, crash.recoveredFor()).pausing(0)).isFalse();
+    assertThat(crash.noteForNextStart()).isEmpty();
+  }
 }
