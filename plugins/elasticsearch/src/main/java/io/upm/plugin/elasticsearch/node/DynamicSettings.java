@@ -1,6 +1,8 @@
 package io.upm.plugin.elasticsearch.node;
 
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
+import io.upm.plugin.elasticsearch.client.LocalClusterState;
+import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.config.FlatFile;
@@ -116,7 +118,7 @@ final class DynamicSettings implements LiveParameters {
     changes.stream()
         .filter(change -> !change.after().isEmpty() || dynamic.test(change.name()))
         .forEach(change -> updates.put(change.name(), change.after()));
-    send(new ClusterSettings(new LocalServer(files).connect()), updates);
+    send(recoveredSettings(new LocalServer(files).connect()), updates);
     Map<String, String> learnt = FlatFile.read(files.state(KNOWN_DYNAMIC));
     learnt.putAll(updates);
     FlatFile.write(files.state(KNOWN_DYNAMIC), learnt);
@@ -159,7 +161,7 @@ final class DynamicSettings implements LiveParameters {
   public List<String> drift(Instance instance, Path configuration) {
     var files = new NodeFiles(instance);
     Map<String, String> actual =
-        new ClusterSettings(new LocalServer(files).connect().within(Duration.ofSeconds(3))).read();
+        recoveredSettings(new LocalServer(files).connect().within(Duration.ofSeconds(3))).read();
     Predicate<String> dynamic = dynamicNames(files);
     return FlatFile.read(files.state(OFFERED)).entrySet().stream()
         .filter(parameter ->
@@ -175,6 +177,12 @@ final class DynamicSettings implements LiveParameters {
                         actual.getOrDefault(parameter.getKey(), "not set"),
                         parameter.getValue()))
         .toList();
+  }
+
+  /** A cluster that has not recovered its state answers as if it had no settings. */
+  private static ClusterSettings recoveredSettings(RestApi api) {
+    LocalClusterState.requireCluster(api);
+    return new ClusterSettings(api);
   }
 
   private static List<ParameterChange> between(
