@@ -126,6 +126,9 @@ class ElasticsearchAdviceIT {
         .contains("kubectl -n " + set.cluster().namespace + " patch")
         .doesNotContain("All is as it should be");
     awaitAllowedEvictions(set, 0);
+    String holder = set.send("GET /_cat/shards/ledger?format=json&s=prirep").at("/0/node").asText();
+    assertThat(new Tool(set.cluster().namespace).run("restart", "unit/" + holder).expect(1).err())
+        .contains("only active copy");
 
     set.send(allocation.formatted("null"));
     set.awaitSettled(2);

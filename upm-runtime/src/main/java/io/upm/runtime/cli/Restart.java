@@ -183,6 +183,12 @@ final class Restart {
           "%s isn't ready, so %s is not restarted as well; --force restarts it nevertheless"
               .formatted(String.join(", ", away), target.name()));
     }
+    if (target.needed().isPresent() && isReady(meant.getFirst()) && !force) {
+      throw new CliException(
+          ExitCodes.TROUBLE,
+          "%s is restarted only with --force now, because its cluster needs it: %s"
+              .formatted(target.name(), target.needed().get()));
+    }
     return meant;
   }
 }

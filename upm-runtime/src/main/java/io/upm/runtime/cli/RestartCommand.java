@@ -42,7 +42,10 @@ final class RestartCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
-  @Option(names = "--force", description = "Restarts a unit even if others of its set are away.")
+  @Option(
+      names = "--force",
+      description =
+          "Restarts a unit even if others of its set are unavailable, or its cluster needs it.")
   private boolean force;
 
   @Override
@@ -72,7 +75,8 @@ final class RestartCommand implements Callable<Integer> {
     out.printf("restarting %s: %s%n", target.about(), String.join(", then ", restart.units()));
     target.replicasFirst().stream()
         .filter(unit -> !target.whole() && target.takesWrites(unit))
-        .forEach(unit -> out.printf("%s takes the writes: they wait until it is back%n", name));
+        .forEach(
+            unit -> out.printf("%s is the primary, so writes may wait until it is back%n", name));
     out.flush();
   }
 

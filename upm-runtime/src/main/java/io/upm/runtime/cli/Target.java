@@ -7,6 +7,7 @@ import io.upm.runtime.api.UnitSet;
 import io.upm.runtime.api.UnitSetSpec;
 import io.upm.runtime.api.UpdateStrategySpec;
 import io.upm.runtime.unit.UnitLabels;
+import io.upm.spi.topology.NodeReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param units all units of the set, or the one without a set
  * @param pods their Pods
  * @param source unit that takes writes; empty when none does, or it isn't known
+ * @param needed why the topology can't spare the unit of that name
  */
 record Target(
     String namespace,
@@ -29,10 +31,23 @@ record Target(
     boolean whole,
     List<Unit> units,
     List<Pod> pods,
-    String source) {
+    String source,
+    Optional<String> needed) {
   Target {
     units = List.copyOf(units);
     pods = List.copyOf(pods);
+  }
+
+  /** A target that its topology can spare. */
+  Target(
+      String namespace,
+      String name,
+      Optional<UnitSet> set,
+      boolean whole,
+      List<Unit> units,
+      List<Pod> pods,
+      String source) {
+    this(namespace, name, set, whole, units, pods, source, Optional.empty());
   }
 
   static Target of(Snapshot snapshot, String namespace, String name, boolean whole) {
@@ -43,7 +58,8 @@ record Target(
         whole,
         snapshot.units(),
         snapshot.pods(),
-        source(snapshot));
+        source(snapshot),
+        needed(snapshot, name));
   }
 
   /** The units that are meant: those that take no writes first, the highest number first. */
@@ -74,6 +90,16 @@ record Target(
   UpdateStrategySpec strategy() {
     return UpdateStrategySpec.orDefault(
         set.map(UnitSet::getSpec).map(UnitSetSpec::updateStrategy).orElse(null));
+  }
+
+  private static Optional<String> needed(Snapshot snapshot, String unit) {
+    return snapshot.topologies().stream()
+        .map(topology ->
+            TypedCommands.complete(
+                Trouble.Subject.of(topology),
+                Fields.text(Fields.at(topology, "status", "topology", unit, NodeReport.NEEDED))))
+        .filter(reason -> !reason.isEmpty())
+        .findFirst();
   }
 
   private static String source(Snapshot snapshot) {

@@ -65,6 +65,26 @@ class RestartTest {
   }
 
   @Test
+  void restartsNoUnitThatItsClusterNeedsUnlessForced() {
+    Target all = set(TestManifests.set(), "db-0");
+    var needed =
+        new Target(
+            "demo",
+            "db-2",
+            all.set(),
+            false,
+            all.units(),
+            all.pods(),
+            "db-0",
+            Optional.of("it has the only copy"));
+
+    assertThatThrownBy(() -> Restart.of(needed, false))
+        .hasMessageContaining("only with --force")
+        .hasMessageEndingWith("it has the only copy");
+    assertThat(Restart.of(needed, true).units()).containsExactly("db-2");
+  }
+
+  @Test
   void restartsNoUnitWhileAnotherIsAwayUnlessForced() {
     Target whole = set(TestManifests.set(), "db-0");
     Unit away = unit(1, "Running");
