@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Follows the procedures of the manual and the advice of status, on the version that starts
+ * Follows the procedures of the manual and the advice of status, mostly on the version that starts
  * fastest.
  */
 @Tag("side-by-side")
@@ -72,6 +72,26 @@ class ElasticsearchAdviceIT {
                     .toEpochMilli()
                 > firstServer)
         .hasSize(1);
+  }
+
+  /** Version 9 answers the probe with an error meanwhile. */
+  @Test
+  void nodeWithoutAMasterIsReportedAndDoesNotLogItsProbes() {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-masterless")) {
+      var set =
+          new ElasticsearchSet(cluster, "data")
+              .apply(
+                  ElasticsearchSet.NEWEST,
+                  "data",
+                  1,
+                  new ElasticsearchSet(cluster, "typo").joined());
+
+      set.awaitStatus("The node has not found an elected master");
+      set.awaitStatus("ES_CLUSTER is typo, but no such cluster");
+      assertThat(cluster.client.pods().inNamespace(cluster.namespace).withName("data-0").getLog())
+          .contains("master not discovered")
+          .doesNotContain("/_cluster/state");
+    }
   }
 
   @Test
