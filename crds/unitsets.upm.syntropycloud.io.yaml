@@ -1367,6 +1367,104 @@ spec:
                 description: Priority class of the Pods; the cluster's default when empty.
                 maxLength: 253
                 type: string
+              proxy:
+                description: "Puts a proxy in front of the database, as the UnitSet <unitset>-proxy. Write {} for the defaults. Removing this field removes the proxy."
+                properties:
+                  certificateSecret:
+                    description: Secret with the certificate that the proxy shows to clients; the database's when not given.
+                    properties:
+                      name:
+                        description: "Name of a Secret in the same namespace, mounted read-only at /CERT_MOUNT."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      organization:
+                        description: "Organization of the certificate, for the annotation unit-operator/certificate.volume.certORG of Units and Pods."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  parameters:
+                    additionalProperties:
+                      x-kubernetes-preserve-unknown-fields: true
+                    description: The proxy's parameters by name.
+                    type: object
+                  resources:
+                    description: CPU and memory of each proxy unit.
+                    properties:
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        description: "Upper limits, such as cpu: \"2\" and memory: 4Gi."
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        description: What is reserved on the node.
+                        type: object
+                    type: object
+                  service:
+                    description: "The Service <unitset>-proxy-svc, which applications connect to."
+                    properties:
+                      allocateLoadBalancerNodePorts:
+                        description: "Whether a load balancer gets node ports, too; true when not given. Only with type LoadBalancer."
+                        type: boolean
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: "Annotations of the Service, as load balancers want them."
+                        type: object
+                      externalTrafficPolicy:
+                        description: "Cluster: any node forwards to any unit. Local: a node forwards to its own units only, which preserves the client's address. Only with type NodePort or LoadBalancer."
+                        enum:
+                        - Cluster
+                        - Local
+                        type: string
+                      loadBalancerClass:
+                        description: Which of the cluster's load balancers serves it; only with type LoadBalancer. Can't be changed while the Service has that type.
+                        maxLength: 317
+                        minLength: 1
+                        type: string
+                      loadBalancerSourceRanges:
+                        description: "Networks, such as 10.0.0.0/8, whose clients the load balancer lets in; only with type LoadBalancer."
+                        items:
+                          type: string
+                        maxItems: 64
+                        type: array
+                      type:
+                        description: Type of the Service; ClusterIP when not given.
+                        enum:
+                        - ClusterIP
+                        - LoadBalancer
+                        - NodePort
+                        type: string
+                    type: object
+                    x-kubernetes-validations:
+                    - message: "loadBalancerClass can't be changed while the type is LoadBalancer: remove the Service, then add it with another class"
+                      rule: "!has(self.type) || self.type != 'LoadBalancer' || !has(oldSelf.type) || oldSelf.type != 'LoadBalancer' || (has(oldSelf.loadBalancerClass) ? oldSelf.loadBalancerClass : '') == (has(self.loadBalancerClass) ? self.loadBalancerClass : '')"
+                  type:
+                    description: The proxy's engine. It is needed only if several installed plugins have a proxy for this database.
+                    maxLength: 31
+                    type: string
+                  units:
+                    description: Number of proxy units; 2 when not given.
+                    maximum: 99.0
+                    minimum: 1.0
+                    type: integer
+                  version:
+                    description: "The proxy's version, in quotes. Without it, a new proxy gets its plugin's default and keeps that."
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                type: object
               resizePolicy:
                 description: Whether a change of CPU or memory restarts the engine's container; Kubernetes' default when not given.
                 items:
@@ -1514,6 +1612,46 @@ spec:
               topology:
                 description: Replication or cluster that the units form.
                 properties:
+                  backend:
+                    description: "For a UnitSet of proxies: the database that they are in front of. The database's spec.proxy fills it in."
+                    properties:
+                      cipher:
+                        description: "Key of that password, if it is encrypted."
+                        properties:
+                          key:
+                            description: Key in it that holds the 32 characters of the AES-256 key.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                          name:
+                            description: Name of a Secret in the same namespace.
+                            maxLength: 253
+                            minLength: 1
+                            type: string
+                        required:
+                        - key
+                        - name
+                        type: object
+                      name:
+                        description: "Name of the database's topology object, in the same namespace."
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                      secret:
+                        description: Secret with the password of the database's administrator.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      user:
+                        description: "The administrator's user name, which is the key in that Secret."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    - secret
+                    - user
+                    type: object
                   mode:
                     description: "Mode of the engine, such as rpl_semi_sync. The runtime makes and owns the object that manages it; it has the UnitSet's name."
                     maxLength: 63

@@ -5,6 +5,7 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -132,6 +133,11 @@ public interface EnginePlugin {
    * @param settings the UnitSet's environment variables
    */
   default Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
+    return Optional.empty();
+  }
+
+  /** Describes this engine as a proxy; empty if it isn't one. */
+  default Optional<ProxyDescriptor> proxy() {
     return Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package io.upm.testkit;
 
+import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Node;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Nodes that are as some others, but for what a test overrides. They keep no sessions. */
 public interface ForwardingNodes extends Nodes {
@@ -49,5 +51,15 @@ public interface ForwardingNodes extends Nodes {
   @Override
   default Instant now() {
     return own().now();
+  }
+
+  @Override
+  default Map<String, String> control(Node node, Map<String, String> request) {
+    return own().control(node, request);
+  }
+
+  @Override
+  default Map<String, List<Password>> declaredPasswords(Set<String> users) {
+    return own().declaredPasswords(users);
   }
 }

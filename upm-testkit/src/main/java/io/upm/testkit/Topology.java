@@ -11,6 +11,7 @@ import io.upm.spi.Problem;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.Mode;
+import io.upm.spi.topology.Backend;
 import io.upm.spi.topology.CredentialRef;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Intent;
@@ -147,7 +148,14 @@ final class Topology<S extends Record, O> {
     assertThat(codec.check(spec, "spec")).map(Problem::sentence).isEmpty();
     assertThat(manager.validate(spec)).map(Problem::sentence).isEmpty();
     assertThat(read(codec.write(spec)).orThrow()).as("through JSON and back").isEqualTo(spec);
-    assertThat(manager.endpoints(spec)).containsExactlyInAnyOrderElementsOf(set.units());
+    if (manager.hasServices()) {
+      assertThat(manager.endpoints(spec)).containsExactlyInAnyOrderElementsOf(set.units());
+    } else {
+      // No Service uses these ports, so they may be for administration.
+      assertThat(manager.endpoints(spec))
+          .map(Endpoint::host)
+          .containsExactlyInAnyOrderElementsOf(set.units().stream().map(Endpoint::host).toList());
+    }
     assertThat(manager.serviceType(spec)).isEqualTo(set.serviceType());
     assertThat(manager.specFor(set, Optional.of(spec))).as("asked again").contains(spec);
   }
@@ -162,7 +170,11 @@ final class Topology<S extends Record, O> {
         .users(
             engine.accounts().stream()
                 .collect(Collectors.toMap(Account::purpose, Account::defaultUser)))
-        .build();
+        .build()
+        .withBackend(
+            new Backend(
+                "database",
+                new CredentialRef("admin", "database-secret", "admin", Optional.empty())));
   }
 
   private S spec(Conversion<?> conversion) {

@@ -26,6 +26,7 @@ import io.upm.runtime.project.ProjectRules;
 import io.upm.runtime.provision.ProvisionRules;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unitset.JoiningSet;
+import io.upm.runtime.unitset.ProxyPlan;
 import io.upm.runtime.unitset.SetValidation;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetNotes;
@@ -277,7 +278,18 @@ public final class Review {
             engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
             engines.findOrServing(set.getSpec().type(), set.getSpec().pluginVersion(), ref),
             changes ? sets.holdings(ref) : Surroundings.UNKNOWN);
-    return SetValidation.judge(set, subject, new TreeMap<>());
+    SetValidation.Verdict verdict = SetValidation.judge(set, subject, new TreeMap<>());
+    // An unchanged proxy whose plugin was removed must not block changes of the database.
+    if (verdict instanceof SetValidation.Verdict.Fine
+        && set.getSpec().proxy() != null
+        && Stream.of("proxy", "topology")
+            .anyMatch(one -> !spec.path(one).equals(old.path("spec").path(one)))
+        && ProxyPlan.judge(
+                set, engines, sets.find(new SetRef(ref.namespace(), ProxyPlan.nameFor(set))))
+            instanceof SetValidation.Verdict.Wrong wrong) {
+      return wrong;
+    }
+    return verdict;
   }
 
   private List<Problem> unit(JsonNode request, JsonNode object) {

@@ -1,12 +1,14 @@
 package io.upm.runtime.agent;
 
+import io.upm.spi.PluginException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Connections to all agents. Each agent is watched by its health stream; what it should have is
  * handed over again whenever it lacks it, for as long as it is attached. Nothing here but {@link
- * #kill} blocks the caller.
+ * #kill} and {@link #control} blocks the caller.
  */
 public interface Agents extends AutoCloseable {
   /** Watches an agent and sees to it that it gets what is desired. Idempotent. */
@@ -36,6 +38,14 @@ public interface Agents extends AutoCloseable {
    *     or the process doesn't go
    */
   void kill(UnitKey unit, AgentView.EngineRun run, String reason);
+
+  /**
+   * Sends a request to the plugin in an agent, as {@link io.upm.spi.topology.Nodes#control}
+   * describes.
+   */
+  default Map<String, String> control(UnitKey unit, Map<String, String> request) {
+    throw PluginException.retryable("the agent of %s is not connected".formatted(unit), null);
+  }
 
   /** Calls the listener after each change of a view, heartbeats with moved gauges excepted. */
   void onChange(Consumer<UnitKey> listener);

@@ -1,6 +1,9 @@
 package io.upm.runtime.agent;
 
 import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.upm.agent.protocol.v1.ControlMessage;
+import io.upm.agent.protocol.v1.InstanceServiceGrpc;
 import io.upm.runtime.lease.Term;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.spi.PluginException;
@@ -80,13 +83,25 @@ public final class GrpcAgents implements Agents {
 
   @Override
   public void kill(UnitKey unit, AgentView.EngineRun run, String reason) {
-    Channel channel =
-        Optional.ofNullable(links.get(unit))
-            .flatMap(AgentLink::channel)
-            .orElseThrow(() ->
-                PluginException.retryable(
-                    "the agent of %s is not connected".formatted(unit), null));
-    EngineKill.send(channel, unit, run, reason);
+    EngineKill.send(connected(unit), unit, run, reason);
+  }
+
+  @Override
+  public Map<String, String> control(UnitKey unit, Map<String, String> request) {
+    try {
+      return InstanceServiceGrpc.newBlockingV2Stub(connected(unit))
+          .control(ControlMessage.newBuilder().putAllValues(request).build())
+          .getValuesMap();
+    } catch (StatusException e) {
+      throw PluginException.retryable(Sentences.of(e), null);
+    }
+  }
+
+  private Channel connected(UnitKey unit) {
+    return Optional.ofNullable(links.get(unit))
+        .flatMap(AgentLink::channel)
+        .orElseThrow(() ->
+            PluginException.retryable("the agent of %s is not connected".formatted(unit), null));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.runtime.api;
 
+import io.upm.runtime.api.SecretSpec.CipherSpec;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -17,7 +18,29 @@ public record SetTopologySpec(
                 + " manages it; it has the UnitSet's name.")
         String mode,
     @JsonPropertyDescription("Services <unitset>-readwrite and <unitset>-readonly.")
-        @Nullable TopologyServiceSpec service) {
+        @Nullable TopologyServiceSpec service,
+    @JsonPropertyDescription(
+            "For a UnitSet of proxies: the database that they are in front of. The database's spec.proxy fills it in.")
+        @Nullable BackendSpec backend) {
+
+  /** The database behind a proxy. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record BackendSpec(
+      @Required
+          @Size(min = 1, max = 63)
+          @JsonPropertyDescription("Name of the database's topology object, in the same namespace.")
+          String name,
+      @Required
+          @Size(min = 1, max = 253)
+          @JsonPropertyDescription("Secret with the password of the database's administrator.")
+          String secret,
+      @Required
+          @Size(min = 1, max = 253)
+          @JsonPropertyDescription(
+              "The administrator's user name, which is the key in that Secret.")
+          String user,
+      @JsonPropertyDescription("Key of that password, if it is encrypted.")
+          SecretSpec.@Nullable CipherSpec cipher) {}
 
   /** Services to the observed roles. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -150,6 +150,9 @@ public record UnitSetSpec(
     @JsonPropertyDescription("Replication or cluster that the units form.")
         @Nullable SetTopologySpec topology,
     @JsonPropertyDescription(
+            "Puts a proxy in front of the database, as the UnitSet <unitset>-proxy. Write {} for the defaults. Removing this field removes the proxy.")
+        @Nullable ProxySpec proxy,
+    @JsonPropertyDescription(
             "Backup that each unit restores to its empty data volume. A unit with data is never"
                 + " restored to.")
         @Nullable RestoreFromSpec restoreFrom,
@@ -212,6 +215,7 @@ public record UnitSetSpec(
         minReadySeconds,
         parameters,
         topology,
+        proxy,
         restoreFrom,
         persistentVolumeClaimRetentionPolicy,
         pause);

@@ -90,6 +90,7 @@ final class TrialObjects {
         null,
         original.parameters(),
         null,
+        null,
         new RestoreFromSpec(backup.getMetadata().getName(), null, null, null),
         new ClaimRetentionSpec(ClaimRetentionSpec.Policy.DELETE, ClaimRetentionSpec.Policy.DELETE),
         false);

@@ -53,7 +53,8 @@ final class StatusAssembly {
         CallRows.of(snapshot.attached().calls()),
         BackupRows.of(snapshot.attached().backups()),
         concerns(),
-        warnings());
+        warnings(),
+        /* proxy= */ null);
   }
 
   private Subject subject(UnitSet set) {

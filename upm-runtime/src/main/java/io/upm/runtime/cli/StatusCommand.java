@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.runtime.api.ProxySpec;
 import io.upm.runtime.cli.StatusText.Options;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -74,21 +75,35 @@ final class StatusCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String where = connection.namespace(client);
-      var reader = new ClusterReader(client);
-      Snapshot snapshot =
-          patience == null
-              ? reader.read(where, name)
-              : new ReadyWait(client, reader, spec.commandLine().getErr())
-                  .await(where, name, patience);
+      Instant began = Instant.now();
+      Snapshot snapshot = read(client, where, name, began);
       if (!snapshot.found()) {
         throw CliException.notFound("UnitSet or topology", name, where);
       }
-      StatusView view =
-          new LastWords(client).in(StatusAssembly.assemble(snapshot), snapshot.units());
+      StatusView view = assemble(client, snapshot);
+      if (snapshot.set().filter(set -> set.getSpec().proxy() != null).isPresent()) {
+        Snapshot proxy = read(client, where, name + ProxySpec.SUFFIX, began);
+        view = proxy.found() ? view.withProxy(assemble(client, proxy)) : view;
+      }
       print(view);
       boolean well = patience == null ? view.healthy() : view.readyDespiteWarnings();
       return well ? ExitCodes.OK : ExitCodes.TROUBLE;
     }
+  }
+
+  /** A database and its proxy share one timeout. */
+  private Snapshot read(KubernetesClient client, String namespace, String object, Instant began)
+      throws InterruptedException {
+    var reader = new ClusterReader(client);
+    Duration left =
+        patience == null ? Duration.ZERO : Duration.between(Instant.now(), began.plus(patience));
+    return left.isPositive()
+        ? new ReadyWait(client, reader, spec.commandLine().getErr()).await(namespace, object, left)
+        : reader.read(namespace, object);
+  }
+
+  private static StatusView assemble(KubernetesClient client, Snapshot snapshot) {
+    return new LastWords(client).in(StatusAssembly.assemble(snapshot), snapshot.units());
   }
 
   private void print(StatusView view) {

@@ -45,7 +45,8 @@ final class StatusText {
   }
 
   static String draw(StatusView view, Options options) {
-    return new StatusText(view, options).draw();
+    String text = new StatusText(view, options).draw();
+    return view.proxy() == null ? text : text + "\n" + draw(view.proxy(), options);
   }
 
   private String draw() {

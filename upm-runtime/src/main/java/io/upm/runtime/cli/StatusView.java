@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param backups the last ones, newest first
  * @param concerns what is not as it should be; empty when all is well
  * @param warnings what is valid but may be unintended; it doesn't affect the exit code
+ * @param proxy the proxy that {@code spec.proxy} puts in front of it; null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StatusView(
@@ -30,7 +31,8 @@ public record StatusView(
     List<CallRow> calls,
     List<BackupRow> backups,
     List<Concern> concerns,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+    @Nullable StatusView proxy) {
 
   /**
    * @param engine value of {@code spec.type}; empty for a topology by itself
@@ -219,12 +221,17 @@ public record StatusView(
 
   StatusView withConcerns(List<Concern> others) {
     return new StatusView(
-        subject, units, topologies, services, declared, calls, backups, others, warnings);
+        subject, units, topologies, services, declared, calls, backups, others, warnings, proxy);
+  }
+
+  StatusView withProxy(StatusView view) {
+    return new StatusView(
+        subject, units, topologies, services, declared, calls, backups, concerns, warnings, view);
   }
 
   /** Whether all is as it should be. */
   public boolean healthy() {
-    return subject.ready() && concerns.isEmpty();
+    return subject.ready() && concerns.isEmpty() && (proxy == null || proxy.healthy());
   }
 
   /**
@@ -233,6 +240,7 @@ public record StatusView(
    */
   boolean readyDespiteWarnings() {
     return subject.ready()
+        && (proxy == null || proxy.readyDespiteWarnings())
         && concerns.stream().allMatch(one -> one.condition().equals(EngineAdvice.TYPE + "=False"));
   }
 }

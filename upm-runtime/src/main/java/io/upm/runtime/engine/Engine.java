@@ -8,6 +8,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetGroup;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,11 @@ public interface Engine {
 
   /** As {@link io.upm.spi.EnginePlugin#edition}. */
   default Optional<String> edition(EngineVersion version) {
+    return Optional.empty();
+  }
+
+  /** As {@link io.upm.spi.EnginePlugin#proxy}. */
+  default Optional<ProxyDescriptor> proxy() {
     return Optional.empty();
   }
 

@@ -17,6 +17,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetGroup;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -126,6 +127,11 @@ public final class PluginEngine implements Engine {
   @Override
   public Optional<String> edition(EngineVersion version) {
     return ask("edition", plugin -> Objects.requireNonNull(plugin.edition(version)));
+  }
+
+  @Override
+  public Optional<ProxyDescriptor> proxy() {
+    return ask("proxy", plugin -> Objects.requireNonNull(plugin.proxy()));
   }
 
   @Override

@@ -41,6 +41,7 @@ record Look(
   /**
    * Names of Services.
    *
+   * @param readwrite empty when there is none
    * @param readonly empty when there is none
    */
   record ServiceNames(String readwrite, Optional<String> readonly) {}

@@ -145,7 +145,7 @@ final class Looks {
 
   private static ServiceNames services(TopologyResource object, Finding finding) {
     return new ServiceNames(
-        Children.serviceName(object.name(), Route.READWRITE),
+        finding.services().enabled() ? Children.serviceName(object.name(), Route.READWRITE) : "",
         finding.services().hasReadOnlyService(finding.endpoints())
             ? Optional.of(Children.serviceName(object.name(), Route.READONLY))
             : Optional.empty());

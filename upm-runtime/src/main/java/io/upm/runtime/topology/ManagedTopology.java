@@ -102,7 +102,13 @@ final class ManagedTopology {
   ServiceOptions services(Record spec) {
     return call(
         "serviceType",
-        manager -> new ServiceOptions(manager.serviceType(spec), manager.hasReadOnlyService()));
+        manager ->
+            new ServiceOptions(
+                manager.serviceType(spec), manager.hasReadOnlyService(), manager.hasServices()));
+  }
+
+  boolean isSwitchingOver(Decision next, Memory memory) {
+    return call("isSwitchingOver", manager -> manager.isSwitchingOver(next, memory));
   }
 
   Object observe(Record spec, Nodes nodes) {

@@ -9,6 +9,7 @@ import io.upm.runtime.kube.FormerOperator;
 import io.upm.runtime.topology.TopologyStatusWriter.ChangedMeanwhile;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Step;
 import java.time.Duration;
@@ -60,6 +61,9 @@ final class ObjectLoop implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ObjectLoop.class);
 
+  /** After a longer wait for proxies, a step is decided again. */
+  private static final Duration STALE_AFTER = Duration.ofSeconds(3);
+
   private final ObjectKey key;
   private final Tools tools;
   private final Siblings siblings;
@@ -78,6 +82,9 @@ final class ObjectLoop implements AutoCloseable {
   private volatile boolean closed;
   private @Nullable TopologyTrouble trouble;
   private long epoch;
+
+  /** Whether the last reconcile ended in a conflict, and is repeated at once. */
+  private boolean retrying;
 
   ObjectLoop(ObjectKey key, Tools tools, Siblings siblings, TopologyStatusWriter status) {
     this.key = key;
@@ -139,6 +146,9 @@ final class ObjectLoop implements AutoCloseable {
     try {
       while (!closed) {
         Duration pause = turn();
+        if (!retrying) {
+          seat.reconciled();
+        }
         observer.pause(pause);
         if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           wake.drainPermits();
@@ -153,6 +163,7 @@ final class ObjectLoop implements AutoCloseable {
 
   /** One look. */
   private Duration turn() throws InterruptedException {
+    retrying = false;
     try {
       Optional<TopologyResource> current = status.current();
       if (current.isEmpty() || current.get().deleting()) {
@@ -164,8 +175,10 @@ final class ObjectLoop implements AutoCloseable {
       }
       return turn(new Turn(current.get(), siblings.topology(key), memory(current.get())));
     } catch (ChangedMeanwhile e) {
+      retrying = true;
       return pace.afterConflict();
     } catch (PluginDrainedException e) {
+      retrying = true;
       LOG.debug("topology {}: {}", key, e.getMessage());
       return pace.afterConflict();
     } catch (KubernetesClientException e) {
@@ -189,7 +202,7 @@ final class ObjectLoop implements AutoCloseable {
     try {
       Finding finding = look(turn);
       nodes = finding.names();
-      seat.post(finding.forFollowers(turn.topology().kind().name(), turn.memory().epoch()));
+      seat.post(finding.forFollowers(turn.topology().kind().name(), turn.memory()));
       journal.looked(turn, finding);
       Duration pause = proceed(turn, finding, publish(turn, finding));
       saw(finding.nodes().engines());
@@ -276,6 +289,9 @@ final class ObjectLoop implements AutoCloseable {
         before.isEmpty() && !turn.object().ready() && status.hasJustWritten(turn.object())
             ? turn
             : write(turn, Looks.observed(turn, finding, unpublished, before), List.of());
+    if (seat.awaitFollowers(FollowedTopology.FOLLOWER_TIMEOUT).compareTo(STALE_AFTER) > 0) {
+      return pace.afterProgress();
+    }
     LOG.info("topology {}: {} on {}: {}", key, step.kind(), step.node(), step.reason());
     long began = System.nanoTime();
     try {
@@ -326,39 +342,14 @@ final class ObjectLoop implements AutoCloseable {
   }
 
   private List<String> publish(Turn turn, Finding finding) throws InterruptedException {
-    if (finding.endpoints().isEmpty()) {
+    if (finding.endpoints().isEmpty() || !finding.services().enabled()) {
       return List.of();
     }
-    TopologyResource object = turn.object();
-    var labels = new RoutePlan.Labels(turn.topology().kind().labelPrefix(), object.name());
     return tools
         .publisher()
         .publish(
-            new Publisher.Request(
-                new Children(object.raw(), labels, turn.topology().ports()),
-                finding.endpoints(),
-                finding.managed(),
-                Routes.of(
-                    finding.report(),
-                    finding.unread(),
-                    Routes.writer(turn.memory(), turn.object().paused().isPresent()),
-                    isUnderWay(turn, finding)),
-                finding.services(),
-                siblings.names(object.namespace()),
-                isUnderWay(turn, finding) && trouble == null && !isLate(turn)));
-  }
-
-  /** Whether what is being done should have ended: who serves reads may change meanwhile. */
-  private boolean isLate(Turn turn) {
-    return turn.memory().intent().filter(intent -> now().isAfter(intent.deadline())).isPresent();
-  }
-
-  /** Whether something is being done about who takes writes. */
-  private static boolean isUnderWay(Turn turn, Finding finding) {
-    boolean acts =
-        finding.decision() instanceof Decision.Perform
-            || finding.decision() instanceof Decision.Remember;
-    return (acts || turn.memory().intent().isPresent()) && turn.object().paused().isEmpty();
+            new Publication(turn, finding)
+                .request(siblings.names(turn.object().namespace()), trouble != null, now()));
   }
 
   /** Writes status if that is worth it, and tells what changed; returns the turn as it is then. */

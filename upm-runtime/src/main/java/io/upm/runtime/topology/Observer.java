@@ -45,6 +45,7 @@ final class Observer {
   private @Nullable LoadedPlugin sessionsOf;
   private long looked = System.nanoTime();
   private boolean hurried;
+  private boolean follower;
 
   /**
    * @param reports what the topologies of these names reported last
@@ -91,13 +92,22 @@ final class Observer {
         ask(topology, "report", THINKING, () -> topology.report(spec, observed, memory));
     ServiceOptions services =
         ask(topology, "service-type", THINKING, () -> topology.services(spec));
-    return new Finding(spec, nodes, report, decision, services);
+    boolean switchingOver =
+        object.paused().isEmpty()
+            && ask(
+                topology,
+                "switching-over",
+                THINKING,
+                () -> topology.isSwitchingOver(decision, memory));
+    follower = nodes.isFollower();
+    return new Finding(spec, nodes, report, decision, services, switchingOver);
   }
 
   /** Says how long it is until the next look at most. */
   void pause(Duration pause) {
     hurried = pause.isZero() && System.nanoTime() - looked < Pace.BRISK.toNanos();
-    if (pause.compareTo(Pace.BRISK) > 0) {
+    // A follower keeps its sessions, because clients wait while it reacts to a failover.
+    if (pause.compareTo(follower ? Pace.WATCHFUL : Pace.BRISK) > 0) {
       rest();
     }
   }
@@ -174,6 +184,7 @@ final class Observer {
             tools.clock(),
             engines)
         .keeping(sessions)
+        .withDeclaredPasswords(new DeclaredPasswords(tools.client(), namespace))
         .following(reports.apply(ask(topology, "follows", THINKING, () -> topology.follows(spec))));
   }
 

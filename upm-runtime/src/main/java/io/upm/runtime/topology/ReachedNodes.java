@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginDrainedException;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.FollowedTopology;
@@ -53,6 +54,7 @@ final class ReachedNodes implements Nodes {
   private boolean hurried;
   private Optional<SessionShelf> shelf = Optional.empty();
   private Map<String, Reading<FollowedTopology>> reports = Map.of();
+  private Function<Set<String>, Map<String, List<Password>>> declared = _ -> Map.of();
   private volatile Set<String> unread = Set.of();
   private volatile BooleanSupplier news = () -> false;
   private volatile Runnable gate = () -> {};
@@ -237,6 +239,26 @@ final class ReachedNodes implements Nodes {
   @Override
   public void killEngine(String node, String reason) {
     engines.kill(node, reason);
+  }
+
+  @Override
+  public Map<String, String> control(Node node, Map<String, String> request) {
+    return engines.control(node.name(), request);
+  }
+
+  ReachedNodes withDeclaredPasswords(DeclaredPasswords passwords) {
+    declared = passwords::read;
+    return this;
+  }
+
+  @Override
+  public Map<String, List<Password>> declaredPasswords(Set<String> users) {
+    return declared.apply(users);
+  }
+
+  /** Whether this topology follows another one. */
+  boolean isFollower() {
+    return !reports.isEmpty();
   }
 
   SeenEngines engines() {

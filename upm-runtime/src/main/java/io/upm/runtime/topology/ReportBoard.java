@@ -4,13 +4,16 @@ import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyReport;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -58,6 +61,13 @@ final class ReportBoard {
     seats.stream().filter(seat -> seat.followed.contains(key)).forEach(seat -> seat.wake.run());
   }
 
+  private static boolean isSwitchover(Reading<FollowedTopology> reading) {
+    return reading
+        .value()
+        .filter(one -> one.phase() == FollowedTopology.Phase.SWITCHOVER)
+        .isPresent();
+  }
+
   /** What followers are woken for; lag and positions move all the time. */
   private static Optional<List<?>> outline(Reading<FollowedTopology> reading) {
     return reading
@@ -65,6 +75,8 @@ final class ReportBoard {
         .map(one ->
             List.of(
                 one.epoch(),
+                one.phase(),
+                one.unreachable(),
                 one.endpoints(),
                 one.report().ready(),
                 one.report().nodes().stream()
@@ -95,6 +107,12 @@ final class ReportBoard {
     private volatile Set<ObjectKey> followed = Set.of();
     private volatile Reading<FollowedTopology> last;
 
+    /** The followers that this topology's switchover waits for. Guarded by this seat. */
+    private final Set<Seat> awaited = new HashSet<>();
+
+    /** The switchovers that this follower's current reconcile has seen. */
+    private List<Seat> switchovers = List.of();
+
     private Seat(ObjectKey key, Runnable wake) {
       this.key = key;
       this.wake = wake;
@@ -108,7 +126,40 @@ final class ReportBoard {
               .map(name -> new ObjectKey(key.namespace(), name))
               .collect(Collectors.toUnmodifiableSet());
       followed = keys;
+      switchovers =
+          keys.isEmpty()
+              ? List.of()
+              : seats.stream()
+                  .filter(seat -> keys.contains(seat.key) && isSwitchover(seat.last))
+                  .toList();
       return keys.stream().collect(Collectors.toMap(ObjectKey::name, ReportBoard.this::read));
+    }
+
+    /** Lets the switchovers continue that the reconcile which just ended has seen. */
+    void reconciled() {
+      switchovers.forEach(seat -> seat.release(this));
+      switchovers = List.of();
+    }
+
+    private synchronized void release(Seat follower) {
+      awaited.remove(follower);
+      notifyAll();
+    }
+
+    /**
+     * Waits until the followers have reacted to a switchover. Each switchover waits only once.
+     *
+     * @return how long it waited
+     */
+    synchronized Duration awaitFollowers(Duration timeout) throws InterruptedException {
+      long began = System.nanoTime();
+      long left = timeout.toNanos();
+      while (!awaited.isEmpty() && left > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+        left = timeout.toNanos() - (System.nanoTime() - began);
+      }
+      awaited.clear();
+      return timeout.minusNanos(left);
     }
 
     void post(FollowedTopology seen) {
@@ -117,7 +168,13 @@ final class ReportBoard {
       var kept = new TopologyReport(nodes, report.ready(), report.message());
       show(
           Reading.of(
-              new FollowedTopology(seen.kind(), seen.endpoints(), kept, seen.epoch()),
+              new FollowedTopology(
+                  seen.kind(),
+                  seen.endpoints(),
+                  kept,
+                  seen.epoch(),
+                  seen.phase(),
+                  seen.unreachable()),
               clock.instant()));
     }
 
@@ -127,8 +184,13 @@ final class ReportBoard {
           Reading.unknown(clock.instant(), "%s can't be looked at: %s".formatted(key.name(), why)));
     }
 
-    private void show(Reading<FollowedTopology> next) {
+    private synchronized void show(Reading<FollowedTopology> next) {
       Reading<FollowedTopology> before = last;
+      if (!isSwitchover(next)) {
+        awaited.clear();
+      } else if (!isSwitchover(before)) {
+        seats.stream().filter(seat -> seat.followed.contains(key)).forEach(awaited::add);
+      }
       last = next;
       if (!outline(before).equals(outline(next))) {
         changed(key);
@@ -138,6 +200,9 @@ final class ReportBoard {
     @Override
     public void close() {
       seats.remove(this);
+      seats.stream()
+          .filter(seat -> followed.contains(seat.key))
+          .forEach(seat -> seat.release(this));
       changed(key);
     }
   }

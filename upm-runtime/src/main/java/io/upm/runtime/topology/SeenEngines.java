@@ -80,4 +80,12 @@ final class SeenEngines {
                 "the agent of %s told of no engine that runs".formatted(node), null)),
         reason);
   }
+
+  Map<String, String> control(String node, Map<String, String> request) {
+    var unit = new UnitKey(namespace, node);
+    if (!runs.containsKey(unit)) {
+      throw PluginException.user("There is no Unit %s.".formatted(node));
+    }
+    return agents.control(unit, request);
+  }
 }

@@ -8,10 +8,11 @@ import java.util.List;
  *
  * @param type the type of both Services
  * @param readOnly whether the plugin ever routes clients to read-only nodes
+ * @param enabled whether it has any Service
  */
-record ServiceOptions(String type, boolean readOnly) {
+record ServiceOptions(String type, boolean readOnly, boolean enabled) {
   /** A single node is reached only through the read-write Service. */
   boolean hasReadOnlyService(List<Endpoint> nodes) {
-    return readOnly && nodes.size() > 1;
+    return enabled && readOnly && nodes.size() > 1;
   }
 }

@@ -98,7 +98,9 @@ final class StatusDocument {
           observation.unread().contains(endpoint.name()),
           nodes.putObject(endpoint.name()));
     }
-    status.put("readwriteService", observation.services().readwrite());
+    if (!observation.services().readwrite().isEmpty()) {
+      status.put("readwriteService", observation.services().readwrite());
+    }
     observation.services().readonly().ifPresent(name -> status.put("readonlyService", name));
   }
 

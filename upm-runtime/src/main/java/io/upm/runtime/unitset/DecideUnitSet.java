@@ -11,6 +11,8 @@ import io.upm.runtime.unit.UnitLabels;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.SetSubject;
 import io.upm.spi.Problem;
+import io.upm.spi.topology.Backend;
+import io.upm.spi.topology.CredentialRef;
 import io.upm.spi.topology.CredentialRef.SecretKeyRef;
 import io.upm.spi.topology.Endpoint;
 import java.util.ArrayList;
@@ -270,6 +272,16 @@ public final class DecideUnitSet {
                 cipher(secret))
             .withOutside(outside.of(units))
             .withZones(zones());
+    SetTopologySpec.BackendSpec backend = topology.backend();
+    if (backend != null) {
+      Optional<SecretKeyRef> key =
+          Optional.ofNullable(backend.cipher()).map(one -> new SecretKeyRef(one.name(), one.key()));
+      wish =
+          wish.withBackend(
+              new Backend(
+                  backend.name(),
+                  new CredentialRef("admin", backend.secret(), backend.user(), key)));
+    }
     return new TopologyStep.Own(handingOver.map(wish::withRestarting).orElse(wish));
   }
 

@@ -57,9 +57,13 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   /** A Secret that was missing is nobody's event. */
   private static final Duration SECRET_RETRY = Duration.ofSeconds(5);
 
+  /** The deletion of a proxy is no event for its database. */
+  private static final Duration PROXY_CHECK = Duration.ofSeconds(30);
+
   private final SetObserver observer;
   private final SetActor actor;
   private final GroupSecrets groupSecrets;
+  private final ProxySets proxies;
   private final GroupRollouts groupRollouts = new GroupRollouts();
   private final EngineRegistry engines;
   private final TopologyObjects topologies;
@@ -88,6 +92,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
         new SetObserver(parts.client(), parts.engines(), parts.topologies(), addOns, parts.clock());
     this.actor = new SetActor(parts.client(), parts.topologies(), addOns);
     this.groupSecrets = new GroupSecrets(parts.client(), parts.clock());
+    this.proxies = new ProxySets(parts.client(), parts.engines());
     this.engines = parts.engines();
     this.topologies = parts.topologies();
     this.statuses =
@@ -224,7 +229,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     if (member.isPresent()) {
       return actInGroup(member.get(), view, decision);
     }
-    List<String> failures = actor.act(view, decision);
+    List<String> failures = act(view, decision);
     UnitSetStatus status = SetReport.status(view, decision, failures);
     return statuses.write(set, status, recheck(view, decision, failures));
   }
@@ -245,12 +250,26 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
         && GroupMembership.changeOfGroup(view).isEmpty()) {
       failures.addAll(groupSecrets.ensure(member));
     }
-    failures.addAll(actor.act(view, decision));
+    failures.addAll(act(view, decision));
     Duration latest = holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY;
     Duration next =
         recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
     return statuses.write(
         view.set(), SetReport.status(view, decision, failures), Optional.of(next));
+  }
+
+  private List<String> act(ObservedSet view, SetDecision decision) {
+    UnitSet set = view.set();
+    var failures = new ArrayList<>(actor.act(view, decision));
+    if (decision.problems().isEmpty()
+        && decision.standstill().isEmpty()
+        && !set.isMarkedForDeletion()) {
+      var proxy = new ResourceID(ProxyPlan.nameFor(set), set.getMetadata().getNamespace());
+      failures.addAll(proxies.reconcile(set, Objects.requireNonNull(sets).get(proxy)));
+    }
+    // A database reverts edits of its proxy, and recreates the proxy's Secret.
+    ProxySets.databaseOf(ResourceID.fromResource(set)).ifPresent(nudges::nudge);
+    return failures;
   }
 
   private List<GroupMembership> setsOfGroup(GroupMembership member) {
@@ -272,7 +291,11 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
           ? Optional.of(SECRET_RETRY)
           : Optional.empty();
     }
-    return failures.isEmpty() ? SetConditions.nextLook(view) : Optional.of(RETRY);
+    if (!failures.isEmpty()) {
+      return Optional.of(RETRY);
+    }
+    return SetConditions.nextLook(view)
+        .or(() -> Optional.ofNullable(view.set().getSpec().proxy()).map(_ -> PROXY_CHECK));
   }
 
   private static <T extends HasMetadata> InformerEventSource<T, UnitSet> children(

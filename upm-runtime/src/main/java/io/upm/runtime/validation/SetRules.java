@@ -1,6 +1,8 @@
 package io.upm.runtime.validation;
 
 import io.upm.runtime.api.Names;
+import io.upm.runtime.api.SetTopologySpec;
+import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,7 @@ public final class SetRules {
     return Stream.of(
             name(subject),
             EngineRules.check(subject),
+            backend(subject),
             ResourceRules.check(subject),
             EnvironmentRules.check(subject),
             VolumeRules.check(subject),
@@ -63,5 +66,30 @@ public final class SetRules {
               "spec.units", Integer.toString(units), "a whole number from 1 to " + MAXIMUM_UNITS));
     }
     return problems;
+  }
+
+  /** The mode of a proxy needs a backend, and no other mode has one. */
+  private static List<Problem> backend(SetSubject subject) {
+    SetTopologySpec topology = subject.spec().topology();
+    if (topology == null || subject.engine().isEmpty()) {
+      return List.of();
+    }
+    boolean needed =
+        subject
+            .engine()
+            .flatMap(Engine::proxy)
+            .filter(proxy -> proxy.mode().equals(topology.mode()))
+            .isPresent();
+    String field = "spec.topology.backend";
+    if (topology.backend() == null) {
+      return needed
+          ? List.of(new Problem(field, "", "the name, Secret and administrator of the database"))
+          : List.of();
+    }
+    return needed
+        ? List.of()
+        : List.of(
+            new Problem(
+                field, topology.backend().name(), "only a UnitSet of proxies has a backend"));
   }
 }

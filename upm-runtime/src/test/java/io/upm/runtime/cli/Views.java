@@ -62,7 +62,8 @@ final class Views {
                 "True",
                 "s3://backups/engine/shop/orders/20261121T020000Z-orders-2/")),
         List.of(),
-        List.of());
+        List.of(),
+        /* proxy= */ null);
   }
 
   static StatusView troubled() {
@@ -104,7 +105,8 @@ final class Views {
                 null,
                 null,
                 "See that orders-2 runs and is reached at orders-2.orders-headless-svc:3306.")),
-        List.of());
+        List.of(),
+        /* proxy= */ null);
   }
 
   static StatusView withoutUnits() {
@@ -119,7 +121,8 @@ final class Views {
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        /* proxy= */ null);
   }
 
   private static Subject subject(boolean ready, int readyUnits) {

@@ -147,7 +147,7 @@ final class TopologyRoutesIT extends TopologyScene {
                           Set.of("demo-0"),
                           false,
                           Optional.of("demo-1")),
-                      new ServiceOptions("ClusterIP", true),
+                      new ServiceOptions("ClusterIP", true, /* enabled= */ true),
                       List.of("demo"),
                       true));
       assertThat(problems).isEmpty();

@@ -1,8 +1,10 @@
 package io.upm.spi.instance;
 
+import io.upm.spi.PluginException;
 import io.upm.spi.metric.EngineMetrics;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -84,6 +86,16 @@ public interface EngineLifecycle extends AutoCloseable {
    */
   default boolean awaitNews(Instance instance, Duration limit) {
     return false;
+  }
+
+  /**
+   * Answers a {@linkplain io.upm.spi.topology.Nodes#control request} of the plugin's topology
+   * manager, for a running engine that can't be managed over the network. It may run concurrently
+   * with all other calls, and come from another version of the plugin. The host neither logs nor
+   * stores requests and responses.
+   */
+  default Map<String, String> control(Instance instance, Map<String, String> request) {
+    throw PluginException.user("This version of the plugin accepts no control requests.");
   }
 
   /** What can be changed while the engine runs; empty when everything takes a restart. */

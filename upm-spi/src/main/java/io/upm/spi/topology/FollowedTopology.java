@@ -1,7 +1,11 @@
 package io.upm.spi.topology;
 
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Another topology object, as its own manager reported it last.
@@ -11,13 +15,64 @@ import java.util.Objects;
  * @param report their roles and routes. A node that could not be read has no route here, though its
  *     Service may still lead to it
  * @param epoch the epoch that it was reported at
+ * @param phase whether its primary is changing
+ * @param unreachable names of the nodes that could not be read
  * @see TopologyManager#follows
  */
 public record FollowedTopology(
-    String kind, List<Endpoint> endpoints, TopologyReport report, long epoch) {
+    String kind,
+    List<Endpoint> endpoints,
+    TopologyReport report,
+    long epoch,
+    Phase phase,
+    Set<String> unreachable) {
+
+  /** Whether the primary is changing. */
+  public enum Phase {
+    /** It isn't. A primary that is only unreachable from the runtime may still serve clients. */
+    STEADY,
+    /**
+     * A planned switchover is under way. The host delays its first step until each follower has
+     * reconciled once in this phase, or until {@link #FOLLOWER_TIMEOUT} has passed.
+     */
+    SWITCHOVER,
+    /** The primary has stopped, is read-only, or is being replaced by a failover. */
+    NO_PRIMARY
+  }
+
+  /** How long a switchover waits for its followers. */
+  public static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(12);
+
   public FollowedTopology {
     Objects.requireNonNull(kind, "kind");
     endpoints = List.copyOf(endpoints);
     Objects.requireNonNull(report, "report");
+    Objects.requireNonNull(phase, "phase");
+    unreachable = Set.copyOf(unreachable);
+  }
+
+  /** Creates a steady topology whose nodes are all reachable. */
+  public FollowedTopology(
+      String kind, List<Endpoint> endpoints, TopologyReport report, long epoch) {
+    this(kind, endpoints, report, epoch, Phase.STEADY, Set.of());
+  }
+
+  /** Returns the nodes that were observed to serve a route, sorted by name. */
+  public List<Endpoint> serving(NodeReport.Route route) {
+    List<String> names =
+        report.nodes().stream()
+            .filter(node -> node.route().equals(Optional.of(route)))
+            .map(NodeReport::name)
+            .toList();
+    return endpoints.stream()
+        .filter(endpoint -> names.contains(endpoint.name()))
+        .sorted(Comparator.comparing(Endpoint::name))
+        .toList();
+  }
+
+  /** Returns the node that accepts writes, if there is exactly one. */
+  public Optional<Endpoint> primary() {
+    List<Endpoint> writable = serving(NodeReport.Route.READWRITE);
+    return writable.size() == 1 ? Optional.of(writable.getFirst()) : Optional.empty();
   }
 }

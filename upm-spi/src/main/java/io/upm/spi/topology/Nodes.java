@@ -1,11 +1,13 @@
 package io.upm.spi.topology;
 
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The nodes of one topology object, and how to reach them. The host owns the threads: calls run
@@ -71,6 +73,25 @@ public interface Nodes {
   /** Takes back a session that was {@linkplain #keep kept}. It may have broken since. */
   default <S extends AutoCloseable> Optional<S> kept(Node node, Class<S> type) {
     return Optional.empty();
+  }
+
+  /**
+   * Calls {@link io.upm.spi.instance.EngineLifecycle#control} in a node's agent, over mutual TLS.
+   * Use it inside {@link #readAll} or {@link #on}, which bound it.
+   *
+   * @throws PluginException when the node has no connected agent, or the request failed
+   */
+  default Map<String, String> control(Node node, Map<String, String> request) {
+    throw PluginException.user("%s has no agent.".formatted(node.name()));
+  }
+
+  /**
+   * Returns the passwords that the namespace's DatabaseUser objects declare for some users, by user
+   * name. They may belong to other databases, so verify each before you use it. This reads from
+   * Kubernetes: call it in steps only.
+   */
+  default Map<String, List<Password>> declaredPasswords(Set<String> users) {
+    return Map.of();
   }
 
   /** The host's time; for observations. */

@@ -22,6 +22,7 @@ import java.util.Optional;
  *     they don't reach by a Service of its own
  * @param zones zone of the node that a unit's Pod is on, by the unit's name; the empty text for a
  *     node without one, and no entry while the Pod is on none
+ * @param backend {@code spec.topology.backend}; always present in the mode of a proxy
  */
 public record SetView(
     String name,
@@ -33,8 +34,11 @@ public record SetView(
     Optional<SecretKeyRef> cipher,
     Optional<String> restarting,
     Map<String, Outside> outside,
-    Map<String, String> zones) {
+    Map<String, String> zones,
+    Optional<Backend> backend) {
+
   public SetView {
+    Objects.requireNonNull(backend, "backend");
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(mode, "mode");
     units = List.copyOf(units);
@@ -58,19 +62,91 @@ public record SetView(
   /** The same set, about to restart that unit. */
   public SetView withRestarting(String unit) {
     return new SetView(
-        name, mode, units, secret, users, serviceType, cipher, Optional.of(unit), outside, zones);
+        name,
+        mode,
+        units,
+        secret,
+        users,
+        serviceType,
+        cipher,
+        Optional.of(unit),
+        outside,
+        zones,
+        backend);
   }
 
   /** The same set, whose units clients outside of Kubernetes reach there. */
   public SetView withOutside(Map<String, Outside> addresses) {
     return new SetView(
-        name, mode, units, secret, users, serviceType, cipher, restarting, addresses, zones);
+        name,
+        mode,
+        units,
+        secret,
+        users,
+        serviceType,
+        cipher,
+        restarting,
+        addresses,
+        zones,
+        backend);
   }
 
   /** The same set, whose units are in these zones. */
   public SetView withZones(Map<String, String> ofUnits) {
     return new SetView(
-        name, mode, units, secret, users, serviceType, cipher, restarting, outside, ofUnits);
+        name,
+        mode,
+        units,
+        secret,
+        users,
+        serviceType,
+        cipher,
+        restarting,
+        outside,
+        ofUnits,
+        backend);
+  }
+
+  /** The same set, in front of that database. */
+  public SetView withBackend(Backend database) {
+    return new SetView(
+        name,
+        mode,
+        units,
+        secret,
+        users,
+        serviceType,
+        cipher,
+        restarting,
+        outside,
+        zones,
+        Optional.of(database));
+  }
+
+  /** A UnitSet that isn't a proxy. */
+  public SetView(
+      String name,
+      String mode,
+      List<Endpoint> units,
+      String secret,
+      Map<String, String> users,
+      String serviceType,
+      Optional<SecretKeyRef> cipher,
+      Optional<String> restarting,
+      Map<String, Outside> outside,
+      Map<String, String> zones) {
+    this(
+        name,
+        mode,
+        units,
+        secret,
+        users,
+        serviceType,
+        cipher,
+        restarting,
+        outside,
+        zones,
+        Optional.empty());
   }
 
   /** A UnitSet of whose Pods it isn't known where they are. */

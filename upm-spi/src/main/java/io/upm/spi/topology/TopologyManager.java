@@ -68,6 +68,25 @@ public interface TopologyManager<S extends Record, O> {
     return true;
   }
 
+  /**
+   * Whether the topology has Services and Pod labels of its own. Return false if its nodes have no
+   * roles, so that clients use the UnitSet's Service. Pure.
+   */
+  default boolean hasServices() {
+    return true;
+  }
+
+  /**
+   * Whether a planned change is about to interrupt writes, or does so now. Proxies that {@linkplain
+   * #follows follow} this topology hold new statements meanwhile. By default that is while an
+   * intent of kind {@code switchover} is remembered. Pure.
+   *
+   * @param next what {@link #decide} has just returned
+   */
+  default boolean isSwitchingOver(Decision next, Memory memory) {
+    return memory.intent().filter(intent -> intent.kind().equals("switchover")).isPresent();
+  }
+
   /** Reads every node in parallel, each read bounded. The only method that reads. */
   O observe(S spec, Nodes nodes);
 

@@ -7,12 +7,15 @@ import io.upm.agent.document.StaleRevisionException;
 import io.upm.agent.document.Written;
 import io.upm.agent.protocol.v1.ConfigureRequest;
 import io.upm.agent.protocol.v1.ConfigureResponse;
+import io.upm.agent.protocol.v1.ControlMessage;
 import io.upm.agent.protocol.v1.KillRequest;
 import io.upm.agent.protocol.v1.KillResponse;
 import io.upm.agent.protocol.v1.RestartRequest;
 import io.upm.agent.protocol.v1.RestartResponse;
 import io.upm.agent.report.StatusBoard;
 import io.upm.agent.supervise.Supervisor;
+import io.upm.host.plugin.PluginDrainedException;
+import io.upm.spi.PluginException;
 import java.io.IOException;
 
 /** The engine's life, as the protocol has it. */
@@ -78,6 +81,22 @@ final class InstanceEndpoint extends WatchEndpoint {
       Thread.currentThread().interrupt();
       observer.onError(Failures.of(e));
     } catch (IOException | RuntimeException e) {
+      observer.onError(Failures.of(e));
+    }
+  }
+
+  @Override
+  public void control(ControlMessage request, StreamObserver<ControlMessage> observer) {
+    try {
+      observer.onNext(
+          ControlMessage.newBuilder()
+              .putAllValues(supervisor.control(request.getValuesMap()))
+              .build());
+      observer.onCompleted();
+    } catch (PluginException | PluginDrainedException e) {
+      observer.onError(
+          Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
+    } catch (RuntimeException e) {
       observer.onError(Failures.of(e));
     }
   }

@@ -8,6 +8,7 @@ import io.upm.spi.action.ActionDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -153,6 +154,20 @@ public final class Supervisor implements EngineGate {
   @Override
   public void leave() {
     mailbox.add(keeper::release);
+  }
+
+  /**
+   * Passes a control request to the plugin, on the caller's thread, because clients may be waiting.
+   */
+  public Map<String, String> control(Map<String, String> request) {
+    EngineTarget target =
+        watched()
+            .orElseThrow(() -> new IllegalStateException("The engine isn't running."))
+            .target();
+    return target
+        .plugin()
+        .lifecycle()
+        .call("control", lifecycle -> Map.copyOf(lifecycle.control(target.instance(), request)));
   }
 
   /** Waits until the engine is stopped and the supervisor has ended. */

@@ -76,7 +76,7 @@ public final class PemStore {
   }
 
   /** Whether a server can load them. Keys of rare algorithms are assumed to match. */
-  static boolean isUsablePair(String chain, String key) {
+  public static boolean isUsablePair(String chain, String key) {
     try {
       var certificates = new ArrayList<X509Certificate>();
       for (MatchResult block : CERTIFICATE.matcher(chain).results().toList()) {

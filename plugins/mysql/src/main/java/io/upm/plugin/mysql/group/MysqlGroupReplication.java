@@ -105,4 +105,11 @@ public final class MysqlGroupReplication
   public Optional<String> successor(MysqlGroupReplicationSpec spec, String node) {
     return spec.heirs(node).stream().findFirst();
   }
+
+  /** The group changes its primary in one step, without an intent. */
+  @Override
+  public boolean isSwitchingOver(Decision next, Memory memory) {
+    return next instanceof Decision.Perform perform
+        && perform.step().kind().equals(GroupSteps.SET_PRIMARY);
+  }
 }

@@ -133,4 +133,9 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
         .map(members -> group.successor(members, node))
         .orElseGet(() -> replication.successor(spec, node));
   }
+
+  @Override
+  public boolean isSwitchingOver(Decision next, Memory memory) {
+    return replication.isSwitchingOver(next, memory) || group.isSwitchingOver(next, memory);
+  }
 }

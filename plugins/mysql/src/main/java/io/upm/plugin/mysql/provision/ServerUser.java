@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.provision;
 
+import io.upm.plugin.kit.client.StoredPassword;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;

@@ -3,6 +3,8 @@ package io.upm.plugin.mysql.provision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.kit.client.Sha256Crypt;
+import io.upm.plugin.kit.client.StoredPassword;
 import io.upm.plugin.mysql.provision.ServerUser.PasswordStep;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.client;
 
+import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;

@@ -149,4 +149,15 @@ public final class PostgresReplication
   private static String user(SetView set, Account account) {
     return set.users().getOrDefault(account.purpose(), account.defaultUser());
   }
+
+  /** It ends when the new primary is chosen, so that proxies resume as soon as that is writable. */
+  @Override
+  public boolean isSwitchingOver(Decision next, Memory memory) {
+    return memory
+        .intent()
+        .filter(intent ->
+            intent.kind().equals(Takeover.SWITCHOVER) || intent.kind().equals(Takeover.RESTART))
+        .filter(intent -> !intent.notes().containsKey(Takeover.CHOSEN))
+        .isPresent();
+  }
 }

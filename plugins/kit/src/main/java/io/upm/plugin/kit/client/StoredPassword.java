@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.provision;
+package io.upm.plugin.kit.client;
 
 import io.upm.spi.Password;
 import java.nio.charset.StandardCharsets;
@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What the server keeps of a password, compared with one in clear. A login would say as much only
- * of a user that may come from here. Pure.
+ * What MySQL keeps of a password, compared with one in clear. A login would say as much only of a
+ * user that may come from here. Pure.
  *
  * @param plugin what the server checks logins with
  * @param kept what it keeps for that, as bytes
  */
-record StoredPassword(String plugin, byte[] kept) {
+public record StoredPassword(String plugin, byte[] kept) {
   private static final String CACHING = "caching_sha2_password";
   private static final String SHA256 = "sha256_password";
   private static final String NATIVE = "mysql_native_password";
@@ -34,7 +34,7 @@ record StoredPassword(String plugin, byte[] kept) {
    * Whether it is of this password; empty when that can't be told, as the server checks logins of
    * this user in another way than by a password.
    */
-  Optional<Boolean> isOf(Password password) {
+  public Optional<Boolean> isOf(Password password) {
     return switch (plugin) {
       case CACHING -> Optional.of(matchesCaching(password.utf8()));
       case SHA256 -> Optional.of(matches(password.utf8(), SHA256_HEAD, 1, ROUNDS));
@@ -67,11 +67,16 @@ record StoredPassword(String plugin, byte[] kept) {
   }
 
   private boolean matchesNative(byte[] password) {
+    return nativeHash(password)
+        .equals(new String(kept, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT));
+  }
+
+  /** Returns the hash that {@code mysql_native_password} keeps. */
+  public static String nativeHash(byte[] password) {
     try {
       var sha1 = MessageDigest.getInstance("SHA-1");
-      String made =
-          "*" + HexFormat.of().withUpperCase().formatHex(sha1.digest(sha1.digest(password)));
-      return made.equals(new String(kept, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT));
+      return "*" + HexFormat.of().withUpperCase().formatHex(sha1.digest(sha1.digest(password)));
+
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java has SHA-1", e);
     }

@@ -1,4 +1,4 @@
-package io.upm.plugin.postgresql.client;
+package io.upm.plugin.kit.client;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,12 +9,13 @@ import java.util.Properties;
 import javax.net.SocketFactory;
 
 /**
- * Bounds a login. The driver's own limits count in seconds, or take a thread, and it tries once
- * more without TLS when the first attempt was late. The driver makes this class by its name.
+ * Bounds a login of PostgreSQL's JDBC driver. The driver's own limits count in seconds, or take a
+ * thread, and it tries once more without TLS when the first attempt was late. The driver makes this
+ * class by its name.
  */
 public final class LoginSockets extends SocketFactory {
   /** Property with the end, by {@link System#nanoTime}. */
-  static final String DEADLINE = "upmDeadline";
+  public static final String DEADLINE = "upmDeadline";
 
   private final long deadline;
 

@@ -1,4 +1,4 @@
-package io.upm.plugin.mysql.provision;
+package io.upm.plugin.kit.client;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
  * href="https://www.akkadia.org/drepper/SHA-crypt.txt">SHA-crypt</a> describes, with SHA-256, and
  * without that document's bound on the salt: the server's have 20 bytes. Pure.
  */
-final class Sha256Crypt {
+public final class Sha256Crypt {
   private static final String ALPHABET =
       "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
@@ -17,8 +17,8 @@ final class Sha256Crypt {
 
   private Sha256Crypt() {}
 
-  /** 43 characters. */
-  static String digest(byte[] password, byte[] salt, int rounds) {
+  /** Returns the digest, which has 43 characters. */
+  public static String digest(byte[] password, byte[] salt, int rounds) {
     byte[] sum = first(password, salt);
     byte[] passwords = repeated(times(password, password.length), password.length);
     byte[] salts = repeated(times(salt, 16 + (sum[0] & 0xff)), salt.length);

@@ -1,0 +1,54 @@
+package io.upm.plugin.kit.proxy;
+
+import io.upm.spi.PluginException;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.NodeCall;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.Step;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Steps that change several proxies in parallel, because clients wait until the last one is done.
+ */
+public final class ProxySteps {
+  private static final String PROXIES = "proxies";
+
+  private ProxySteps() {}
+
+  /** Returns a step for one or more proxies. */
+  public static Decision of(String kind, List<String> proxies, String reason) {
+    return new Decision.Perform(
+        new Step(kind, proxies.getFirst(), Map.of(PROXIES, String.join("\n", proxies)), reason));
+  }
+
+  /** Returns the sorted names of the reachable proxies that need a change. */
+  public static <T> List<String> select(Map<String, Reading<T>> proxies, Predicate<T> needsChange) {
+    return proxies.entrySet().stream()
+        .filter(proxy -> proxy.getValue().value().filter(needsChange).isPresent())
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Runs a change on each proxy of a step.
+   *
+   * @throws PluginException with the first failure, after all proxies were tried
+   */
+  public static void run(Step step, Nodes nodes, NodeCall<?> change) {
+    List<String> proxies = step.argument(PROXIES).lines().toList();
+    nodes
+        .<Object>readAll(
+            FollowedTopology.FOLLOWER_TIMEOUT,
+            node -> proxies.contains(node.name()) ? change.on(node) : Boolean.TRUE)
+        .forEach((name, result) -> {
+          if (proxies.contains(name) && !result.known()) {
+            throw PluginException.retryable(name + ": " + result.why(), null);
+          }
+        });
+  }
+}
