@@ -34,6 +34,8 @@
     <module>plugins/kafka</module>
     <module>plugins/elasticsearch</module>
     <module>plugins/postgresql</module>
+    <module>plugins/pgbouncer</module>
+    <module>plugins/proxysql</module>
     <module>acceptance</module>
   </modules>
 

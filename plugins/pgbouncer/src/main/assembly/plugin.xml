@@ -1,0 +1,62 @@
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+          xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
+  <id>plugin</id>
+  <formats><format>zip</format></formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <files>
+    <file>
+      <source>src/main/plugin/plugin.properties</source>
+      <filtered>true</filtered>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
+  <fileSets>
+    <fileSet>
+      <directory>${project.build.outputDirectory}</directory>
+      <outputDirectory>classes</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>crds</directory>
+      <outputDirectory>crds</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <includes><include>*.yaml</include></includes>
+    </fileSet>
+    <fileSet>
+      <!-- What the TCK found, if it was run. -->
+      <directory>${project.build.directory}/tck</directory>
+      <outputDirectory>tck</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- The driver, without a class that ends the process, and without what would register it. -->
+      <directory>${project.build.directory}/driver</directory>
+      <outputDirectory>classes</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <includes><include>org/**</include><include>META-INF/LICENSE</include><include>META-INF/licenses/**</include></includes>
+      <excludes><exclude>**/PGJDBCMain.class</exclude><exclude>**/LazyCleanerImpl*.class</exclude></excludes>
+    </fileSet>
+    <fileSet>
+      <!-- Its cleaner for Java 8 would keep a thread of the common pool, and with it the plugin. -->
+      <directory>${project.build.directory}/driver/META-INF/versions/11</directory>
+      <outputDirectory>classes</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <includes><include>org/**</include></includes>
+    </fileSet>
+  </fileSets>
+  <dependencySets>
+    <dependencySet>
+      <outputDirectory>lib</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>runtime</scope>
+      <excludes><exclude>org.postgresql:postgresql</exclude></excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </dependencySet>
+  </dependencySets>
+</assembly>

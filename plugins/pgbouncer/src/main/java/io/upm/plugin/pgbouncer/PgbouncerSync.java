@@ -1,0 +1,210 @@
+package io.upm.plugin.pgbouncer;
+
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.proxy.ProxyReports;
+import io.upm.plugin.kit.proxy.ProxySteps;
+import io.upm.plugin.kit.proxy.RoutingChange;
+import io.upm.plugin.kit.topology.AesKeyRef;
+import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.kit.topology.SpecProblems;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.topology.CredentialRef;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.SetView;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyDescriptor;
+import io.upm.spi.topology.TopologyManager;
+import io.upm.spi.topology.TopologyReport;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes PgBouncer units follow the observed roles of a PostgresReplication. */
+final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, PgbouncerObservation> {
+  static final String KIND = "PgbouncerSync";
+
+  /** A routing change may have to wait this long for a frozen server. */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration INSTALL_TIMEOUT = Duration.ofSeconds(6);
+
+  @Override
+  public TopologyDescriptor<PgbouncerSyncSpec> descriptor() {
+    return new TopologyDescriptor<>(
+        KIND,
+        "pgbouncersyncs",
+        "pbs",
+        PgbouncerSyncSpec.class,
+        "compose-operator/pgbouncer-sync",
+        List.of(ProxyReports.ROLE),
+        List.of(new TopologyDescriptor.Column("DATABASE", ".spec.postgresReplication")));
+  }
+
+  @Override
+  public List<Problem> validate(PgbouncerSyncSpec spec) {
+    var problems = new SpecProblems();
+    problems.servers(spec.pgbouncer(), "spec.pgbouncer[%d]"::formatted);
+    problems.require(
+        spec.postgresReplication().matches("[a-z]([-a-z0-9]{0,51}[a-z0-9])?"),
+        "spec.postgresReplication",
+        spec.postgresReplication(),
+        "the name of a PostgresReplication in the same namespace");
+    problems.require(
+        spec.authRole().matches(LookupRole.NAME),
+        "spec.authRole",
+        spec.authRole(),
+        LookupRole.PREFIX + " and up to 52 lower-case letters, digits and underscores");
+    return problems.list();
+  }
+
+  @Override
+  public List<String> follows(PgbouncerSyncSpec spec) {
+    return List.of(spec.postgresReplication());
+  }
+
+  @Override
+  public boolean hasServices() {
+    return false;
+  }
+
+  @Override
+  public PgbouncerObservation observe(PgbouncerSyncSpec spec, Nodes nodes) {
+    String topology = spec.postgresReplication();
+    Reading<FollowedTopology> database = nodes.report(topology);
+    if (database.value().filter(one -> !one.kind().equals("PostgresReplication")).isPresent()) {
+      throw PluginException.user(
+          new Problem("spec.postgresReplication", topology, "the name of a PostgresReplication")
+              .sentence());
+    }
+    Map<String, Reading<PoolerState>> poolers =
+        nodes.readAll(READ_TIMEOUT, node -> PoolerState.from(nodes.control(node, Map.of())));
+    var routing =
+        new PgbouncerObservation(topology, database, poolers, Optional.empty(), Optional.empty());
+    Optional<Endpoint> primary =
+        database
+            .value()
+            .filter(one -> one.phase() == FollowedTopology.Phase.STEADY)
+            .flatMap(FollowedTopology::primary);
+    if (primary.isEmpty() || routing.decide() instanceof Decision.Perform) {
+      return routing;
+    }
+    try (SqlSession session = LookupRole.connect(nodes, primary.get(), READ_TIMEOUT)) {
+      LookupRole role = role(spec, nodes);
+      return new PgbouncerObservation(
+          topology,
+          database,
+          poolers,
+          Optional.of(new PgbouncerObservation.Lookup(role, role.isInstalled(session))),
+          Optional.empty());
+    } catch (SQLException | PluginException e) {
+      // The database's own status reports a primary that is unreachable or stopping.
+      boolean unavailable =
+          e instanceof SQLException sql
+              && (sql.getSQLState() == null || sql.getSQLState().matches("(08|57).*"));
+      return unavailable
+          ? routing
+          : new PgbouncerObservation(
+              topology,
+              database,
+              poolers,
+              Optional.empty(),
+              Optional.of(
+                  "The role %s can't be checked on %s: %s"
+                      .formatted(spec.authRole(), primary.get().name(), e.getMessage())));
+    }
+  }
+
+  private static LookupRole role(PgbouncerSyncSpec spec, Nodes nodes) {
+    return LookupRole.of(spec.authRole(), nodes.credential(PgbouncerSyncSpec.POOLER).password());
+  }
+
+  @Override
+  public Decision decide(PgbouncerSyncSpec spec, PgbouncerObservation observed, Memory memory) {
+    return observed.decide();
+  }
+
+  @Override
+  public void act(Step step, PgbouncerSyncSpec spec, Nodes nodes) {
+    FollowedTopology database = nodes.report(spec.postgresReplication()).value().orElseThrow();
+    if (step.kind().equals(PgbouncerObservation.INSTALL_LOOKUP)) {
+      installLookupRole(step, role(spec, nodes), database.primary().orElseThrow(), nodes);
+      return;
+    }
+    ProxySteps.run(
+        step,
+        nodes,
+        node -> {
+          PoolerRouting current = PoolerRouting.from(nodes.control(node, Map.of()));
+          var request =
+              new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
+          if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
+            request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds()));
+          }
+          return nodes.control(node, request);
+        });
+  }
+
+  private static void installLookupRole(Step step, LookupRole role, Endpoint primary, Nodes nodes) {
+    try (SqlSession session = LookupRole.connect(nodes, primary, INSTALL_TIMEOUT)) {
+      if (!role.isInstalled(session)) {
+        role.install(session);
+      }
+    } catch (SQLException e) {
+      throw PluginException.retryable(
+          "The role %s can't be created on %s: %s"
+              .formatted(role.name(), primary.name(), e.getMessage()),
+          null);
+    }
+    ProxySteps.run(
+        step,
+        nodes,
+        node ->
+            nodes.control(
+                node,
+                Map.of(
+                    PoolerState.AUTH_USER,
+                    role.name(),
+                    PoolerState.AUTH_PASSWORD,
+                    role.password().reveal())));
+  }
+
+  @Override
+  public TopologyReport report(
+      PgbouncerSyncSpec spec, PgbouncerObservation observed, Memory memory) {
+    return observed.report();
+  }
+
+  @Override
+  public Optional<PgbouncerSyncSpec> specFor(SetView set, Optional<PgbouncerSyncSpec> current) {
+    return set.backend()
+        .filter(_ -> set.mode().equals(PgbouncerPlugin.PROXY_MODE))
+        .map(backend -> {
+          CredentialRef superuser = backend.administrator();
+          String admin =
+              set.users()
+                  .getOrDefault(
+                      PgbouncerPlugin.ADMIN.purpose(), PgbouncerPlugin.ADMIN.defaultUser());
+          return new PgbouncerSyncSpec(
+              ListedServer.of(set),
+              backend.topology(),
+              new PgbouncerSyncSpec.Login(set.secret(), admin, AesKeyRef.of(set)),
+              new PgbouncerSyncSpec.Login(
+                  superuser.secret(),
+                  superuser.key(),
+                  superuser.cipher().map(key -> new AesKeyRef(key.name(), key.key()))),
+              LookupRole.PREFIX + set.name().replace('-', '_'),
+              current
+                  .map(PgbouncerSyncSpec::drainSeconds)
+                  .orElse(RoutingChange.DEFAULT_DRAIN_SECONDS));
+        });
+  }
+}

@@ -1,0 +1,104 @@
+package io.upm.plugin.pgbouncer;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** The admin commands of one pooler, over a session that is kept. Safe for concurrent use. */
+final class PoolerConsole implements AutoCloseable {
+  private final Path socket;
+  private @Nullable ConsoleSession session;
+  private OptionalInt loaded = OptionalInt.empty();
+
+  PoolerConsole(Path socket) {
+    this.socket = socket;
+  }
+
+  synchronized List<Map<String, String>> run(String command) throws IOException {
+    try {
+      if (session == null) {
+        session = new ConsoleSession(socket);
+      }
+      return session.run(command);
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Returns the result of a command that lists keys and values. */
+  Map<String, String> pairs(String command) throws IOException {
+    var pairs = new HashMap<String, String>();
+    run(command)
+        .forEach(row -> pairs.put(row.getOrDefault("key", ""), row.getOrDefault("value", "")));
+    return pairs;
+  }
+
+  synchronized void reloadIfChanged(int configurationHash) throws IOException {
+    if (!loaded.equals(OptionalInt.of(configurationHash))) {
+      run("RELOAD");
+      loaded = OptionalInt.of(configurationHash);
+    }
+  }
+
+  boolean isPaused() throws IOException {
+    return "yes".equals(pairs("SHOW STATE").get("paused"));
+  }
+
+  synchronized void pause() throws IOException {
+    if (!isPaused()) {
+      // PAUSE takes effect at once, but answers only when all transactions have ended.
+      Objects.requireNonNull(session).send("PAUSE");
+      session.close();
+      session = null;
+    }
+  }
+
+  synchronized void resume() throws IOException {
+    if (isPaused()) {
+      run("RESUME");
+    }
+  }
+
+  boolean isDrained() throws IOException {
+    return isPaused() && run("SHOW SERVERS").isEmpty();
+  }
+
+  /**
+   * Disconnects the clients that still have a connection to a previous target. Idle and waiting
+   * clients stay.
+   */
+  void disconnectFromOldTarget() throws IOException {
+    List<String> links =
+        run("SHOW SERVERS").stream()
+            .filter(server -> "1".equals(server.get("close_needed")))
+            .map(server -> server.getOrDefault("link", ""))
+            .toList();
+    if (links.isEmpty()) {
+      return;
+    }
+    for (Map<String, String> client : run("SHOW CLIENTS")) {
+      try {
+        if (links.contains(client.get("ptr"))) {
+          run("KILL_CLIENT " + client.get("id"));
+        }
+      } catch (ConsoleSession.RefusedException ignored) {
+        // The client has just left.
+      }
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (session != null) {
+      session.close();
+    }
+    session = null;
+    loaded = OptionalInt.empty();
+  }
+}

@@ -1,0 +1,174 @@
+package io.upm.plugin.pgbouncer;
+
+import io.upm.plugin.kit.proxy.WriteRouting;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a unit's running poolers at the stored {@link PoolerState}. Each probe repeats this, so a
+ * restarted pooler, agent or plugin continues from the file.
+ *
+ * <p>A pooler is paused before it gets a new target, and resumed only after its connections to the
+ * old primary are closed.
+ */
+final class PoolerControl implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PoolerControl.class);
+  private static final String HELD_UNTIL = "heldUntil";
+
+  /** Prefix in the stored state: this pooler may still have connections to an old primary. */
+  private static final String STALE = "stale.";
+
+  private static final Duration DRAIN_POLL = Duration.ofMillis(5);
+
+  private final AgentContext context;
+  private final Map<Path, PoolerConsole> consoles = new ConcurrentHashMap<>();
+  private @Nullable PrimaryWatch watch;
+  private boolean closed;
+
+  PoolerControl(AgentContext context) {
+    this.context = context;
+  }
+
+  PoolerFiles files(Instance instance) {
+    return new PoolerFiles(instance, context.accounts());
+  }
+
+  PoolerConsole console(Instance instance, Pooler pooler) {
+    return consoles.computeIfAbsent(pooler.socket(instance), PoolerConsole::new);
+  }
+
+  /** Stores the values of a request, applies them, and returns the stored state. */
+  Map<String, String> handle(Instance instance, Map<String, String> request)
+      throws IOException, InterruptedException {
+    var changes = new HashMap<>(request);
+    String drainSeconds = changes.remove(PoolerState.DRAIN_SECONDS);
+    if (!changes.isEmpty()) {
+      store(instance, changes);
+      reconcile(instance, Pooler.READ_WRITE);
+      reconcileQuietly(instance, Pooler.READ_ONLY);
+    }
+    if (drainSeconds != null) {
+      awaitDrained(instance, Duration.ofSeconds(Long.parseLong(drainSeconds)));
+    }
+    return files(instance).readState();
+  }
+
+  private synchronized void store(Instance instance, Map<String, String> changes) {
+    Map<String, String> state = files(instance).readState();
+    PoolerRouting before = PoolerRouting.from(state);
+    state.putAll(changes);
+    PoolerRouting after = PoolerRouting.from(state);
+    if (after.writes() == WriteRouting.HELD) {
+      state.putIfAbsent(
+          HELD_UNTIL, context.clock().instant().plus(WriteRouting.HOLD_TIMEOUT).toString());
+    } else {
+      state.remove(HELD_UNTIL);
+    }
+    if (after.writes() == WriteRouting.PRIMARY && !after.primary().equals(before.primary())) {
+      Stream.of(Pooler.values())
+          .filter(before::usesPrimary)
+          .forEach(pooler -> state.put(STALE + pooler.label(), "true"));
+    }
+    files(instance).writeState(state);
+  }
+
+  private void awaitDrained(Instance instance, Duration timeout)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    PoolerRouting routing = files(instance).effectiveState().routing();
+    for (Pooler pooler : Pooler.values()) {
+      while (routing.usesPrimary(pooler)
+          && System.nanoTime() < deadline
+          && !console(instance, pooler).isDrained()) {
+        Thread.sleep(DRAIN_POLL);
+      }
+    }
+  }
+
+  synchronized void endExpiredHold(Instance instance) {
+    Map<String, String> state = files(instance).readState();
+    String until = state.get(HELD_UNTIL);
+    if (until != null && context.clock().instant().isAfter(Instant.parse(until))) {
+      LOG.warn("The hold has timed out. Writes go to the database's read-write Service.");
+      store(instance, PoolerRouting.from(state).afterHoldTimeout().toMap());
+    }
+  }
+
+  synchronized Path writeConfiguration(Instance instance, Pooler pooler) {
+    PoolerFiles files = files(instance);
+    files.writeConfiguration(pooler, files.effectiveState());
+    return files.ini(pooler);
+  }
+
+  synchronized void reconcile(Instance instance, Pooler pooler) throws IOException {
+    if (closed) {
+      return;
+    }
+    PoolerFiles files = files(instance);
+    PoolerState state = files.effectiveState();
+    PoolerConsole console = console(instance, pooler);
+    watch(instance, state.routing().routedPrimary());
+    boolean held =
+        state.routing().usesPrimary(pooler)
+            && (state.routing().writes() == WriteRouting.HELD
+                || (watch != null && watch.isRefusing()));
+    if (held) {
+      console.pause();
+    }
+    console.reloadIfChanged(files.writeConfiguration(pooler, state));
+    Map<String, String> stored = files.readState();
+    if (stored.remove(STALE + pooler.label()) != null) {
+      console.disconnectFromOldTarget();
+      files.writeState(stored);
+    }
+    if (!held) {
+      console.resume();
+    }
+  }
+
+  private void watch(Instance instance, Optional<InetSocketAddress> primary) {
+    if (watch != null && !primary.equals(Optional.of(watch.primary()))) {
+      watch.close();
+      watch = null;
+    }
+    if (watch == null && primary.isPresent()) {
+      watch =
+          new PrimaryWatch(
+              primary.get(),
+              () ->
+                  Stream.of(Pooler.values()).forEach(pooler -> reconcileQuietly(instance, pooler)));
+    }
+  }
+
+  /** The next probe repeats it, and reports a failure. */
+  private void reconcileQuietly(Instance instance, Pooler pooler) {
+    try {
+      reconcile(instance, pooler);
+    } catch (IOException | PluginException e) {
+      LOG.debug("The {} pooler was not updated: {}", pooler.label(), e.getMessage());
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (watch != null) {
+      watch.close();
+    }
+    consoles.values().forEach(PoolerConsole::close);
+  }
+}

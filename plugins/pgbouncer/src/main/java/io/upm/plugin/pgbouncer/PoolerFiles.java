@@ -1,0 +1,143 @@
+package io.upm.plugin.pgbouncer;
+
+import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.LastGoodCertificate;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.config.PlainSettings;
+import io.upm.plugin.kit.proxy.WriteRouting;
+import io.upm.spi.Password;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The files that the agent writes for a unit's poolers. Only the engine's user can read them. */
+record PoolerFiles(Instance instance, Accounts accounts) {
+  private static final String LOOKUP_QUERY = "SELECT * FROM upm_pgbouncer.lookup($1)";
+
+  Path directory() {
+    return instance.layout().data().resolve("pgbouncer");
+  }
+
+  Path ini(Pooler pooler) {
+    return directory().resolve(pooler.label() + ".ini");
+  }
+
+  /** The settings in force, which both poolers include. */
+  Path settings() {
+    return directory().resolve(PgbouncerConfig.FILE);
+  }
+
+  private Path stateFile() {
+    return directory().resolve("state");
+  }
+
+  Map<String, String> readState() {
+    return Files.exists(stateFile()) ? PlainSettings.read(stateFile()) : new HashMap<>();
+  }
+
+  void writeState(Map<String, String> values) {
+    write(stateFile(), PlainSettings.render(values));
+  }
+
+  void writeSettings(Map<String, String> values) {
+    write(settings(), PlainSettings.render(values));
+  }
+
+  /**
+   * Without a PgbouncerSync, a unit may name the database's Services, and look up passwords as its
+   * administrator.
+   */
+  PoolerState effectiveState() {
+    PoolerState stored = PoolerState.from(readState());
+    String database = instance.settings().getOrDefault(PgbouncerConfig.SERVICE_VARIABLE, "");
+    if (database.isEmpty() || !stored.authUser().isEmpty()) {
+      return stored;
+    }
+    String service = PoolerRouting.targetOf(database + "-replication-readwrite", 5432);
+    return new PoolerState(
+        new PoolerRouting(WriteRouting.SERVICE, "", "", service), admin(), adminPassword());
+  }
+
+  /**
+   * Writes a pooler's configuration.
+   *
+   * @return a hash that changes whenever the pooler has to reload
+   */
+  int writeConfiguration(Pooler pooler, PoolerState state) {
+    Path users = directory().resolve("userlist.txt");
+    var owned =
+        new HashMap<String, String>(
+            Map.of(
+                "listen_addr",
+                "*",
+                "listen_port",
+                Integer.toString(pooler.port(instance)),
+                "unix_socket_dir",
+                instance.layout().run().toString(),
+                "unix_socket_mode",
+                "0700",
+                "auth_type",
+                "scram-sha-256",
+                "auth_file",
+                users.toString(),
+                "admin_users",
+                admin()));
+    String logins = login(admin(), adminPassword());
+    String target = state.routing().target(pooler);
+    if (state.missing().isEmpty()) {
+      owned.put("auth_user", state.authUser());
+      owned.put("auth_dbname", "postgres");
+      if (!state.authUser().equals(admin())) {
+        owned.put("auth_query", LOOKUP_QUERY);
+        logins += login(state.authUser(), state.authPassword());
+      }
+    }
+    Optional<CertificateFiles> certificate = LastGoodCertificate.of(instance);
+    certificate.ifPresent(files -> {
+      owned.put("client_tls_cert_file", files.chain().toString());
+      owned.put("client_tls_key_file", files.key().toString());
+    });
+    String ini =
+        String.join(
+            "\n",
+            "[databases]",
+            state.missing().isEmpty() ? "* = " + target : "",
+            "[pgbouncer]",
+            "%include " + settings(),
+            PlainSettings.render(owned));
+    write(users, logins);
+    write(ini(pooler), ini);
+    return Objects.hash(ini, logins, certificate.flatMap(CertificateFiles::written));
+  }
+
+  private String admin() {
+    return instance.user(PgbouncerPlugin.ADMIN);
+  }
+
+  private Password adminPassword() {
+    return accounts.desired(admin()).orElse(Password.of(""));
+  }
+
+  static boolean isUsable(Password password) {
+    return !password.isEmpty() && password.reveal().chars().noneMatch(Character::isISOControl);
+  }
+
+  /** An unusable password costs only its own login, so that pooling continues. */
+  private static String login(String user, Password password) {
+    return isUsable(password) ? quote(user) + " " + quote(password.reveal()) + "\n" : "";
+  }
+
+  private static String quote(String text) {
+    return '"' + text.replace("\"", "\"\"") + '"';
+  }
+
+  private static void write(Path file, String text) {
+    FileWork.run("PgBouncer's configuration can't be written", () -> OwnerOnly.update(file, text));
+  }
+}

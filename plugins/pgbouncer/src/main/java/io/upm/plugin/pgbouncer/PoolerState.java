@@ -1,0 +1,35 @@
+package io.upm.plugin.pgbouncer;
+
+import io.upm.spi.Password;
+import java.util.Map;
+
+/**
+ * What an agent was last told by the runtime. It is stored on the data volume, and is the response
+ * to each control request.
+ *
+ * @param authUser the role that runs {@code auth_query}; empty until it exists
+ */
+record PoolerState(PoolerRouting routing, String authUser, Password authPassword) {
+  static final String AUTH_USER = "authUser";
+  static final String AUTH_PASSWORD = "authPassword";
+
+  /** In a request: how many seconds to wait for running transactions. */
+  static final String DRAIN_SECONDS = "drainSeconds";
+
+  static PoolerState from(Map<String, String> values) {
+    return new PoolerState(
+        PoolerRouting.from(values),
+        values.getOrDefault(AUTH_USER, ""),
+        Password.of(values.getOrDefault(AUTH_PASSWORD, "")));
+  }
+
+  /** Returns what keeps the unit from serving, or the empty text. */
+  String missing() {
+    if (routing.target(Pooler.READ_WRITE).isEmpty()) {
+      return "PgBouncer has no primary yet. It gets one from its PgbouncerSync when the database is writable.";
+    }
+    return authUser.isEmpty()
+        ? "PgBouncer can't verify logins until its PgbouncerSync has created the lookup role in PostgreSQL."
+        : "";
+  }
+}

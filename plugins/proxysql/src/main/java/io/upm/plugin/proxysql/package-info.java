@@ -1,0 +1,3 @@
+/** ProxySQL in front of replicated MySQL. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.proxysql;

@@ -1,0 +1,219 @@
+package io.upm.plugin.proxysql.sync;
+
+import io.upm.plugin.kit.proxy.ProxyReports;
+import io.upm.plugin.kit.proxy.ProxySteps;
+import io.upm.plugin.kit.proxy.RoutingChange;
+import io.upm.plugin.kit.topology.AesKeyRef;
+import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.proxysql.ProxysqlEngine;
+import io.upm.plugin.proxysql.client.AdminSql;
+import io.upm.plugin.proxysql.client.WireSession;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.topology.CredentialRef;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.SetView;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyDescriptor;
+import io.upm.spi.topology.TopologyManager;
+import io.upm.spi.topology.TopologyReport;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Makes ProxySQL follow the observed roles and the users of a MySQL topology. */
+public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, ProxysqlObservation> {
+  /** A routing change may have to wait this long for a frozen server. */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(3);
+
+  @Override
+  public TopologyDescriptor<ProxysqlSyncSpec> descriptor() {
+    return new TopologyDescriptor<>(
+        ProxysqlEngine.SYNC_KIND,
+        "proxysqlsyncs",
+        "ps",
+        ProxysqlSyncSpec.class,
+        "compose-operator/proxysql-sync",
+        List.of(ProxyReports.ROLE),
+        List.of(new TopologyDescriptor.Column("DATABASE", ".spec.mysqlReplication")));
+  }
+
+  @Override
+  public List<Problem> validate(ProxysqlSyncSpec spec) {
+    return ProxysqlSpecRules.check(spec);
+  }
+
+  @Override
+  public List<String> follows(ProxysqlSyncSpec spec) {
+    return List.of(spec.mysqlReplication());
+  }
+
+  @Override
+  public boolean hasServices() {
+    return false;
+  }
+
+  @Override
+  public ProxysqlObservation observe(ProxysqlSyncSpec spec, Nodes nodes) {
+    Reading<FollowedTopology> database = nodes.report(spec.mysqlReplication());
+    if (database
+        .value()
+        .filter(one -> !one.kind().matches("Mysql(Group)?Replication"))
+        .isPresent()) {
+      throw PluginException.user(
+          new Problem(
+                  "spec.mysqlReplication",
+                  spec.mysqlReplication(),
+                  "the name of a MysqlReplication or MysqlGroupReplication")
+              .sentence());
+    }
+    var sessions = new SyncSessions(nodes, READ_TIMEOUT);
+    Map<String, Reading<ProxysqlObservation.Proxy>> proxies =
+        nodes.readAll(
+            READ_TIMEOUT,
+            node ->
+                sessions.onProxy(
+                    node,
+                    admin ->
+                        new ProxysqlObservation.Proxy(
+                            ServerTable.read(node, admin), UserTable.read(admin))));
+    var routing =
+        new ProxysqlObservation(spec, database, proxies, Optional.empty(), Optional.empty());
+    Optional<Endpoint> primary =
+        database
+            .value()
+            .filter(one -> one.phase() == FollowedTopology.Phase.STEADY)
+            .flatMap(FollowedTopology::primary);
+    if (primary.isEmpty() || routing.decide() instanceof Decision.Perform) {
+      return routing;
+    }
+    try {
+      return new ProxysqlObservation(
+          spec,
+          database,
+          proxies,
+          Optional.of(
+              sessions.onMysql(primary.get(), mysql -> MysqlAccount.read(mysql, spec.rule()))),
+          Optional.empty());
+    } catch (SQLException | PluginException e) {
+      // The database's own status reports a primary that is unreachable.
+      return e instanceof SQLException sql && !WireSession.isRefusal(sql)
+          ? routing
+          : new ProxysqlObservation(
+              spec,
+              database,
+              proxies,
+              Optional.empty(),
+              Optional.of(
+                  "The users on %s can't be read, so the proxies keep theirs: %s"
+                      .formatted(primary.get().name(), e.getMessage())));
+    }
+  }
+
+  @Override
+  public Decision decide(ProxysqlSyncSpec spec, ProxysqlObservation observed, Memory memory) {
+    return observed.decide();
+  }
+
+  @Override
+  public void act(Step step, ProxysqlSyncSpec spec, Nodes nodes) {
+    FollowedTopology database = nodes.report(spec.mysqlReplication()).value().orElseThrow();
+    var sessions = new SyncSessions(nodes, STATEMENT_TIMEOUT);
+    ProxySteps.run(
+        step,
+        nodes,
+        node ->
+            sessions.onProxy(
+                node,
+                admin -> {
+                  switch (step.kind()) {
+                    case ProxysqlObservation.SYNC_USERS ->
+                        syncUsers(admin, spec, database.primary().orElseThrow(), sessions);
+                    case ProxysqlObservation.SET_VERSION ->
+                        admin.runAll(
+                            List.of(
+                                AdminSql.setVariable(
+                                    "mysql-server_version",
+                                    ProxysqlObservation.version(database).orElseThrow()),
+                                AdminSql.LOAD_VARIABLES));
+                    default ->
+                        route(admin, new ServerPlan(spec, database, ServerTable.read(node, admin)));
+                  }
+                  return true;
+                }));
+  }
+
+  private static void route(WireSession admin, ServerPlan plan)
+      throws SQLException, InterruptedException {
+    if (plan.conflict().isPresent()) {
+      throw PluginException.user(plan.conflict().get());
+    }
+    if (plan.change() == RoutingChange.DRAIN) {
+      ProxysqlDrain.run(admin, plan);
+    } else {
+      admin.runAll(plan.statements());
+    }
+  }
+
+  private static void syncUsers(
+      WireSession admin, ProxysqlSyncSpec spec, Endpoint primary, SyncSessions sessions)
+      throws SQLException {
+    var plan =
+        new UserPlan(
+            spec,
+            sessions.onMysql(primary, mysql -> MysqlAccount.read(mysql, spec.rule())),
+            UserTable.read(admin));
+    admin.runAll(
+        plan.statements(
+            sessions
+                .nodes()
+                .declaredPasswords(
+                    plan.outdated().stream().map(MysqlAccount::name).collect(Collectors.toSet()))));
+  }
+
+  @Override
+  public TopologyReport report(ProxysqlSyncSpec spec, ProxysqlObservation observed, Memory memory) {
+    return observed.report();
+  }
+
+  /** The filter, the routing options and the query rules are the user's, and stay. */
+  @Override
+  public Optional<ProxysqlSyncSpec> specFor(SetView set, Optional<ProxysqlSyncSpec> current) {
+    return set.backend()
+        .filter(_ -> set.mode().equals(ProxysqlEngine.PROXY_MODE))
+        .map(backend -> {
+          CredentialRef root = backend.administrator();
+          String admin =
+              set.users()
+                  .getOrDefault(
+                      ProxysqlEngine.REMOTE_ADMIN.purpose(),
+                      ProxysqlEngine.REMOTE_ADMIN.defaultUser());
+          return new ProxysqlSyncSpec(
+              set.units().stream()
+                  .map(unit ->
+                      new ListedServer(
+                          unit.name(), unit.host(), ProxysqlEngine.ADMIN_PORT.number()))
+                  .toList(),
+              new ProxysqlSyncSpec.SecretRef(set.secret(), admin, root.key()),
+              AesKeyRef.of(set),
+              Optional.of(
+                  new ProxysqlSyncSpec.MysqlSecret(
+                      root.secret(),
+                      root.cipher().map(key -> new AesKeyRef(key.name(), key.key())))),
+              backend.topology(),
+              current.map(ProxysqlSyncSpec::rule).orElse(ProxysqlSyncSpec.UserFilter.DEFAULT),
+              current.map(ProxysqlSyncSpec::routing).orElse(ProxysqlSyncSpec.Routing.DEFAULT),
+              current.map(ProxysqlSyncSpec::queryRules).orElse(List.of()));
+        });
+  }
+}
