@@ -19,6 +19,8 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-mysql</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-mysql-router</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-proxysql</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-pgbouncer</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-redis</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-zookeeper</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-postgresql</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -125,6 +125,14 @@ image_overrides() {
     for name in 7.17 8.19 9.x; do override "upm.local/elasticsearch:{version}" "$name"; done
     for name in opensearch-2 opensearch-3; do override "upm.local/opensearch:{version}" "$name"; done
   fi
+  if [[ -s $LOGS/pgbouncer.archive ]]; then
+    echo "  pgbouncer:"
+    for name in 1.24 1.25; do override "$(image_reference "$(archive_of pgbouncer)")" "$name"; done
+  fi
+  if [[ -n ${PROXYSQL_IMAGE:-} || -s $LOGS/proxysql.archive ]]; then
+    echo "  proxysql:"
+    for name in 2.x 3.0; do override "${PROXYSQL_IMAGE:-$(image_reference "$(archive_of proxysql)")}" "$name"; done
+  fi
   if [[ -s $LOGS/postgresql-17.archive ]]; then
     echo "  postgresql:"
     override "$(image_reference "$(archive_of postgresql-17)")" 17

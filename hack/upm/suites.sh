@@ -12,15 +12,15 @@
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
 SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch runtime acceptance authors release nodes alone demo)
+  elasticsearch pgbouncer proxysql runtime acceptance authors release nodes alone demo)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(cluster release demo)
-ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch)
+ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
 
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
   [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [elasticsearch]=plugins/elasticsearch
-  [runtime]=upm-runtime [acceptance]=acceptance)
+  [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [runtime]=upm-runtime [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/java-arm64")
@@ -52,6 +52,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [mysql]=docs/reference/mysql.md [mysql-router]=docs/reference/mysql-router.md [redis]="docs/reference/redis*.md examples/redis-*.yaml"
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
+  [pgbouncer]=docs/reference/pgbouncer.md [proxysql]=docs/reference/proxysql.md
   [runtime]="crds docs/reference/cli.md" [acceptance]=.
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main
@@ -128,6 +129,7 @@ images_of() {
   if runs_in_containers "$1"; then tr ' ' '\n' <<<"${SERVER_IMAGES[${1%/*}]}"; fi
   runs_on_nodes "$1" || return 0
   for tag in ${CLASS_TAGS[${1#*/}]}; do
+    can_build_image "$tag" || continue
     if [[ -n ${NODE_IMAGE[$tag]:-${TAG_IMAGE[$tag]:-}} ]]; then echo "${NODE_IMAGE[$tag]:-${TAG_IMAGE[$tag]}}"; fi
     # The upgrade from the previous major version is a lengthy test.
     if ((LONG)) && [[ $tag == kafka ]]; then echo kafka-3.9; fi

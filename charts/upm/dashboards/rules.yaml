@@ -463,3 +463,33 @@
       annotations:
         summary: "The {{ $labels.layer }} certificate of {{ $labels.pod }} expires within 14 days"
         description: "Renew your own certificate. If UPM issued it, upm status says why the renewal fails."
+- name: upm-proxies
+  rules:
+    - alert: UpmPgbouncerClientsWait
+      expr: 'max by (namespace, pod, pool) (pgbouncer_longest_wait_seconds) > 5'
+      for: 2m
+      labels: {severity: warning}
+      annotations:
+        summary: "Clients of {{ $labels.pod }} wait for a server connection"
+        description: "Check the database with upm status. If it is healthy, raise default_pool_size."
+    - alert: UpmPgbouncerClientLimit
+      expr: 'sum by (namespace, pod, pool) (pgbouncer_client_connections) / on (namespace, pod, pool) pgbouncer_max_client_connections > 0.9'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} is near its limit of clients"
+        description: "Raise max_client_conn or spec.proxy.units."
+    - alert: UpmProxysqlHasNoServer
+      expr: 'increase(proxysql_server_timeouts_total[2m]) > 0'
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: "Statements on {{ $labels.pod }} time out without a server"
+        description: "Check the database and its ProxysqlSync with upm status."
+    - alert: UpmProxysqlClientLimit
+      expr: 'proxysql_client_connections / proxysql_max_client_connections > 0.9'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "{{ $labels.pod }} is near its limit of clients"
+        description: "Raise mysql-max_connections or spec.proxy.units."

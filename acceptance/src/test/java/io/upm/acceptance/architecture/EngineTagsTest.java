@@ -29,7 +29,8 @@ class EngineTagsTest {
   private static final Set<String> LIBRARIES = Set.of("kit");
 
   /** The plugins that only work with another plugin's engine, and that engine. */
-  private static final Map<String, String> ADD_ONS = Map.of("mysql-router", "mysql");
+  private static final Map<String, String> ADD_ONS =
+      Map.of("mysql-router", "mysql", "proxysql", "mysql", "pgbouncer", "postgresql");
 
   /** The tags of further images of an engine, and that engine. */
   private static final Map<String, String> IMAGE_TAGS =

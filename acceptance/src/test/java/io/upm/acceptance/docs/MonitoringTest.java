@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dashboards and alerts of the chart, as files; that their metrics exist is seen on a node. */
 class MonitoringTest {
@@ -54,13 +54,22 @@ class MonitoringTest {
 
   /** A misspelt one would stay silent for ever. */
   @ParameterizedTest
-  @ValueSource(strings = {"elasticsearch", "kafka", "mysql", "postgresql", "redis", "zookeeper"})
-  void thoseOfAnEngineAreDocumented(String engine) throws IOException {
+  @CsvSource({
+    "elasticsearch,20",
+    "kafka,20",
+    "mysql,20",
+    "postgresql,20",
+    "redis,20",
+    "zookeeper,20",
+    "pgbouncer,8",
+    "proxysql,8"
+  })
+  void thoseOfAnEngineAreDocumented(String engine, int moreThan) throws IOException {
     String reference = Files.readString(Path.of("..", "docs", "reference", engine + ".md"));
 
     assertThat(NamedMetrics.named())
         .filteredOn(name -> name.startsWith(engine + "_"))
-        .hasSizeGreaterThan(20)
+        .hasSizeGreaterThan(moreThan)
         .allSatisfy(name -> assertThat(reference).contains("| `" + name + "` |"));
   }
 

@@ -20,7 +20,9 @@ public final class NamedMetrics {
               "upm-elasticsearch.json",
               "upm-kafka.json",
               "upm-mysql.json",
+              "upm-pgbouncer.json",
               "upm-postgresql.json",
+              "upm-proxysql.json",
               "upm-redis.json",
               "upm-zookeeper.json")
           .map(FOLDER::resolve)
@@ -32,7 +34,7 @@ public final class NamedMetrics {
       Pattern.compile("\"?(?:expr|query)\"?: (?:\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)')");
   private static final Pattern NAME =
       Pattern.compile(
-          "\\b(?:upm|elasticsearch|kafka|mysql|postgresql|redis|zookeeper|jvm|process)_[a-z_]+");
+          "\\b(?:upm|elasticsearch|kafka|mysql|pgbouncer|postgresql|proxysql|redis|zookeeper|jvm|process)_[a-z_]+");
 
   private NamedMetrics() {}
 
@@ -41,7 +43,8 @@ public final class NamedMetrics {
     return named().stream()
         .filter(name ->
             name.startsWith(engine + "_")
-                || !name.matches("(elasticsearch|kafka|mysql|postgresql|redis|zookeeper)_.*"))
+                || !name.matches(
+                    "(elasticsearch|kafka|mysql|pgbouncer|postgresql|proxysql|redis|zookeeper)_.*"))
         .toList();
   }
 

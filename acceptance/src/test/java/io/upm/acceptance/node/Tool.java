@@ -48,8 +48,13 @@ final class Tool {
 
   /** {@code upm status} in this process, for who reads it often: a new one takes seconds. */
   Result status(String... arguments) {
+    return runInProcess("status", arguments);
+  }
+
+  /** Runs a command without the processor time that a new process takes. */
+  Result runInProcess(String command, String... arguments) {
     var all =
-        new ArrayList<>(List.of("status", "--namespace", namespace, "--kubeconfig", kubeconfig()));
+        new ArrayList<>(List.of(command, "--namespace", namespace, "--kubeconfig", kubeconfig()));
     all.addAll(List.of(arguments));
     var out = new StringWriter();
     var err = new StringWriter();

@@ -1,0 +1,128 @@
+package io.upm.acceptance.node;
+
+import static io.upm.acceptance.node.ProxiedSet.PASSWORD;
+import static io.upm.acceptance.node.ProxiedSet.USER;
+import static io.upm.acceptance.node.ProxiedSet.answers;
+import static io.upm.acceptance.node.ProxiedSet.ask;
+import static io.upm.acceptance.node.ProxiedSet.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** PgBouncer on a node, and what the plugin assumes of the real server. */
+@Tag("pgbouncer")
+@Tag("postgresql")
+class PgbouncerScenariosIT extends ProxyScenarios {
+  @Override
+  ProxiedSet.Kind kind() {
+    return ProxiedSet.Kind.PGBOUNCER;
+  }
+
+  @Override
+  String clientLimit() {
+    return "max_client_conn";
+  }
+
+  @Test
+  void theReadOnlyPoolUsesStandbysThatAreNotFenced() throws Exception {
+    String fenced = set.replica();
+    String address = cluster.podAddress(fenced);
+    try (Connection reader = set.connect(set.address(), 6433, USER, PASSWORD, "")) {
+      assertThat(run(reader, "SELECT pg_is_in_recovery()")).isEqualTo("t");
+      set.tool.runInProcess("fence", fenced).expect(0);
+      cluster.await(
+          "no pooler lists the fenced standby",
+          () ->
+              set.proxyPods().stream()
+                  .noneMatch(pod -> file(pod, "readonly.ini").contains(fenced + ".")));
+      assertThat(run(reader, "SELECT host(inet_server_addr()) WHERE pg_is_in_recovery()"))
+          .isNotEmpty()
+          .isNotEqualTo(address);
+    } finally {
+      set.tool.runInProcess("unfence", fenced).expect(0);
+    }
+  }
+
+  @Test
+  void sessionModeKeepsAClientOnItsServerConnection() {
+    set.setProxyField("parameters", Map.of("pool_mode", "Session"));
+    cluster.await("two clients have two server processes", () -> !shareAServerProcess());
+    set.setProxyField("parameters", Map.of());
+    cluster.await("two clients share one", this::shareAServerProcess);
+  }
+
+  private boolean shareAServerProcess() {
+    String host = cluster.podAddress(set.proxy + "-0");
+    try (Connection one = set.connect(host, 6432, USER, PASSWORD, "");
+        Connection other = set.connect(host, 6432, USER, PASSWORD, "")) {
+      return run(one, "SELECT pg_backend_pid()").equals(run(other, "SELECT pg_backend_pid()"));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Test
+  void theLookupRoleIsRepairedAndNoPasswordIsCopied() throws Exception {
+    assertThat(file(set.proxy + "-0", "userlist.txt").lines())
+        .map(line -> line.split("\"")[1])
+        .containsExactly("pgbouncer_admin", "upm_pooler_billing_proxy");
+    set.administer("ALTER ROLE upm_pooler_billing_proxy NOLOGIN PASSWORD 'other'");
+    set.administer(
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename LIKE 'upm_pooler%'");
+    cluster.await("logins work again", () -> answers(set::connect));
+    assertThat(
+            ask(
+                () -> set.connect(set.address(), 6432, USER, PASSWORD, "&PGDBNAME=postgres"),
+                "SELECT upm_pgbouncer.lookup('postgres')"))
+        .contains("permission denied");
+  }
+
+  @Test
+  void bothSidesUseTlsAndABadCipherIsRolledBack(@TempDir Path folder) throws Exception {
+    createCertificate(folder);
+    useCertificate();
+    set.setProxyField(
+        "parameters",
+        Map.of(
+            "server_tls_sslmode",
+            "verify-ca",
+            "server_tls_ca_file",
+            "/CERT_MOUNT/ca.crt",
+            "client_tls_sslmode",
+            "require"));
+    cluster.await("TLS is required", () -> ask(set::connect, "SELECT 1").contains("SSL required"));
+    Callable<Connection> verified =
+        () ->
+            set.connect(
+                set.address(),
+                6432,
+                USER,
+                PASSWORD,
+                "&sslmode=verify-ca&sslrootcert=" + folder.resolve("ca.crt"));
+    assertThat(ask(verified, "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))
+        .isEqualTo("t");
+    set.setProxyField("parameters", Map.of("client_tls_ciphers", "none-such"));
+    cluster.await(
+        "status has the refusal",
+        () -> set.tool.status(set.name).out().contains("PgBouncer refuses"));
+    assertThat(answers(verified)).isTrue();
+    set.setProxyField("parameters", Map.of());
+    cluster.await(
+        "the revert heals",
+        () ->
+            set.proxyPods().stream()
+                .allMatch(pod ->
+                    answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
+  }
+
+  private String file(String pod, String name) {
+    return cluster.exec(pod, "pgbouncer", "cat", "/DATA_MOUNT/pgbouncer/" + name);
+  }
+}

@@ -1,0 +1,251 @@
+package io.upm.acceptance.node;
+
+import static io.upm.acceptance.node.ProxiedSet.PASSWORD;
+import static io.upm.acceptance.node.ProxiedSet.USER;
+import static io.upm.acceptance.node.ProxiedSet.answers;
+import static io.upm.acceptance.node.ProxiedSet.ask;
+import static io.upm.acceptance.node.ProxiedSet.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.upm.testkit.engine.TestCertificate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scenarios that apply to every proxy. They share one database, and each leaves it healthy. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class ProxyScenarios {
+  ProxiedSet set;
+  Cluster cluster;
+
+  abstract ProxiedSet.Kind kind();
+
+  /** Returns the parameter that limits client connections. */
+  abstract String clientLimit();
+
+  @BeforeAll
+  void create() throws Exception {
+    set = ProxiedSet.create(kind(), "scenarios");
+    cluster = set.cluster;
+  }
+
+  @AfterAll
+  void delete() {
+    if (set != null) {
+      set.close();
+    }
+  }
+
+  @BeforeEach
+  void awaitHealthy() {
+    set.awaitHealthy();
+    cluster.await("the proxy's Service answers", () -> answers(set::connect));
+  }
+
+  @Test
+  void aSwitchoverWaitsForARunningTransaction() throws Exception {
+    try (var clients = new KeptClients(set);
+        Connection open = set.connect()) {
+      String old = beginSwitchoverDuring(open, -1);
+      clients.awaitHold();
+      assertThat(set.primary()).isEqualTo(old);
+      run(open, "COMMIT");
+      cluster.await("a new primary", () -> !set.primary().equals(old));
+      assertThat(clients.awaitWrites().errors()).isEmpty();
+      assertThat(run(open, "SELECT n FROM ledger WHERE n = -1")).isEqualTo("-1");
+    }
+  }
+
+  @Test
+  void aTransactionThatOutlastsTheDrainIsRolledBack() throws Exception {
+    try (var clients = new KeptClients(set);
+        Connection open = set.connect()) {
+      String old = beginSwitchoverDuring(open, -2);
+      cluster.await("a new primary", () -> !set.primary().equals(old));
+      assertThat(clients.awaitWrites().errors()).isEmpty();
+      assertThatThrownBy(() -> run(open, "COMMIT")).isInstanceOf(SQLException.class);
+      assertThat(set.administer("SELECT n FROM ledger WHERE n = -2")).isEmpty();
+    }
+  }
+
+  @Test
+  void aHoldEndsWithoutTheRuntime(@TempDir Path nothing) throws Exception {
+    RuntimePods runtimes = RuntimePods.ofClusterUnderTest(cluster);
+    try (var clients = new KeptClients(set);
+        Connection open = set.connect()) {
+      String old = beginSwitchoverDuring(open, -3);
+      clients.awaitHold();
+      try {
+        runtimes.stop();
+        run(open, "COMMIT");
+        assertThat(clients.awaitWrites().errors()).isEmpty();
+        assertThat(set.primary()).isEqualTo(old);
+      } finally {
+        runtimes.start(nothing);
+      }
+      cluster.await("the switchover ends", () -> !set.primary().equals(old));
+      clients.awaitWrites();
+      clients.verifyRows();
+    }
+  }
+
+  /** Returns the old primary. */
+  String beginSwitchoverDuring(Connection transaction, int row) throws SQLException {
+    String old = set.primary();
+    run(transaction, "BEGIN");
+    run(transaction, "INSERT INTO ledger (n) VALUES (%d)".formatted(row));
+    set.tool.runInProcess("switchover", set.name, "--to", set.replica(), "--wait=false").expect(0);
+    return old;
+  }
+
+  @Test
+  void aParameterIsAppliedAndRevertedLive() throws Exception {
+    try (var clients = new KeptClients(set)) {
+      set.setProxyField("parameters", Map.of(clientLimit().toUpperCase(Locale.ROOT), " 777 "));
+      cluster.await(
+          "both units have it", () -> set.proxyPods().stream().allMatch(this::limitsTo777));
+      set.setProxyField("parameters", Map.of());
+      cluster.await(
+          "both units have the default",
+          () -> set.proxyPods().stream().noneMatch(this::limitsTo777));
+      assertThat(clients.awaitWrites().errors()).isEmpty();
+    }
+  }
+
+  boolean limitsTo777(String pod) {
+    return set.metrics(pod)
+        .lines()
+        .anyMatch(line -> line.matches("\\w+_max_client_connections.* 777(\\.0)?"));
+  }
+
+  @Test
+  void badInputIsRefusedWithItsField() {
+    assertThatThrownBy(() -> set.setProxyField("parameters", Map.of(clientLimit(), "many")))
+        .hasMessageContaining("spec.proxy.parameters.%s: \"many\" is not allowed", clientLimit());
+    assertThatThrownBy(() -> set.setProxyField("version", "0.9"))
+        .hasMessageContaining("spec.proxy.version");
+    assertThatThrownBy(() -> set.setProxyField("type", "haproxy"))
+        .hasMessageContaining("spec.proxy.type: \"haproxy\" is not allowed: " + kind().engine);
+    assertThatThrownBy(() -> cluster.edit("UnitSet", set.name, spec -> spec.remove("topology")))
+        .hasMessageContaining("spec.topology");
+  }
+
+  @Test
+  void aNewUnitServesAsSoonAsItIsReady() {
+    String third = set.proxy + "-2";
+    set.setProxyField("units", 3);
+    cluster.await("the third unit is ready", () -> cluster.is("Unit", third, "Ready"));
+    assertThat(
+            ask(
+                () -> set.connect(cluster.podAddress(third), kind().port, USER, PASSWORD, ""),
+                "SELECT 1"))
+        .isEqualTo("1");
+    set.setProxyField("units", 2);
+    cluster.await("the third unit is gone", () -> set.proxyPods().size() == 2);
+  }
+
+  @Test
+  void aDroppedUserCannotLogIn() {
+    set.declareUser("guest", "first");
+    assertThat(answers(() -> set.connect(set.address(), kind().port, "guest", "wrong", "")))
+        .isFalse();
+    cluster.delete("DatabaseUser", "guest");
+    cluster.await(
+        "no proxy accepts the user",
+        () ->
+            set.proxyPods().stream()
+                .noneMatch(pod ->
+                    answers(() ->
+                        set.connect(cluster.podAddress(pod), kind().port, "guest", "first", ""))));
+  }
+
+  @Test
+  void removingTheFieldRemovesOnlyTheProxy() throws Exception {
+    try (Connection direct = set.administrator()) {
+      cluster.edit("UnitSet", set.name, spec -> spec.remove("proxy"));
+      cluster.await(
+          "the proxy is gone",
+          () ->
+              set.proxyPods().isEmpty()
+                  && cluster.pod(set.proxy + "-0").isEmpty()
+                  && cluster.find(kind().sync, set.proxy).isEmpty());
+      cluster.edit("UnitSet", set.name, spec -> spec.put("proxy", Map.of()));
+      awaitHealthy();
+      assertThat(run(direct, "SELECT 1")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void aPluginSwapFailsNoStatementAndUnloadsTheOldVersion(@TempDir Path zips) throws Exception {
+    String engine = kind().engine;
+    List<String> versions = List.of("0.2.0", "0.3.0");
+    for (String version : versions) {
+      PluginZip.built(engine).version(version).write(zips.resolve(engine + "-" + version + ".zip"));
+    }
+    RuntimePods.ofClusterUnderTest(cluster).put(zips);
+    var plugin = new InstalledPlugin(cluster, engine);
+    try (var clients = new KeptClients(set)) {
+      for (String version : versions) {
+        plugin.wantForGood(version);
+        plugin.awaitServing(version);
+        cluster.await(
+            "all agents have " + version,
+            () ->
+                set.proxyPods().stream()
+                    .allMatch(unit ->
+                        version.equals(
+                            Cluster.at(
+                                cluster.find("Unit", unit).orElseThrow(),
+                                "status",
+                                "agent",
+                                "plugin"))));
+        set.awaitHealthy();
+        set.switchOver();
+      }
+      plugin.awaitPhase(versions.getFirst(), "Reclaimed");
+      assertThat(clients.awaitWrites().errors()).isEmpty();
+      clients.verifyRows();
+    } finally {
+      plugin.remove();
+    }
+  }
+
+  /** Creates the Secret {@code tls} with a self-signed certificate. */
+  void createCertificate(Path folder) throws Exception {
+    TestCertificate.make(folder).write(folder);
+    var files = new HashMap<String, String>();
+    for (String file : List.of("ca.crt", "tls.crt", "tls.key")) {
+      files.put(file, Files.readString(folder.resolve(file)));
+    }
+    set.putSecret("tls", files);
+  }
+
+  /** Waits until both sets have replaced their Pods with ones that mount the certificate. */
+  void useCertificate() {
+    cluster.edit(
+        "UnitSet",
+        set.name,
+        spec -> spec.put("certificateSecret", Map.of("name", "tls", "organization", "Example")));
+    cluster.await(
+        "all units have the certificate",
+        () ->
+            cluster.list("Unit").stream()
+                .map(unit -> cluster.pod(unit.getMetadata().getName()).orElseThrow())
+                .allMatch(pod ->
+                    pod.getSpec().toString().contains("/CERT_MOUNT") && Readiness.isPodReady(pod)));
+    set.awaitHealthy();
+  }
+}
