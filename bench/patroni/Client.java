@@ -1,0 +1,113 @@
+import module java.base;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+
+/**
+ * Writes a row every 25 ms to whichever server is writable. It has a thread and a connection for
+ * each server, so neither a proxy nor a frozen server delays finding the new primary.
+ */
+final class Client implements AutoCloseable {
+  private static final Duration PERIOD = Duration.ofMillis(25);
+  private static final int TIMEOUT_SECONDS = 1;
+  private static final int QUERY_TIMEOUT_SECONDS = 10;
+  private static final AtomicLong NEXT_ID = new AtomicLong();
+
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Set<String> acknowledged = new HashSet<>();
+  private long lastWriteNanos = System.nanoTime();
+  private long longestPauseNanos;
+  private int rowsOnNewConnections;
+  private long faultNanos = System.nanoTime();
+
+  Client(List<String> hosts) {
+    hosts.forEach(host -> threads.execute(() -> writeUntilClosed(host)));
+  }
+
+  /** Runs a statement on its own connection, and returns the first column of its result. */
+  static List<String> query(String host, String sql) throws SQLException {
+    try (var connection = connect(host, QUERY_TIMEOUT_SECONDS)) {
+      return query(connection, sql);
+    }
+  }
+
+  synchronized void startMeasuring() {
+    faultNanos = System.nanoTime();
+    longestPauseNanos = 0;
+    rowsOnNewConnections = 0;
+  }
+
+  /** Rows on a connection that was already writing before the fault don't count. */
+  synchronized boolean isWritingSteadily() {
+    return rowsOnNewConnections >= 40;
+  }
+
+  synchronized double longestPauseSeconds() {
+    return Math.max(longestPauseNanos, System.nanoTime() - lastWriteNanos) / 1e9;
+  }
+
+  synchronized Set<String> acknowledgedIds() {
+    return new HashSet<>(acknowledged);
+  }
+
+  @Override
+  public void close() {
+    threads.close();
+  }
+
+  private void writeUntilClosed(String host) {
+    while (awaitNextTick()) {
+      try (var connection = connect(host, TIMEOUT_SECONDS)) {
+        while (query(connection, "SHOW transaction_read_only").contains("on")) {
+          if (!awaitNextTick()) {
+            return;
+          }
+        }
+        long writableSince = System.nanoTime();
+        do {
+          long id = NEXT_ID.incrementAndGet();
+          query(connection, "INSERT INTO numbered VALUES (" + id + ")");
+          recordWrite(id, writableSince);
+        } while (awaitNextTick());
+      } catch (SQLException e) {
+        // This is expected during a fault. The next tick reconnects.
+      }
+    }
+  }
+
+  private synchronized void recordWrite(long id, long writableSince) {
+    long now = System.nanoTime();
+    longestPauseNanos = Math.max(longestPauseNanos, now - lastWriteNanos);
+    lastWriteNanos = now;
+    acknowledged.add(Long.toString(id));
+    if (writableSince > faultNanos) {
+      rowsOnNewConnections++;
+    }
+  }
+
+  private boolean awaitNextTick() {
+    LockSupport.parkNanos(PERIOD.toNanos());
+    return !threads.isShutdown();
+  }
+
+  /** Sets no query timeout: that cancels, and a cancelled commit succeeds without a standby. */
+  private static Connection connect(String host, int timeoutSeconds) throws SQLException {
+    String url = "jdbc:postgresql://%s/postgres?sslmode=disable&loginTimeout=%d&socketTimeout=%<d";
+    return DriverManager.getConnection(
+        url.formatted(host, timeoutSeconds), "postgres", System.getenv("PGPASSWORD"));
+  }
+
+  private static List<String> query(Connection connection, String sql) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      var values = new ArrayList<String>();
+      if (statement.execute(sql)) {
+        var rows = statement.getResultSet();
+        while (rows.next()) {
+          values.add(rows.getString(1));
+        }
+      }
+      return values;
+    }
+  }
+}
