@@ -145,11 +145,11 @@ final class ObjectLoop implements AutoCloseable {
   private void run() {
     try {
       while (!closed) {
-        Duration pause = turn();
+        Duration pause = observer.pause(turn());
         if (!retrying) {
           seat.reconciled();
         }
-        observer.pause(pause);
+        
         if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           wake.drainPermits();
         }

@@ -1,5 +1,7 @@
 package io.upm.runtime.topology;
 
+import io.upm.spi.instance.Health;
+import java.util.HashSet;
 import io.upm.host.plugin.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.StuckCallException;
@@ -46,6 +48,7 @@ final class Observer {
   private long looked = System.nanoTime();
   private boolean hurried;
   private boolean follower;
+private boolean retrySoon;
 
   /**
    * @param reports what the topologies of these names reported last
@@ -100,16 +103,22 @@ final class Observer {
                 THINKING,
                 () -> topology.isSwitchingOver(decision, memory));
     follower = nodes.isFollower();
+retrySoon = !slowProxies(nodes).isEmpty();
     return new Finding(spec, nodes, report, decision, services, switchingOver);
   }
 
-  /** Says how long it is until the next look at most. */
-  void pause(Duration pause) {
+  /** Returns a follower's nodes that have just missed a read although they run. Their clients may be held. */
+private List<String> slowProxies(ReachedNodes nodes) {
+return silence.recent().stream().filter(name -> nodes.isFollower() && nodes.find(name).flatMap(Node::health).filter(Health::alive).isPresent()).toList(); }
+
+/** Prepares for the pause before the next reconcile, and returns how long that may be. */
+Duration pause(Duration planned) {
+Duration pause = retrySoon && planned.compareTo(Pace.BRISK) > 0 ? Pace.BRISK : planned;
+retrySoon = false;
     hurried = pause.isZero() && System.nanoTime() - looked < Pace.BRISK.toNanos();
     // A follower keeps its sessions, because clients wait while it reacts to a failover.
-    if (pause.compareTo(follower ? Pace.WATCHFUL : Pace.BRISK) > 0) {
-      rest();
-    }
+    if (pause.compareTo(follower ? Pace.WATCHFUL : Pace.BRISK) > 0) { rest(); }
+return pause;
   }
 
   /** Ends the sessions that were kept for the next look. */
@@ -121,7 +130,9 @@ final class Observer {
 
   private Object observe(ManagedTopology topology, Record spec, ReachedNodes nodes)
       throws InterruptedException {
-    nodes.withSilent(silence.recent(), hurried);
+    var silent = new HashSet<>(silence.recent());
+silent.removeAll(slowProxies(nodes));
+nodes.withSilent(silent, hurried);
     return ask(topology, "observe", OBSERVING, () -> topology.observe(spec, nodes));
   }
 

@@ -125,7 +125,7 @@ final class PoolerControl implements AutoCloseable {
     boolean held =
         state.routing().usesPrimary(pooler)
             && (state.routing().writes() == WriteRouting.HELD
-                || (watch != null && watch.isRefusing()));
+                || (watch != null && watch.isDown()));
     if (held) {
       console.pause();
     }

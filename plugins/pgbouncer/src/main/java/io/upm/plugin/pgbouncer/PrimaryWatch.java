@@ -23,10 +23,14 @@ final class PrimaryWatch implements AutoCloseable {
 
   private static final Duration RETRY = Duration.ofMillis(100);
 
-  private final InetSocketAddress primary;
+  /** A primary restarts as a standby, so the runtime gets this long to begin its own hold. */
+private static final Duration RESTART_GRACE = Duration.ofSeconds(5);
+
+private final InetSocketAddress primary;
   private final Runnable onChange;
   private final Thread thread;
   private volatile boolean refusing;
+private volatile long suspectUntil = System.nanoTime();
 
   PrimaryWatch(InetSocketAddress primary, Runnable onChange) {
     this.primary = primary;
@@ -38,9 +42,8 @@ final class PrimaryWatch implements AutoCloseable {
     return primary;
   }
 
-  boolean isRefusing() {
-    return refusing;
-  }
+  /** Whether the primary refuses connections, or has done so a moment ago. */
+boolean isDown() { return refusing || System.nanoTime() - suspectUntil < 0; }
 
   private void watch() {
     try {
@@ -72,7 +75,7 @@ final class PrimaryWatch implements AutoCloseable {
 
   private void report(boolean refused) {
     if (refusing != refused && !Thread.currentThread().isInterrupted()) {
-      refusing = refused;
+      suspectUntil = System.nanoTime() + RESTART_GRACE.toNanos(); refusing = refused;
       onChange.run();
     }
   }

@@ -7,6 +7,8 @@ import java.util.List;
 /**
  * Statements for the admin interface, which speaks SQLite's dialect and can't bind parameters.
  * Pure.
+ *
+ * <p>The plugin writes GLOBAL_VARIABLES in capitals. The name in lower case has ProxySQL rebuild its table of runtime variables first, which is slow.
  */
 public final class AdminSql {
   /** The comment of the server row that stands for the database's read-write Service. */
@@ -39,7 +41,7 @@ public final class AdminSql {
 
   /** Unlike SET, an UPDATE isn't logged. */
   public static String setVariable(String name, String value) {
-    return "UPDATE global_variables SET variable_value = %s WHERE variable_name = %s"
+    return "UPDATE GLOBAL_VARIABLES SET variable_value = %s WHERE variable_name = %s"
         .formatted(text(value), text(name));
   }
 

@@ -39,7 +39,7 @@ public final class ProxysqlConfig implements ConfigRenderer {
           "mysql-default_authentication_plugin",
           "mysql-default_charset",
           "mysql-default_collation_connection",
-          "mysql-hostgroup_manager_verbose",
+          "mysql-enforce_autocommit_on_reads", "mysql-hostgroup_manager_verbose",
           "mysql-monitor_local_dns_cache_ttl",
           "mysql-poll_timeout_on_failure",
           "mysql-query_cache_size_MB",

@@ -29,7 +29,7 @@ record ProxysqlMetrics(LocalAdmin local) implements EngineMetrics {
               TABLE.samples(
                   "variables",
                   admin.pairs(
-                      "SELECT * FROM global_variables WHERE variable_name = 'mysql-max_connections'")));
+                      "SELECT * FROM GLOBAL_VARIABLES WHERE variable_name = 'mysql-max_connections'")));
           for (Map<String, String> row :
               admin.run(
                   "SELECT *, status = 'ONLINE' AS online FROM stats_mysql_connection_pool WHERE status <> 'OFFLINE_HARD'")) {

@@ -81,8 +81,8 @@ final class ProxysqlProbe {
             : "false");
     ProxysqlVariables.load(admin, wanted);
     // Saved variables would bring back a removed parameter at the next start.
-    if (!admin.run("SELECT 1 FROM disk.global_variables LIMIT 1").isEmpty()) {
-      admin.run("DELETE FROM disk.global_variables");
+    if (!admin.run("SELECT 1 FROM disk.GLOBAL_VARIABLES LIMIT 1").isEmpty()) {
+      admin.run("DELETE FROM disk.GLOBAL_VARIABLES");
     }
     if (starting) {
       FileWork.run("The start can't be recorded", () -> Files.deleteIfExists(files.startMarker()));

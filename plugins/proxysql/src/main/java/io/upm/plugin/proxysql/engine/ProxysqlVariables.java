@@ -84,7 +84,7 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
   static void load(WireSession admin, Map<String, String> values) throws SQLException {
     Map<String, String> current =
         admin.pairs(
-            "SELECT * FROM global_variables WHERE variable_name IN (%s)"
+            "SELECT * FROM GLOBAL_VARIABLES WHERE variable_name IN (%s)"
                 .formatted(
                     values.keySet().stream()
                         .map(AdminSql::text)
@@ -100,7 +100,7 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
   }
 
   private static Map<String, String> read(WireSession admin) throws SQLException {
-    return admin.pairs("SELECT * FROM global_variables");
+    return admin.pairs("SELECT * FROM GLOBAL_VARIABLES");
   }
 
   @Override

@@ -22,7 +22,8 @@ record MysqlAccount(
    */
   private static final String QUERY =
 """
-SELECT user, host, plugin, HEX(authentication_string) AS hash, ssl_type,
+SELECT user, host, plugin, HEX(authentication_string) AS hash,
+        ssl_type = 'ANY' OR @@require_secure_transport AS tls,
   HEX(User_attributes ->> '$.additional_password') AS old_hash
 FROM mysql.user
 WHERE user <> '' AND authentication_string <> '' AND account_locked = 'N' AND password_expired = 'N'
@@ -48,14 +49,17 @@ ORDER BY user, host = '%' DESC, host LIMIT 18446744073709551615
                 row.getOrDefault("plugin", ""),
                 Password.of(row.getOrDefault("hash", "")),
                 Password.of(row.getOrDefault("old_hash", "")),
-                "ANY".equals(row.get("ssl_type"))));
+                "1".equals(row.get("tls"))));
       }
     }
     return List.copyOf(accounts.values());
   }
 
-  boolean hasPassword(Password candidate) {
-    return new StoredPassword(plugin, HexFormat.of().parseHex(hash.reveal()))
+  boolean hasPassword(Password candidate) { return matches(hash, candidate); }
+
+boolean hasOldPassword(Password candidate) { return matches(oldHash, candidate); }
+
+private boolean matches(Password stored, Password candidate) { return new StoredPassword(plugin, HexFormat.of().parseHex(stored.reveal()))
         .isOf(candidate)
         .orElse(false);
   }

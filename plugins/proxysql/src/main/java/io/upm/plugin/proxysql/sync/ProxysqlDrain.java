@@ -44,7 +44,7 @@ final class ProxysqlDrain {
     String delay = "mysql-auto_increment_delay_multiplex";
     String timeout = delay + "_timeout_ms";
     Map<String, String> configured =
-        admin.pairs("SELECT * FROM global_variables WHERE variable_name LIKE '" + delay + "%'");
+        admin.pairs("SELECT * FROM GLOBAL_VARIABLES WHERE variable_name LIKE '" + delay + "%'");
     admin.runAll(
         List.of(
             AdminSql.setVariable(delay, "0"),

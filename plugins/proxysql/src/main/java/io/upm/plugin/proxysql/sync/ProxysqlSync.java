@@ -1,5 +1,7 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.spi.topology.Node;
+import io.upm.spi.Password;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -138,7 +140,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                 admin -> {
                   switch (step.kind()) {
                     case ProxysqlObservation.SYNC_USERS ->
-                        syncUsers(admin, spec, database.primary().orElseThrow(), sessions);
+                        syncUsers(node, admin, spec, database.primary().orElseThrow(), sessions);
                     case ProxysqlObservation.SET_VERSION ->
                         admin.runAll(
                             List.of(
@@ -165,8 +167,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     }
   }
 
-  private static void syncUsers(
-      WireSession admin, ProxysqlSyncSpec spec, Endpoint primary, SyncSessions sessions)
+  private static void syncUsers(Node proxy, WireSession admin, ProxysqlSyncSpec spec, Endpoint primary, SyncSessions sessions)
       throws SQLException {
     var plan =
         new UserPlan(
@@ -179,7 +180,14 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                 .nodes()
                 .declaredPasswords(
                     plan.outdated().stream().map(MysqlAccount::name).collect(Collectors.toSet()))));
-  }
+plan.retiredPasswords().forEach((user, old) -> cachePassword(proxy.endpoint(), user, old)); }
+
+/** After one login over TLS, ProxySQL accepts a hashed password without TLS too. */
+private static void cachePassword(Endpoint proxy, String user, Password password) {
+var clientPort = new Endpoint(proxy.name(), proxy.host(), ProxysqlEngine.CLIENT_PORT.number());
+try { WireSession.open(WireSession.Peer.MYSQL, clientPort, user, password, STATEMENT_TIMEOUT).close(); } catch (SQLException ignored) {
+// ProxySQL 2 has no second password.
+} }
 
   @Override
   public TopologyReport report(ProxysqlSyncSpec spec, ProxysqlObservation observed, Memory memory) {

@@ -17,27 +17,32 @@ import java.util.stream.Stream;
  * @param splitUsers the users whose default hostgroup is the primary's
  */
 record RulePlan(ProxysqlSyncSpec spec, List<String> splitUsers) {
-  private static final String START = "^\\s*(?:/\\*[^*!]*\\*/\\s*)*";
+  /** Groups have bounded repetitions, because each one takes stack in ProxySQL. */
+  private static final String START = "^\\s*(?:/\\*[^*!]*\\*/\\s*){0,4}";
   private static final String SINGLE_STATEMENT = "\\b[^;]*;?\\s*$";
 
   /** Statements that are harmless to repeat on another server. */
   static final String REPEATABLE =
-      START + "(?:SELECT|SHOW|BEGIN|START\\s+TRANSACTION)" + SINGLE_STATEMENT;
+      START + "(?:SELECT|SHOW)" + SINGLE_STATEMENT;
 
   /** Drivers read system variables when they connect, which would pin each session to a server. */
-  static final String SYSTEM_VARIABLES = START + "SELECT\\s+(?:@@[^@;]*)+;?\\s*$";
+  static final String SYSTEM_VARIABLES = START + "SELECT\\s+(?:@@[^@;]*){1,50};?\\s*$";
 
   static final String REPLICA_READ =
       START
           + "SELECT(?![^;]*\\b(?:FOR\\s+(?:UPDATE|SHARE)|LOCK\\s+IN|INTO|SQL_CALC_FOUND_ROWS|(?:\\w+_LOCKS?|LAST_INSERT_ID|FOUND_ROWS|ROW_COUNT)(?=\\s*\\())\\b)"
           + SINGLE_STATEMENT;
 
-  /** Any use but the bare SELECT, which ProxySQL answers itself. */
-  static final String NEEDS_INSERT_ID =
-      "^(?!\\s*SELECT LAST_INSERT_ID\\(\\)\\s*$)[\\s\\S]*LAST_INSERT_ID\\s*\\(\\s*\\)";
+  static final String BEGIN = START + "(?:BEGIN|START\\s+TRANSACTION)" + SINGLE_STATEMENT;
 
-  /** Each retry may meet another dead connection from the pool. */
-  private static final int RETRIES = 100;
+/** ProxySQL answers the bare SELECT itself, but not its prepared form, and a rule can't tell them apart. */
+static final String NEEDS_INSERT_ID = "LAST_INSERT_ID\\s*\\(\\s*\\)|@@(?:SESSION\\.)?(?:IDENTITY|LAST_INSERT_ID)";
+
+/** Each retry may meet another dead connection from the pool. */
+private static final int BEGIN_RETRIES = 100;
+
+/** A read may be what has crashed the server. */
+private static final int READ_RETRIES = 3;
 
   boolean isCurrent(Map<String, String> comments) {
     var wanted = new HashMap<String, String>();
@@ -67,7 +72,8 @@ record RulePlan(ProxysqlSyncSpec spec, List<String> splitUsers) {
 
   private List<Map<String, Object>> rows() {
     var rules = new ArrayList<Map<String, Object>>();
-    rules.add(Map.of("match_pattern", REPEATABLE, "retries", RETRIES));
+    rules.add(Map.of("match_pattern", REPEATABLE, "retries", READ_RETRIES));
+rules.add(Map.of("match_pattern", BEGIN, "retries", BEGIN_RETRIES));
     rules.add(Map.of("match_pattern", SYSTEM_VARIABLES, "multiplex", 2));
     if (spec.routing().readWriteSplit()) {
       splitUsers.forEach(user ->

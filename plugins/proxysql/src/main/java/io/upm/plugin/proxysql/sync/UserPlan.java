@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import java.util.TreeMap;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.spi.Password;
 import java.nio.charset.StandardCharsets;
@@ -106,14 +107,16 @@ record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable ta
     return statements;
   }
 
-  private Password passwordFor(MysqlAccount account, List<Password> declared) {
-    Stream<Password> stored =
-        row(account).stream()
-            .map(row ->
-                Password.of(
-                    new String(
-                        HexFormat.of().parseHex(row.password().reveal()), StandardCharsets.UTF_8)));
-    return Stream.concat(declared.stream(), stored)
+  /** Returns the passwords that this change turns into old ones, by user. */
+Map<String, Password> retiredPasswords() {
+var retired = new TreeMap<String, Password>();
+outdated().forEach(account -> storedPassword(account).filter(account::hasOldPassword).ifPresent(old -> retired.put(account.name(), old)));
+return retired; }
+
+private Optional<Password> storedPassword(MysqlAccount account) { return row(account).map(row -> Password.of(new String(HexFormat.of().parseHex(row.password().reveal()), StandardCharsets.UTF_8))); }
+
+private Password passwordFor(MysqlAccount account, List<Password> declared) {
+        return Stream.concat(declared.stream(), storedPassword(account).stream())
         // ProxySQL takes a leading asterisk for a hash.
         .filter(candidate -> !candidate.reveal().startsWith("*") && account.hasPassword(candidate))
         .findFirst()

@@ -47,7 +47,7 @@ record UserTable(
     }
     Set<String> administrators =
         admin
-            .pairs("SELECT * FROM global_variables WHERE variable_name LIKE 'admin-%_credentials'")
+            .pairs("SELECT * FROM GLOBAL_VARIABLES WHERE variable_name LIKE 'admin-%_credentials'")
             .values()
             .stream()
             .flatMap(list -> Stream.of(list.split(";", -1)))
@@ -61,7 +61,7 @@ record UserTable(
         administrators,
         admin.run(comments.formatted("main")).equals(admin.run(comments.formatted("disk"))),
         admin.value(
-            "SELECT variable_value FROM global_variables WHERE variable_name = 'mysql-server_version'"));
+            "SELECT variable_value FROM GLOBAL_VARIABLES WHERE variable_name = 'mysql-server_version'"));
   }
 
   /** Returns a digest of what a row was made from, for its comment. */

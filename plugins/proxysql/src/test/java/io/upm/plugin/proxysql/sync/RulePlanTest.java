@@ -16,10 +16,10 @@ class RulePlanTest {
 /* app */ select a from t;              | true  | true  | false
 SELECT a FROM t FOR  UPDATE             | true  | false | false
 SELECT GET_LOCK ('a', 1)                | true  | false | false
-SELECT LAST_INSERT_ID()                 | true  | false | false
+SELECT LAST_INSERT_ID()                 | true  | false | true
 SELECT 1; UPDATE t SET a = a + 1        | false | false | false
 /*!INSERT INTO t */ SELECT 1            | false | false | false
-START TRANSACTION                       | true  | false | false
+SHOW TABLES                             | true  | false | false
 INSERT INTO t SELECT last_insert_id( )  | false | false | true
 """)
   void classifiesStatements(
