@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.proxy;
 
+import java.time.Duration;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.FollowedTopology;
@@ -15,7 +16,10 @@ import java.util.function.Predicate;
  * Steps that change several proxies in parallel, because clients wait until the last one is done.
  */
 public final class ProxySteps {
-  private static final String PROXIES = "proxies";
+  /** The timeout for reading a proxy. A busy one must not miss a routing change, so it includes a login. */
+public static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+
+private static final String PROXIES = "proxies";
 
   private ProxySteps() {}
 

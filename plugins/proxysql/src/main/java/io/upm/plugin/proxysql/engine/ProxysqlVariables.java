@@ -1,5 +1,7 @@
 package io.upm.plugin.proxysql.engine;
 
+import java.nio.file.Files;
+import io.upm.spi.Problem;
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.client.WireSession;
@@ -56,7 +58,9 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
    * @return the previous values
    */
   Map<String, String> setAllOrNone(Instance instance, Map<String, String> values) {
-    return local.use(
+values.forEach((name, value) -> { if (name.matches("mysql-ssl_p2s_(ca|capath|cert|crl|crlpath|key)") && !value.isEmpty() && !Files.isReadable(Path.of(value))) {
+throw PluginException.user(new Problem("spec.parameters." + name, value, "a file in the Pod, such as /CERT_MOUNT/ca.crt").sentence()); } });
+return local.use(
         instance,
         admin -> {
           Map<String, String> previous = read(admin);

@@ -81,10 +81,7 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     }
     var sessions = new SyncSessions(nodes, READ_TIMEOUT);
     Map<String, Reading<ProxysqlObservation.Proxy>> proxies =
-        nodes.readAll(
-            READ_TIMEOUT,
-            node ->
-                sessions.onProxy(
+        nodes.readAll(ProxySteps.READ_TIMEOUT, node -> new SyncSessions(nodes, ProxySteps.READ_TIMEOUT).onProxy(
                     node,
                     admin ->
                         new ProxysqlObservation.Proxy(

@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.engine;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.Password;
@@ -87,4 +88,7 @@ class ProxysqlConfigTest {
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
+
+@Test void refusesATlsFileThatIsMissing() {
+assertThatThrownBy(() -> new ProxysqlVariables(new LocalAdmin()).setAllOrNone(input("", "").instance(), Map.of("mysql-ssl_p2s_ca", "/missing.crt"))).hasMessageContaining("a file in the Pod"); }
 }
