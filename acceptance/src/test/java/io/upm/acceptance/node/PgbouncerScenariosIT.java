@@ -6,10 +6,12 @@ import static io.upm.acceptance.node.ProxiedSet.answers;
 import static io.upm.acceptance.node.ProxiedSet.ask;
 import static io.upm.acceptance.node.ProxiedSet.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,44 @@ class PgbouncerScenariosIT extends ProxyScenarios {
     } finally {
       set.tool.runInProcess("unfence", fenced).expect(0);
     }
+  }
+
+  @Test
+  void aCancelRequestReachesTheRightUnit() throws Exception {
+    try (Connection client = set.connect();
+        Statement statement = client.createStatement()) {
+      statement.setQueryTimeout(1);
+      for (int attempt = 0; attempt < 8; attempt++) {
+        assertThatThrownBy(() -> statement.execute("SELECT pg_sleep(20)"))
+            .hasMessageContaining("canceling statement");
+      }
+    }
+  }
+
+  @Test
+  void statusReportsThatTheServerCannotBeReached() {
+    set.setProxyField(
+        "parameters", Map.of("server_tls_sslmode", "require", "server_tls_protocols", "tlsv1.0"));
+    try {
+      cluster.await(
+          "status says so",
+          () -> {
+            Thread.startVirtualThread(() -> answers(set::connect));
+            return set.tool
+                .status(set.name)
+                .out()
+                .replaceAll("\\s+", " ")
+                .contains("PgBouncer can't connect");
+          });
+    } finally {
+      set.setProxyField("parameters", Map.of());
+    }
+    cluster.await(
+        "the revert heals",
+        () ->
+            set.proxyPods().stream()
+                .allMatch(pod ->
+                    answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
   }
 
   @Test
@@ -111,7 +151,11 @@ class PgbouncerScenariosIT extends ProxyScenarios {
     set.setProxyField("parameters", Map.of("client_tls_ciphers", "none-such"));
     cluster.await(
         "status has the refusal",
-        () -> set.tool.status(set.name).out().contains("PgBouncer refuses"));
+        () ->
+            set.tool.status(set.name).out().replaceAll("\\s+", " ").contains("PgBouncer refuses"));
+    assertThat(set.tool.status(set.name).out())
+        .contains("spec.proxy.parameters")
+        .doesNotContain("edit unitset " + set.proxy);
     assertThat(answers(verified)).isTrue();
     set.setProxyField("parameters", Map.of());
     cluster.await(

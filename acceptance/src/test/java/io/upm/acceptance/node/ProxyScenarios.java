@@ -111,15 +111,20 @@ abstract class ProxyScenarios {
     return old;
   }
 
-  @Test void anIdleClientKeepsItsConnectionThroughAFailover() throws Exception {
-try (Connection idle = set.connect(); var faults = new PodFaults(kind().server)) {
-String old = set.primary();
-faults.freeze(cluster.pod(old).orElseThrow());
-cluster.await("a new primary", () -> !set.primary().equals(old));
-run(idle, "INSERT INTO ledger (n) VALUES (-6)");
-assertThat(set.administer("SELECT n FROM ledger WHERE n = -6")).isEqualTo("-6"); } }
+  @Test
+  void anIdleClientKeepsItsConnectionThroughAFailover() throws Exception {
+    try (Connection idle = set.connect();
+        var faults = new PodFaults(kind().server)) {
+      String old = set.primary();
+      faults.freeze(cluster.pod(old).orElseThrow());
+      cluster.await("a new primary", () -> !set.primary().equals(old));
+      run(idle, "INSERT INTO ledger (n) VALUES (-6)");
+      assertThat(set.administer("SELECT n FROM ledger WHERE n = -6")).isEqualTo("-6");
+    }
+  }
 
-@Test void aParameterIsAppliedAndRevertedLive() throws Exception {
+  @Test
+  void aParameterIsAppliedAndRevertedLive() throws Exception {
     try (var clients = new KeptClients(set)) {
       set.setProxyField("parameters", Map.of(clientLimit().toUpperCase(Locale.ROOT), " 777 "));
       cluster.await(
@@ -154,7 +159,9 @@ assertThat(set.administer("SELECT n FROM ledger WHERE n = -6")).isEqualTo("-6");
   void aNewUnitServesAsSoonAsItIsReady() {
     String third = set.proxy + "-2";
     set.setProxyField("units", 3);
-    cluster.await("the third unit is ready", () -> set.proxyPods().contains(third) && cluster.is("Unit", third, "Ready"));
+    cluster.await(
+        "the third unit is ready",
+        () -> set.proxyPods().contains(third) && cluster.is("Unit", third, "Ready"));
     assertThat(
             ask(
                 () -> set.connect(cluster.podAddress(third), kind().port, USER, PASSWORD, ""),
@@ -250,8 +257,11 @@ assertThat(set.administer("SELECT n FROM ledger WHERE n = -6")).isEqualTo("-6");
         "all units have the certificate",
         () ->
             cluster.list("Unit").stream()
-                .map(unit -> cluster.pod(unit.getMetadata().getName()).orElse(null)).allMatch(pod -> pod != null &&
-                    pod.getSpec().toString().contains("/CERT_MOUNT") && Readiness.isPodReady(pod)));
+                .map(unit -> cluster.pod(unit.getMetadata().getName()).orElse(null))
+                .allMatch(pod ->
+                    pod != null
+                        && pod.getSpec().toString().contains("/CERT_MOUNT")
+                        && Readiness.isPodReady(pod)));
     set.awaitHealthy();
   }
 }

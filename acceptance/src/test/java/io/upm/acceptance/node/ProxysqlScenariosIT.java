@@ -1,8 +1,5 @@
 package io.upm.acceptance.node;
 
-import io.upm.spi.engine.EngineVersion;
-import io.upm.plugin.proxysql.engine.ProxysqlConfig;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import static io.upm.acceptance.node.ProxiedSet.PASSWORD;
 import static io.upm.acceptance.node.ProxiedSet.USER;
 import static io.upm.acceptance.node.ProxiedSet.answers;
@@ -11,8 +8,11 @@ import static io.upm.acceptance.node.ProxiedSet.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.upm.plugin.proxysql.client.WireSession;
+import io.upm.plugin.proxysql.engine.ProxysqlConfig;
 import io.upm.spi.Password;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.topology.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -142,8 +142,11 @@ class ProxysqlScenariosIT extends ProxyScenarios {
                           .build()));
       cluster.await(
           "the monitor was refused more often than it takes to shun a server",
-          () -> adminAnswers() && !admin("SELECT 1 FROM monitor.mysql_server_ping_log WHERE ping_error LIKE 'Access denied%' GROUP BY hostname HAVING count(*) > 3")
-                  .isEmpty());
+          () ->
+              adminAnswers()
+                  && !admin(
+                          "SELECT 1 FROM monitor.mysql_server_ping_log WHERE ping_error LIKE 'Access denied%' GROUP BY hostname HAVING count(*) > 3")
+                      .isEmpty());
       assertThat(set.tool.status(set.name).out()).contains("MySQL refuses the monitor's login");
       set.switchOver();
       assertThat(clients.awaitWrites().errors()).isEmpty();
@@ -153,55 +156,106 @@ class ProxysqlScenariosIT extends ProxyScenarios {
     cluster.await("the warning ends", () -> set.tool.status(set.name).code() == 0);
   }
 
-  @Test void readsAreRepeatableWithoutAutocommit() throws Exception {
-try (Connection client = set.connect()) {
-client.setAutoCommit(false);
-String before = run(client, "SELECT count(*) FROM ledger");
-set.administer("INSERT INTO ledger (n) VALUES (-7)");
-assertThat(run(client, "SELECT count(*) FROM ledger")).isEqualTo(before); } }
+  @Test
+  void readsAreRepeatableWithoutAutocommit() throws Exception {
+    try (Connection client = set.connect()) {
+      client.setAutoCommit(false);
+      String before = run(client, "SELECT count(*) FROM ledger");
+      set.administer("INSERT INTO ledger (n) VALUES (-7)");
+      assertThat(run(client, "SELECT count(*) FROM ledger")).isEqualTo(before);
+    }
+  }
 
-@Test void aRuleWithRetriesCarriesAWriteOverAFailover() throws Exception {
-cluster.edit("ProxysqlSync", set.proxy, spec -> spec.put("queryRules", List.of(Map.of("matchPattern", "^INSERT IGNORE", "retries", 20))));
-cluster.await("the rule is loaded", () -> !admin("SELECT 1 FROM runtime_mysql_query_rules WHERE retries = 20").isEmpty());
-try (Connection client = first(USER, PASSWORD, ""); var faults = new PodFaults("mysqld")) {
-run(client, "SELECT count(*) FROM ledger");
-faults.kill(cluster.pod(set.primary()).orElseThrow());
-run(client, "INSERT IGNORE INTO ledger VALUES (-8, -8)");
-assertThat(run(client, "SELECT n FROM ledger WHERE id = -8")).isEqualTo("-8"); } }
+  @Test
+  void aRuleWithRetriesCarriesAWriteOverAFailover() throws Exception {
+    cluster.edit(
+        "ProxysqlSync",
+        set.proxy,
+        spec ->
+            spec.put(
+                "queryRules", List.of(Map.of("matchPattern", "^INSERT IGNORE", "retries", 20))));
+    cluster.await(
+        "the rule is loaded",
+        () -> !admin("SELECT 1 FROM runtime_mysql_query_rules WHERE retries = 20").isEmpty());
+    try (Connection client = first(USER, PASSWORD, "");
+        var faults = new PodFaults("mysqld")) {
+      run(client, "SELECT count(*) FROM ledger");
+      faults.kill(cluster.pod(set.primary()).orElseThrow());
+      run(client, "INSERT IGNORE INTO ledger VALUES (-8, -8)");
+      assertThat(run(client, "SELECT n FROM ledger WHERE id = -8")).isEqualTo("-8");
+    }
+  }
 
-@Test void theServerHasEveryVariableOfTheCatalogue() {
-assertThat(admin("SELECT group_concat(variable_name) FROM global_variables").split(",")).containsAll(ProxysqlConfig.catalog(EngineVersion.parse("2.7.1")).all().stream().map(one -> one.name()).toList()); }
+  @Test
+  void theServerHasEveryVariableOfTheCatalogue() {
+    assertThat(admin("SELECT group_concat(variable_name) FROM global_variables").split(","))
+        .containsAll(
+            ProxysqlConfig.catalog(EngineVersion.parse("2.7.1")).all().stream()
+                .map(one -> one.name())
+                .toList());
+  }
 
-@Test void aDeclaredUsersOldPasswordWorksWithoutTls() {
-set.declareUser("rotated", "old");
-set.declareUser("rotated", "new");
-boolean hasSecondPassword = admin("SELECT @@version").startsWith("3");
-cluster.await("only ProxySQL 3 accepts the old password", () -> answers(() -> first("rotated", "old", "")) == hasSecondPassword); }
+  @Test
+  void aDeclaredUsersOldPasswordWorksWithoutTls() {
+    set.declareUser("rotated", "old");
+    set.declareUser("rotated", "new");
+    boolean hasSecondPassword = admin("SELECT @@version").startsWith("3");
+    cluster.await(
+        "only ProxySQL 3 accepts the old password",
+        () -> answers(() -> first("rotated", "old", "")) == hasSecondPassword);
+  }
 
-@Test void longStatementsDoNotOverflowTheRulesStack() {
-assertThat(ask(set::connect, "/* a */ ".repeat(5000) + "SELECT 1")).isEqualTo("1");
-assertThat(ask(set::connect, "SELECT " + "@@autocommit, ".repeat(4000) + "1")).isEqualTo("1"); }
+  @Test
+  void longStatementsDoNotOverflowTheRulesStack() {
+    assertThat(ask(set::connect, "/* a */ ".repeat(5000) + "SELECT 1")).isEqualTo("1");
+    assertThat(ask(set::connect, "SELECT " + "@@autocommit, ".repeat(4000) + "1")).isEqualTo("1");
+  }
 
-@Test void requireSecureTransportAppliesAtTheProxy() throws Exception {
-set.administer("SET GLOBAL require_secure_transport = ON");
-try { cluster.await("TLS is required", () -> ask(() -> first(USER, PASSWORD, ""), "SELECT 1").contains("SSL is required")); assertThat(answers(() -> first(USER, PASSWORD, "&sslMode=REQUIRED"))).isTrue(); }
-finally { set.administer("SET GLOBAL require_secure_transport = OFF"); } }
+  @Test
+  void requireSecureTransportAppliesAtTheProxy() throws Exception {
+    set.administer("SET GLOBAL require_secure_transport = ON");
+    try {
+      cluster.await(
+          "TLS is required",
+          () -> ask(() -> first(USER, PASSWORD, ""), "SELECT 1").contains("SSL is required"));
+      assertThat(answers(() -> first(USER, PASSWORD, "&sslMode=REQUIRED"))).isTrue();
+    } finally {
+      set.administer("SET GLOBAL require_secure_transport = OFF");
+    }
+  }
 
-@Test void withoutMultiplexingASessionKeepsItsOwnInsertId() throws Exception {
-String multiplexing = "SELECT variable_value FROM runtime_global_variables WHERE variable_name = 'mysql-multiplexing'";
-set.setProxyField("parameters", Map.of("mysql-multiplexing", false, "mysql-auto_increment_delay_multiplex", 0, "mysql-default_authentication_plugin", "mysql_native_password"));
-cluster.await("multiplexing is off", () -> admin(multiplexing).equals("false"));
-try (Connection one = first(USER, PASSWORD, ""); Connection other = first(USER, PASSWORD, "")) {
-run(one, "INSERT INTO ledger (n) VALUES (-9)");
-run(other, "INSERT INTO ledger (n) VALUES (-10)");
-assertThat(run(one, "SELECT n FROM ledger WHERE id = LAST_INSERT_ID()")).isEqualTo("-9");
-set.administer("CREATE USER legacy IDENTIFIED WITH mysql_native_password BY 'old'");
-set.administer("GRANT SELECT ON shop.* TO legacy");
-cluster.await("a native account needs no TLS with that plugin", () -> answers(() -> first("legacy", "old", "")));
-} finally { set.setProxyField("parameters", Map.of()); }
-cluster.await("multiplexing is on", () -> admin(multiplexing).equals("true")); }
+  @Test
+  void withoutMultiplexingASessionKeepsItsOwnInsertId() throws Exception {
+    String multiplexing =
+        "SELECT variable_value FROM runtime_global_variables WHERE variable_name = 'mysql-multiplexing'";
+    set.setProxyField(
+        "parameters",
+        Map.of(
+            "mysql-multiplexing",
+            false,
+            "mysql-auto_increment_delay_multiplex",
+            0,
+            "mysql-default_authentication_plugin",
+            "mysql_native_password"));
+    cluster.await("multiplexing is off", () -> admin(multiplexing).equals("false"));
+    try (Connection one = first(USER, PASSWORD, "");
+        Connection other = first(USER, PASSWORD, "")) {
+      run(one, "INSERT INTO ledger (n) VALUES (-9)");
+      run(other, "INSERT INTO ledger (n) VALUES (-10)");
+      assertThat(run(one, "SELECT n FROM ledger WHERE id = LAST_INSERT_ID()")).isEqualTo("-9");
+      set.administer("CREATE USER legacy IDENTIFIED WITH mysql_native_password BY 'old'");
+      set.administer("GRANT SELECT ON shop.* TO legacy");
+      cluster.await(
+          "a native account needs no TLS with that plugin",
+          () -> answers(() -> first("legacy", "old", "")));
+    } finally {
+      set.setProxyField("parameters", Map.of());
+    }
+    cluster.await("multiplexing is on", () -> admin(multiplexing).equals("true"));
+  }
 
-@Test void setVariableChangesOneUnit() {
+  @Test
+  void setVariableChangesOneUnit() {
     var calls = new Calls(cluster, "proxysql");
     calls.make(
         "slow",
@@ -280,5 +334,11 @@ cluster.await("multiplexing is on", () -> admin(multiplexing).equals("true")); }
     }
   }
 
-private boolean adminAnswers() { try { return admin("SELECT 1").equals("1"); } catch (IllegalStateException e) { return false; } }
+  private boolean adminAnswers() {
+    try {
+      return admin("SELECT 1").equals("1");
+    } catch (IllegalStateException e) {
+      return false;
+    }
+  }
 }

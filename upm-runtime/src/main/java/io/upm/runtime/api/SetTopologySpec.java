@@ -1,6 +1,5 @@
 package io.upm.runtime.api;
 
-import io.upm.runtime.api.SecretSpec.CipherSpec;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;

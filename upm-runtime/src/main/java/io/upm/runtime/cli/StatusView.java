@@ -1,6 +1,7 @@
 package io.upm.runtime.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.upm.runtime.api.ProxySpec;
 import io.upm.runtime.unit.EngineAdvice;
 import java.time.Instant;
 import java.util.List;
@@ -224,7 +225,24 @@ public record StatusView(
         subject, units, topologies, services, declared, calls, backups, others, warnings, proxy);
   }
 
-  StatusView withProxy(StatusView view) {
+  /**
+   * Advice to edit the proxy's UnitSet is redirected to the database, which would revert that edit.
+   */
+  StatusView withProxy(StatusView given) {
+    String edit = "edit unitset " + subject.name();
+    StatusView view =
+        given.withConcerns(
+            given.concerns.stream()
+                .map(one ->
+                    one.advice().contains(edit + ProxySpec.SUFFIX)
+                        ? one.withAdvice(
+                            one.advice()
+                                .replace(edit + ProxySpec.SUFFIX, edit)
+                                .replaceAll(
+                                    "\\bspec\\.(?=parameters|resources|version|units)",
+                                    "spec.proxy."))
+                        : one)
+                .toList());
     return new StatusView(
         subject, units, topologies, services, declared, calls, backups, concerns, warnings, view);
   }

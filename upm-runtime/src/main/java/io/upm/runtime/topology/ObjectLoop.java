@@ -149,7 +149,7 @@ final class ObjectLoop implements AutoCloseable {
         if (!retrying) {
           seat.reconciled();
         }
-        
+
         if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
           wake.drainPermits();
         }

@@ -1,7 +1,5 @@
 package io.upm.runtime.topology;
 
-import io.upm.spi.instance.Health;
-import java.util.HashSet;
 import io.upm.host.plugin.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.StuckCallException;
@@ -10,6 +8,7 @@ import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.lease.Term;
 import io.upm.spi.Password;
 import io.upm.spi.Problem;
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -21,6 +20,7 @@ import io.upm.spi.topology.Step;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class Observer {
   private long looked = System.nanoTime();
   private boolean hurried;
   private boolean follower;
-private boolean retrySoon;
+  private boolean retrySoon;
 
   /**
    * @param reports what the topologies of these names reported last
@@ -103,22 +103,32 @@ private boolean retrySoon;
                 THINKING,
                 () -> topology.isSwitchingOver(decision, memory));
     follower = nodes.isFollower();
-retrySoon = !slowProxies(nodes).isEmpty();
+    retrySoon = !slowProxies(nodes).isEmpty();
     return new Finding(spec, nodes, report, decision, services, switchingOver);
   }
 
-  /** Returns a follower's nodes that have just missed a read although they run. Their clients may be held. */
-private List<String> slowProxies(ReachedNodes nodes) {
-return silence.recent().stream().filter(name -> nodes.isFollower() && nodes.find(name).flatMap(Node::health).filter(Health::alive).isPresent()).toList(); }
+  /**
+   * Returns a follower's nodes that have just missed a read although they run. Their clients may be
+   * held.
+   */
+  private List<String> slowProxies(ReachedNodes nodes) {
+    return silence.recent().stream()
+        .filter(name ->
+            nodes.isFollower()
+                && nodes.find(name).flatMap(Node::health).filter(Health::alive).isPresent())
+        .toList();
+  }
 
-/** Prepares for the pause before the next reconcile, and returns how long that may be. */
-Duration pause(Duration planned) {
-Duration pause = retrySoon && planned.compareTo(Pace.BRISK) > 0 ? Pace.BRISK : planned;
-retrySoon = false;
+  /** Prepares for the pause before the next reconcile, and returns how long that may be. */
+  Duration pause(Duration planned) {
+    Duration pause = retrySoon && planned.compareTo(Pace.BRISK) > 0 ? Pace.BRISK : planned;
+    retrySoon = false;
     hurried = pause.isZero() && System.nanoTime() - looked < Pace.BRISK.toNanos();
     // A follower keeps its sessions, because clients wait while it reacts to a failover.
-    if (pause.compareTo(follower ? Pace.WATCHFUL : Pace.BRISK) > 0) { rest(); }
-return pause;
+    if (pause.compareTo(follower ? Pace.WATCHFUL : Pace.BRISK) > 0) {
+      rest();
+    }
+    return pause;
   }
 
   /** Ends the sessions that were kept for the next look. */
@@ -131,8 +141,8 @@ return pause;
   private Object observe(ManagedTopology topology, Record spec, ReachedNodes nodes)
       throws InterruptedException {
     var silent = new HashSet<>(silence.recent());
-silent.removeAll(slowProxies(nodes));
-nodes.withSilent(silent, hurried);
+    silent.removeAll(slowProxies(nodes));
+    nodes.withSilent(silent, hurried);
     return ask(topology, "observe", OBSERVING, () -> topology.observe(spec, nodes));
   }
 

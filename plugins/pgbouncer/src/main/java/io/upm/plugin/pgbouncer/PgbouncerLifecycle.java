@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,9 +85,16 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
   @Override
   public Health probe(Instance instance) {
     control.endExpiredHold(instance);
+    var facts = new HashMap<String, String>();
     for (Pooler pooler : Pooler.values()) {
       try {
+        boolean wasPaused = control.console(instance, pooler).isPaused();
         control.reconcile(instance, pooler);
+        if (!wasPaused && control.console(instance, pooler).failsToConnect()) {
+          facts.put(
+              Health.ADVICE + "server",
+              "PgBouncer can't connect to PostgreSQL. Its log has the error. Check the server_tls parameters, and the database's client_networks and max_connections");
+        }
       } catch (IOException e) {
         String reason =
             "The %s pooler doesn't answer: %s".formatted(pooler.label(), e.getMessage());
@@ -95,7 +103,7 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
     }
     String missing = control.files(instance).effectiveState().missing();
     return LastGoodCertificate.advise(
-        instance, new Health(true, missing.isEmpty(), "", missing, Map.of(), Map.of()));
+        instance, new Health(true, missing.isEmpty(), "", missing, facts, Map.of()));
   }
 
   @Override

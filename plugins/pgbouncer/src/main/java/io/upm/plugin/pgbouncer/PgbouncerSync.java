@@ -86,7 +86,8 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
               .sentence());
     }
     Map<String, Reading<PoolerState>> poolers =
-        nodes.readAll(ProxySteps.READ_TIMEOUT, node -> PoolerState.from(nodes.control(node, Map.of())));
+        nodes.readAll(
+            ProxySteps.READ_TIMEOUT, node -> PoolerState.from(nodes.control(node, Map.of())));
     var routing =
         new PgbouncerObservation(topology, database, poolers, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
@@ -98,7 +99,8 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
       return routing;
     }
     boolean allServe = ProxySteps.select(poolers, pooler -> pooler.authUser().isEmpty()).isEmpty();
-try (SqlSession session = LookupRole.connect(nodes, primary.get(), allServe ? READ_TIMEOUT : INSTALL_TIMEOUT)) {
+    try (SqlSession session =
+        LookupRole.connect(nodes, primary.get(), allServe ? READ_TIMEOUT : INSTALL_TIMEOUT)) {
       LookupRole role = role(spec, nodes);
       return new PgbouncerObservation(
           topology,

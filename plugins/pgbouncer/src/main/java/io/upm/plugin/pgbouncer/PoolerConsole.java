@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The admin commands of one pooler, over a session that is kept. Safe for concurrent use. */
@@ -63,6 +64,17 @@ final class PoolerConsole implements AutoCloseable {
     if (isPaused()) {
       run("RESUME");
     }
+  }
+
+  /** Whether clients have waited for seconds in a pool that has no server connection. */
+  boolean failsToConnect() throws IOException {
+    return !isPaused()
+        && run("SHOW POOLS").stream()
+            .anyMatch(pool ->
+                Long.parseLong(pool.getOrDefault("maxwait", "0")) >= 3
+                    && Stream.of("sv_active", "sv_idle", "sv_used", "sv_tested")
+                        .map(pool::get)
+                        .allMatch("0"::equals));
   }
 
   boolean isDrained() throws IOException {

@@ -124,8 +124,7 @@ final class PoolerControl implements AutoCloseable {
     watch(instance, state.routing().routedPrimary());
     boolean held =
         state.routing().usesPrimary(pooler)
-            && (state.routing().writes() == WriteRouting.HELD
-                || (watch != null && watch.isDown()));
+            && (state.routing().writes() == WriteRouting.HELD || (watch != null && watch.isDown()));
     if (held) {
       console.pause();
     }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The files that the agent writes for a unit's poolers. Only the engine's user can read them. */
 record PoolerFiles(Instance instance, Accounts accounts) {
@@ -88,6 +89,7 @@ record PoolerFiles(Instance instance, Accounts accounts) {
                 users.toString(),
                 "admin_users",
                 admin()));
+    owned.put("peer_id", Integer.toString(instance.identity().ordinal() + 1));
     String logins = login(admin(), adminPassword());
     String target = state.routing().target(pooler);
     if (state.missing().isEmpty()) {
@@ -108,12 +110,30 @@ record PoolerFiles(Instance instance, Accounts accounts) {
             "\n",
             "[databases]",
             state.missing().isEmpty() ? "* = " + target : "",
+            "[peers]",
+            peers(pooler),
             "[pgbouncer]",
+            // PgBouncer needs a CA file even if it verifies no client. The user's setting overrides
+            // this one.
+            certificate.map(files -> "client_tls_ca_file = " + files.chain()).orElse(""),
             "%include " + settings(),
             PlainSettings.render(owned));
     write(users, logins);
     write(ini(pooler), ini);
     return Objects.hash(ini, logins, certificate.flatMap(CertificateFiles::written));
+  }
+
+  /**
+   * A cancel request comes on a new connection, which the Service may send to any unit. That
+   * forwards it.
+   */
+  private String peers(Pooler pooler) {
+    return instance.peers().stream()
+        .map(peer ->
+            (peer.ordinal() + 1)
+                + " = "
+                + PoolerRouting.targetOf(peer.host(), pooler.port(instance)))
+        .collect(Collectors.joining("\n"));
   }
 
   private String admin() {

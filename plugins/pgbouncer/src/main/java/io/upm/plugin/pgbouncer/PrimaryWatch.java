@@ -24,13 +24,13 @@ final class PrimaryWatch implements AutoCloseable {
   private static final Duration RETRY = Duration.ofMillis(100);
 
   /** A primary restarts as a standby, so the runtime gets this long to begin its own hold. */
-private static final Duration RESTART_GRACE = Duration.ofSeconds(5);
+  private static final Duration RESTART_GRACE = Duration.ofSeconds(5);
 
-private final InetSocketAddress primary;
+  private final InetSocketAddress primary;
   private final Runnable onChange;
   private final Thread thread;
   private volatile boolean refusing;
-private volatile long suspectUntil = System.nanoTime();
+  private volatile long suspectUntil = System.nanoTime();
 
   PrimaryWatch(InetSocketAddress primary, Runnable onChange) {
     this.primary = primary;
@@ -43,7 +43,9 @@ private volatile long suspectUntil = System.nanoTime();
   }
 
   /** Whether the primary refuses connections, or has done so a moment ago. */
-boolean isDown() { return refusing || System.nanoTime() - suspectUntil < 0; }
+  boolean isDown() {
+    return refusing || System.nanoTime() - suspectUntil < 0;
+  }
 
   private void watch() {
     try {
@@ -75,7 +77,8 @@ boolean isDown() { return refusing || System.nanoTime() - suspectUntil < 0; }
 
   private void report(boolean refused) {
     if (refusing != refused && !Thread.currentThread().isInterrupted()) {
-      suspectUntil = System.nanoTime() + RESTART_GRACE.toNanos(); refusing = refused;
+      suspectUntil = System.nanoTime() + RESTART_GRACE.toNanos();
+      refusing = refused;
       onChange.run();
     }
   }

@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.proxy;
 
-import java.time.Duration;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.FollowedTopology;
@@ -8,6 +7,7 @@ import io.upm.spi.topology.NodeCall;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -16,10 +16,13 @@ import java.util.function.Predicate;
  * Steps that change several proxies in parallel, because clients wait until the last one is done.
  */
 public final class ProxySteps {
-  /** The timeout for reading a proxy. A busy one must not miss a routing change, so it includes a login. */
-public static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+  /**
+   * The timeout for reading a proxy. A busy one must not miss a routing change, so it includes a
+   * login.
+   */
+  public static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
-private static final String PROXIES = "proxies";
+  private static final String PROXIES = "proxies";
 
   private ProxySteps() {}
 

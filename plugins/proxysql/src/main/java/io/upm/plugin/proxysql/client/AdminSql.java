@@ -8,7 +8,8 @@ import java.util.List;
  * Statements for the admin interface, which speaks SQLite's dialect and can't bind parameters.
  * Pure.
  *
- * <p>The plugin writes GLOBAL_VARIABLES in capitals. The name in lower case has ProxySQL rebuild its table of runtime variables first, which is slow.
+ * <p>The plugin writes GLOBAL_VARIABLES in capitals. The name in lower case has ProxySQL rebuild
+ * its table of runtime variables first, which is slow.
  */
 public final class AdminSql {
   /** The comment of the server row that stands for the database's read-write Service. */

@@ -55,9 +55,17 @@ final class ProxysqlProbe {
           "ProxySQL has no users yet. Its ProxysqlSync copies those that match spec.rule from MySQL.";
     }
     Health health = new Health(true, missing.isEmpty(), "", missing, Map.of(), Map.of());
-    String shunned = admin.value("SELECT srv_host FROM stats_mysql_connection_pool WHERE status = 'SHUNNED' ORDER BY 1");
-if (!shunned.isEmpty()) { health = health.withFact(Health.ADVICE + "server", "ProxySQL can't connect to %s. Its log has the error. Check the network and the mysql-ssl_p2s parameters".formatted(shunned)); }
-boolean refused =
+    String shunned =
+        admin.value(
+            "SELECT srv_host FROM stats_mysql_connection_pool WHERE status = 'SHUNNED' ORDER BY 1");
+    if (!shunned.isEmpty()) {
+      health =
+          health.withFact(
+              Health.ADVICE + "server",
+              "ProxySQL can't connect to %s. Its log has the error. Check the network and the mysql-ssl_p2s parameters"
+                  .formatted(shunned));
+    }
+    boolean refused =
         !admin
             .run(
                 "SELECT 1 FROM monitor.mysql_server_ping_log WHERE ping_error LIKE 'Access denied%%' AND time_start_us > %s LIMIT 1"

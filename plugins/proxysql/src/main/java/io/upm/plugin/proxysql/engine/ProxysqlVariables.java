@@ -1,16 +1,16 @@
 package io.upm.plugin.proxysql.engine;
 
-import java.nio.file.Files;
-import io.upm.spi.Problem;
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.client.WireSession;
 import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveParameters;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -58,9 +58,19 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
    * @return the previous values
    */
   Map<String, String> setAllOrNone(Instance instance, Map<String, String> values) {
-values.forEach((name, value) -> { if (name.matches("mysql-ssl_p2s_(ca|capath|cert|crl|crlpath|key)") && !value.isEmpty() && !Files.isReadable(Path.of(value))) {
-throw PluginException.user(new Problem("spec.parameters." + name, value, "a file in the Pod, such as /CERT_MOUNT/ca.crt").sentence()); } });
-return local.use(
+    values.forEach((name, value) -> {
+      if (name.matches("mysql-ssl_p2s_(ca|capath|cert|crl|crlpath|key)")
+          && !value.isEmpty()
+          && !Files.isReadable(Path.of(value))) {
+        throw PluginException.user(
+            new Problem(
+                    "spec.parameters." + name,
+                    value,
+                    "a file in the Pod, such as /CERT_MOUNT/ca.crt")
+                .sentence());
+      }
+    });
+    return local.use(
         instance,
         admin -> {
           Map<String, String> previous = read(admin);

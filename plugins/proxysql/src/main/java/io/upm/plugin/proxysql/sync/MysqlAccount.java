@@ -55,11 +55,16 @@ ORDER BY user, host = '%' DESC, host LIMIT 18446744073709551615
     return List.copyOf(accounts.values());
   }
 
-  boolean hasPassword(Password candidate) { return matches(hash, candidate); }
+  boolean hasPassword(Password candidate) {
+    return matches(hash, candidate);
+  }
 
-boolean hasOldPassword(Password candidate) { return matches(oldHash, candidate); }
+  boolean hasOldPassword(Password candidate) {
+    return matches(oldHash, candidate);
+  }
 
-private boolean matches(Password stored, Password candidate) { return new StoredPassword(plugin, HexFormat.of().parseHex(stored.reveal()))
+  private boolean matches(Password stored, Password candidate) {
+    return new StoredPassword(plugin, HexFormat.of().parseHex(stored.reveal()))
         .isOf(candidate)
         .orElse(false);
   }

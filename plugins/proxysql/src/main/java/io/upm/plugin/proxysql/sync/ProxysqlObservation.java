@@ -121,7 +121,8 @@ record ProxysqlObservation(
       return Optional.of(
           accounts.filter(List::isEmpty).isPresent()
               ? "It has no users, because no MySQL account matches spec.rule."
-              : "It has no users yet.");
+              : "It has no users yet. It gets them when %s has a writable primary."
+                  .formatted(spec.mysqlReplication()));
     }
     return accounts.stream()
         .flatMap(List::stream)

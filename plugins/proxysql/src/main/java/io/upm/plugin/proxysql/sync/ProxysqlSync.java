@@ -1,7 +1,5 @@
 package io.upm.plugin.proxysql.sync;
 
-import io.upm.spi.topology.Node;
-import io.upm.spi.Password;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -10,6 +8,7 @@ import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.proxysql.ProxysqlEngine;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.client.WireSession;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.CredentialRef;
@@ -17,6 +16,7 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.SetView;
@@ -81,11 +81,15 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     }
     var sessions = new SyncSessions(nodes, READ_TIMEOUT);
     Map<String, Reading<ProxysqlObservation.Proxy>> proxies =
-        nodes.readAll(ProxySteps.READ_TIMEOUT, node -> new SyncSessions(nodes, ProxySteps.READ_TIMEOUT).onProxy(
-                    node,
-                    admin ->
-                        new ProxysqlObservation.Proxy(
-                            ServerTable.read(node, admin), UserTable.read(admin))));
+        nodes.readAll(
+            ProxySteps.READ_TIMEOUT,
+            node ->
+                new SyncSessions(nodes, ProxySteps.READ_TIMEOUT)
+                    .onProxy(
+                        node,
+                        admin ->
+                            new ProxysqlObservation.Proxy(
+                                ServerTable.read(node, admin), UserTable.read(admin))));
     var routing =
         new ProxysqlObservation(spec, database, proxies, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
@@ -164,7 +168,8 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     }
   }
 
-  private static void syncUsers(Node proxy, WireSession admin, ProxysqlSyncSpec spec, Endpoint primary, SyncSessions sessions)
+  private static void syncUsers(
+      Node proxy, WireSession admin, ProxysqlSyncSpec spec, Endpoint primary, SyncSessions sessions)
       throws SQLException {
     var plan =
         new UserPlan(
@@ -177,14 +182,19 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                 .nodes()
                 .declaredPasswords(
                     plan.outdated().stream().map(MysqlAccount::name).collect(Collectors.toSet()))));
-plan.retiredPasswords().forEach((user, old) -> cachePassword(proxy.endpoint(), user, old)); }
+    plan.retiredPasswords().forEach((user, old) -> cachePassword(proxy.endpoint(), user, old));
+  }
 
-/** After one login over TLS, ProxySQL accepts a hashed password without TLS too. */
-private static void cachePassword(Endpoint proxy, String user, Password password) {
-var clientPort = new Endpoint(proxy.name(), proxy.host(), ProxysqlEngine.CLIENT_PORT.number());
-try { WireSession.open(WireSession.Peer.MYSQL, clientPort, user, password, STATEMENT_TIMEOUT).close(); } catch (SQLException ignored) {
-// ProxySQL 2 has no second password.
-} }
+  /** After one login over TLS, ProxySQL accepts a hashed password without TLS too. */
+  private static void cachePassword(Endpoint proxy, String user, Password password) {
+    var clientPort = new Endpoint(proxy.name(), proxy.host(), ProxysqlEngine.CLIENT_PORT.number());
+    try {
+      WireSession.open(WireSession.Peer.MYSQL, clientPort, user, password, STATEMENT_TIMEOUT)
+          .close();
+    } catch (SQLException ignored) {
+      // ProxySQL 2 has no second password.
+    }
+  }
 
   @Override
   public TopologyReport report(ProxysqlSyncSpec spec, ProxysqlObservation observed, Memory memory) {

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 record RulePlan(ProxysqlSyncSpec spec, List<String> splitUsers) {
   /** Groups have bounded repetitions, because each one takes stack in ProxySQL. */
   private static final String START = "^\\s*(?:/\\*[^*!]*\\*/\\s*){0,4}";
+
   private static final String SINGLE_STATEMENT = "\\b[^;]*;?\\s*$";
 
   /** Statements that are harmless to repeat on another server. */
-  static final String REPEATABLE =
-      START + "(?:SELECT|SHOW)" + SINGLE_STATEMENT;
+  static final String REPEATABLE = START + "(?:SELECT|SHOW)" + SINGLE_STATEMENT;
 
   /** Drivers read system variables when they connect, which would pin each session to a server. */
   static final String SYSTEM_VARIABLES = START + "SELECT\\s+(?:@@[^@;]*){1,50};?\\s*$";
@@ -35,14 +35,18 @@ record RulePlan(ProxysqlSyncSpec spec, List<String> splitUsers) {
 
   static final String BEGIN = START + "(?:BEGIN|START\\s+TRANSACTION)" + SINGLE_STATEMENT;
 
-/** ProxySQL answers the bare SELECT itself, but not its prepared form, and a rule can't tell them apart. */
-static final String NEEDS_INSERT_ID = "LAST_INSERT_ID\\s*\\(\\s*\\)|@@(?:SESSION\\.)?(?:IDENTITY|LAST_INSERT_ID)";
+  /**
+   * ProxySQL answers the bare SELECT itself, but not its prepared form, and a rule can't tell them
+   * apart.
+   */
+  static final String NEEDS_INSERT_ID =
+      "LAST_INSERT_ID\\s*\\(\\s*\\)|@@(?:SESSION\\.)?(?:IDENTITY|LAST_INSERT_ID)";
 
-/** Each retry may meet another dead connection from the pool. */
-private static final int BEGIN_RETRIES = 100;
+  /** Each retry may meet another dead connection from the pool. */
+  private static final int BEGIN_RETRIES = 100;
 
-/** A read may be what has crashed the server. */
-private static final int READ_RETRIES = 3;
+  /** A read may be what has crashed the server. */
+  private static final int READ_RETRIES = 3;
 
   boolean isCurrent(Map<String, String> comments) {
     var wanted = new HashMap<String, String>();
@@ -73,7 +77,7 @@ private static final int READ_RETRIES = 3;
   private List<Map<String, Object>> rows() {
     var rules = new ArrayList<Map<String, Object>>();
     rules.add(Map.of("match_pattern", REPEATABLE, "retries", READ_RETRIES));
-rules.add(Map.of("match_pattern", BEGIN, "retries", BEGIN_RETRIES));
+    rules.add(Map.of("match_pattern", BEGIN, "retries", BEGIN_RETRIES));
     rules.add(Map.of("match_pattern", SYSTEM_VARIABLES, "multiplex", 2));
     if (spec.routing().readWriteSplit()) {
       splitUsers.forEach(user ->

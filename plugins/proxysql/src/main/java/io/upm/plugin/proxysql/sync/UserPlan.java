@@ -1,6 +1,5 @@
 package io.upm.plugin.proxysql.sync;
 
-import java.util.TreeMap;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.spi.Password;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -108,15 +108,26 @@ record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable ta
   }
 
   /** Returns the passwords that this change turns into old ones, by user. */
-Map<String, Password> retiredPasswords() {
-var retired = new TreeMap<String, Password>();
-outdated().forEach(account -> storedPassword(account).filter(account::hasOldPassword).ifPresent(old -> retired.put(account.name(), old)));
-return retired; }
+  Map<String, Password> retiredPasswords() {
+    var retired = new TreeMap<String, Password>();
+    outdated()
+        .forEach(account ->
+            storedPassword(account)
+                .filter(account::hasOldPassword)
+                .ifPresent(old -> retired.put(account.name(), old)));
+    return retired;
+  }
 
-private Optional<Password> storedPassword(MysqlAccount account) { return row(account).map(row -> Password.of(new String(HexFormat.of().parseHex(row.password().reveal()), StandardCharsets.UTF_8))); }
+  private Optional<Password> storedPassword(MysqlAccount account) {
+    return row(account)
+        .map(row ->
+            Password.of(
+                new String(
+                    HexFormat.of().parseHex(row.password().reveal()), StandardCharsets.UTF_8)));
+  }
 
-private Password passwordFor(MysqlAccount account, List<Password> declared) {
-        return Stream.concat(declared.stream(), storedPassword(account).stream())
+  private Password passwordFor(MysqlAccount account, List<Password> declared) {
+    return Stream.concat(declared.stream(), storedPassword(account).stream())
         // ProxySQL takes a leading asterisk for a hash.
         .filter(candidate -> !candidate.reveal().startsWith("*") && account.hasPassword(candidate))
         .findFirst()

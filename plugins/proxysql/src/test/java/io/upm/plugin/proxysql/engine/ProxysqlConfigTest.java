@@ -1,7 +1,7 @@
 package io.upm.plugin.proxysql.engine;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.spi.Password;
 import io.upm.spi.config.ConfigInput;
@@ -89,6 +89,11 @@ class ProxysqlConfigTest {
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 
-@Test void refusesATlsFileThatIsMissing() {
-assertThatThrownBy(() -> new ProxysqlVariables(new LocalAdmin()).setAllOrNone(input("", "").instance(), Map.of("mysql-ssl_p2s_ca", "/missing.crt"))).hasMessageContaining("a file in the Pod"); }
+  @Test
+  void refusesATlsFileThatIsMissing() {
+    assertThatThrownBy(() ->
+            new ProxysqlVariables(new LocalAdmin())
+                .setAllOrNone(input("", "").instance(), Map.of("mysql-ssl_p2s_ca", "/missing.crt")))
+        .hasMessageContaining("a file in the Pod");
+  }
 }
