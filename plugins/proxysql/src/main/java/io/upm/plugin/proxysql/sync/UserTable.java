@@ -31,19 +31,19 @@ record UserTable(
     String serverVersion) {
 
   /** The password, or its hash, is in hexadecimal. */
-  record User(Password password, int hostgroup, String comment) {}
+  record User(Password password, int hostgroup, String comment, boolean hasOldPassword) {}
 
   static UserTable read(WireSession admin) throws SQLException {
     var users = new TreeMap<String, User>();
     for (Map<String, String> row :
         admin.run(
-            "SELECT username, hex(password) AS secret, default_hostgroup, comment FROM mysql_users")) {
+            "SELECT username, hex(password) AS secret, default_hostgroup, comment, attributes LIKE '%additional_password%' AS rotating FROM mysql_users")) {
       users.put(
           row.getOrDefault("username", ""),
           new User(
               Password.of(row.getOrDefault("secret", "")),
               Integer.parseInt(row.getOrDefault("default_hostgroup", "")),
-              row.getOrDefault("comment", "")));
+              row.getOrDefault("comment", ""), "1".equals(row.get("rotating"))));
     }
     Set<String> administrators =
         admin

@@ -37,7 +37,7 @@ class UserPlanTest {
   }
 
   private static UserTable.User row(int hostgroup, String comment) {
-    return new UserTable.User(Password.of(""), hostgroup, comment);
+    return new UserTable.User(Password.of(""), hostgroup, comment, /* hasOldPassword= */ false);
   }
 
   @Test
