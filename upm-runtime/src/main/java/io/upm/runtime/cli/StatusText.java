@@ -284,10 +284,16 @@ final class StatusText {
   }
 
   private List<String> concerns() {
+    if (view.proxy() != null && view.subject().ready() && view.concerns().isEmpty()) {
+      return List.of(style.good("The database is healthy."));
+    }
     if (view.healthy()) {
       return List.of(
           view.warnings().isEmpty()
-              ? style.good("All is as it should be.")
+              ? style.good(
+                  view.subject().mode().equals("proxy")
+                      ? "The proxy is healthy."
+                      : "All is as it should be.")
               : "Apart from that, nothing needs attention.");
     }
     var lines = new ArrayList<String>();

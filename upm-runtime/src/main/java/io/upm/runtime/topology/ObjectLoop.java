@@ -243,6 +243,10 @@ final class ObjectLoop implements AutoCloseable {
       write(turn, Looks.observed(turn, finding, unpublished, Optional.empty()), List.of());
       return rest(finding, Optional.empty());
     }
+    // Both a step and a call can stop the primary.
+    if (seat.awaitFollowers(FollowedTopology.FOLLOWER_TIMEOUT).compareTo(STALE_AFTER) > 0) {
+      return pace.afterProgress();
+    }
     return decided(turn, actions.follow(turn, finding), unpublished);
   }
 
@@ -289,9 +293,7 @@ final class ObjectLoop implements AutoCloseable {
         before.isEmpty() && !turn.object().ready() && status.hasJustWritten(turn.object())
             ? turn
             : write(turn, Looks.observed(turn, finding, unpublished, before), List.of());
-    if (seat.awaitFollowers(FollowedTopology.FOLLOWER_TIMEOUT).compareTo(STALE_AFTER) > 0) {
-      return pace.afterProgress();
-    }
+
     LOG.info("topology {}: {} on {}: {}", key, step.kind(), step.node(), step.reason());
     long began = System.nanoTime();
     try {

@@ -88,9 +88,9 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
     var facts = new HashMap<String, String>();
     for (Pooler pooler : Pooler.values()) {
       try {
-        boolean wasPaused = control.console(instance, pooler).isPaused();
+
         control.reconcile(instance, pooler);
-        if (!wasPaused && control.console(instance, pooler).failsToConnect()) {
+        if (control.console(instance, pooler).failsToConnect()) {
           facts.put(
               Health.ADVICE + "server",
               "PgBouncer can't connect to PostgreSQL. Its log has the error. Check the server_tls parameters, and the database's client_networks and max_connections");

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class PoolerConsole implements AutoCloseable {
   private final Path socket;
   private @Nullable ConsoleSession session;
+  private int starvedProbes;
   private OptionalInt loaded = OptionalInt.empty();
 
   PoolerConsole(Path socket) {
@@ -66,15 +67,18 @@ final class PoolerConsole implements AutoCloseable {
     }
   }
 
-  /** Whether clients have waited for seconds in a pool that has no server connection. */
-  boolean failsToConnect() throws IOException {
-    return !isPaused()
-        && run("SHOW POOLS").stream()
-            .anyMatch(pool ->
-                Long.parseLong(pool.getOrDefault("maxwait", "0")) >= 3
-                    && Stream.of("sv_active", "sv_idle", "sv_used", "sv_tested")
-                        .map(pool::get)
-                        .allMatch("0"::equals));
+  /** Whether, at several calls in a row, clients wait in a pool that has no server connection. */
+  synchronized boolean failsToConnect() throws IOException {
+    boolean starved =
+        !isPaused()
+            && run("SHOW POOLS").stream()
+                .anyMatch(pool ->
+                    !"0".equals(pool.get("cl_waiting"))
+                        && Stream.of("sv_active", "sv_idle", "sv_used", "sv_tested")
+                            .map(pool::get)
+                            .allMatch("0"::equals));
+    starvedProbes = starved ? starvedProbes + 1 : 0;
+    return starvedProbes >= 3;
   }
 
   boolean isDrained() throws IOException {

@@ -36,6 +36,9 @@ record PoolerRouting(WriteRouting writes, String primary, String replicas, Strin
 
   /** Returns the routing that follows this one for the database's observed roles. */
   PoolerRouting following(String topology, FollowedTopology database) {
+    if (RoutingChange.awaitsPrimary(database, writes)) {
+      return this;
+    }
     String readers = targetOf(database.serving(NodeReport.Route.READONLY));
     String fallback = targetOf(topology + "-readwrite", database.endpoints().getFirst().port());
     return switch (RoutingChange.decide(database, writes)) {

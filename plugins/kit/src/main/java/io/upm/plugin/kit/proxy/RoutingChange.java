@@ -51,6 +51,14 @@ public enum RoutingChange {
         : KEEP;
   }
 
+  /**
+   * Whether a proxy is held and only waits. Its replicas aren't updated meanwhile, because that
+   * would delay the new primary.
+   */
+  public static boolean awaitsPrimary(FollowedTopology database, WriteRouting current) {
+    return current == WriteRouting.HELD && database.phase() != FollowedTopology.Phase.STEADY;
+  }
+
   /** Returns the step that updates the routing of some proxies. */
   public Decision step(FollowedTopology database, List<String> proxies) {
     String replicas =

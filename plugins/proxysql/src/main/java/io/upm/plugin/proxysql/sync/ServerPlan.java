@@ -64,6 +64,10 @@ record ServerPlan(ProxysqlSyncSpec spec, FollowedTopology database, ServerTable 
 
   /** Returns the statements that are due, or none. Rows go offline before others come online. */
   List<String> statements() {
+    if (RoutingChange.awaitsPrimary(database, table.writes(writers()))
+        && table.serving().stream().noneMatch(key -> key.hostgroup() == writers())) {
+      return List.of();
+    }
     Map<Key, Row> desired = desired();
     var statements = new ArrayList<String>();
     if (table.monitoredHostgroups().contains(writers())

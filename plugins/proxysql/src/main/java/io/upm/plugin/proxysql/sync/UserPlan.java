@@ -23,7 +23,7 @@ record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable ta
   /** The comment of UPM's rows has the writer hostgroup of that time, and a digest. */
   private static final String OWNED = "upm:";
 
-private static final String LOAD_USERS = "LOAD MYSQL USERS TO RUNTIME";
+  private static final String LOAD_USERS = "LOAD MYSQL USERS TO RUNTIME";
 
   /** Returns the accounts that UPM keeps in this proxy. */
   List<MysqlAccount> copied() {
@@ -80,8 +80,12 @@ private static final String LOAD_USERS = "LOAD MYSQL USERS TO RUNTIME";
             statements.add("DELETE FROM mysql_users WHERE username = " + AdminSql.text(name)));
     for (MysqlAccount account : outdated()) {
       Password password = passwordFor(account, declared.getOrDefault(account.name(), List.of()));
-      if (row(account).filter(row -> row.hasOldPassword() && row.password().equals(password)).isPresent()) { statements.addAll(clearPasswordCache(account)); }
-if (row(account).isEmpty()) {
+      if (row(account)
+          .filter(row -> row.hasOldPassword() && row.password().equals(password))
+          .isPresent()) {
+        statements.addAll(clearPasswordCache(account));
+      }
+      if (row(account).isEmpty()) {
         statements.add(
             "INSERT INTO mysql_users (username, password, default_hostgroup) VALUES (%s, %s, %s)"
                 .formatted(
@@ -129,13 +133,23 @@ if (row(account).isEmpty()) {
                     HexFormat.of().parseHex(row.password().reveal()), StandardCharsets.UTF_8)));
   }
 
-  /** ProxySQL keeps accepting a discarded password from its cache until the main one changes. So that is loaded once in another spelling. */
-private static List<String> clearPasswordCache(MysqlAccount account) {
-String hash = account.hash().reveal();
-String respelled = account.plugin().equals("caching_sha2_password") ? AdminSql.hexText(AdminSql.hex("$a") + hash.substring(4)) : "lower(%s)".formatted(AdminSql.hexText(hash));
-return List.of("UPDATE mysql_users SET password = %s, attributes = json_remove(attributes, '$.additional_password') WHERE username = %s".formatted(respelled, AdminSql.text(account.name())), LOAD_USERS); }
+  /**
+   * ProxySQL keeps accepting a discarded password from its cache until the main one changes. So
+   * that is loaded once in another spelling.
+   */
+  private static List<String> clearPasswordCache(MysqlAccount account) {
+    String hash = account.hash().reveal();
+    String respelled =
+        account.plugin().equals("caching_sha2_password")
+            ? AdminSql.hexText(AdminSql.hex("$a") + hash.substring(4))
+            : "lower(%s)".formatted(AdminSql.hexText(hash));
+    return List.of(
+        "UPDATE mysql_users SET password = %s, attributes = json_remove(attributes, '$.additional_password') WHERE username = %s"
+            .formatted(respelled, AdminSql.text(account.name())),
+        LOAD_USERS);
+  }
 
-private Password passwordFor(MysqlAccount account, List<Password> declared) {
+  private Password passwordFor(MysqlAccount account, List<Password> declared) {
     return Stream.concat(declared.stream(), storedPassword(account).stream())
         // ProxySQL takes a leading asterisk for a hash.
         .filter(candidate -> !candidate.reveal().startsWith("*") && account.hasPassword(candidate))

@@ -43,7 +43,8 @@ record UserTable(
           new User(
               Password.of(row.getOrDefault("secret", "")),
               Integer.parseInt(row.getOrDefault("default_hostgroup", "")),
-              row.getOrDefault("comment", ""), "1".equals(row.get("rotating"))));
+              row.getOrDefault("comment", ""),
+              "1".equals(row.get("rotating"))));
     }
     Set<String> administrators =
         admin
