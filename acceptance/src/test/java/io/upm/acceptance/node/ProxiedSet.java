@@ -238,7 +238,7 @@ spec:
             .connect(
                 "jdbc:postgresql:"
                     + target
-                    + "sslmode=disable&prepareThreshold=1&connectTimeout=3&socketTimeout=60"
+                    + "sslmode=disable&connectTimeout=3&socketTimeout=60"
                     + options,
                 login);
   }
