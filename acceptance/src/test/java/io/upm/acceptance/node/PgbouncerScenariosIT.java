@@ -1,7 +1,5 @@
 package io.upm.acceptance.node;
 
-import java.sql.PreparedStatement;
-import java.util.ArrayList;
 import static io.upm.acceptance.node.ProxiedSet.PASSWORD;
 import static io.upm.acceptance.node.ProxiedSet.USER;
 import static io.upm.acceptance.node.ProxiedSet.answers;
@@ -12,8 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
@@ -92,17 +92,31 @@ class PgbouncerScenariosIT extends ProxyScenarios {
                     answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
   }
 
-  /** The driver closes the statements that it has dropped from its cache together with its next one. */
-@Test void closingManyPreparedStatementsDoesNotHang() throws Exception {
-for (int count = 100; count <= 300; count += 25) {
-try (Connection client = set.connect(set.address(), 6432, USER, PASSWORD, "&prepareThreshold=1&socketTimeout=10")) {
-var statements = new ArrayList<PreparedStatement>();
-for (int at = 0; at < count; at++) { statements.add(client.prepareStatement("SELECT 1")); statements.getLast().execute(); }
-run(client, "BEGIN");
-for (PreparedStatement statement : statements) { statement.close(); }
-assertThat(run(client, "SELECT 2")).isEqualTo("2"); } } }
+  /**
+   * The driver closes the statements that it has dropped from its cache together with its next one.
+   */
+  @Test
+  void closingManyPreparedStatementsDoesNotHang() throws Exception {
+    for (int count = 100; count <= 300; count += 25) {
+      try (Connection client =
+          set.connect(
+              set.address(), 6432, USER, PASSWORD, "&prepareThreshold=1&socketTimeout=10")) {
+        var statements = new ArrayList<PreparedStatement>();
+        for (int at = 0; at < count; at++) {
+          statements.add(client.prepareStatement("SELECT 1"));
+          statements.getLast().execute();
+        }
+        run(client, "BEGIN");
+        for (PreparedStatement statement : statements) {
+          statement.close();
+        }
+        assertThat(run(client, "SELECT 2")).isEqualTo("2");
+      }
+    }
+  }
 
-@Test void sessionModeKeepsAClientOnItsServerConnection() {
+  @Test
+  void sessionModeKeepsAClientOnItsServerConnection() {
     set.setProxyField("parameters", Map.of("pool_mode", "Session"));
     cluster.await("two clients have two server processes", () -> !shareAServerProcess());
     set.setProxyField("parameters", Map.of());

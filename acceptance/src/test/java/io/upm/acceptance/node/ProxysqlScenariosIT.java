@@ -254,16 +254,29 @@ class ProxysqlScenariosIT extends ProxyScenarios {
     cluster.await("multiplexing is on", () -> admin(multiplexing).equals("true"));
   }
 
-  @Test void aLaggingReplicaLeavesAndReturns() throws Exception {
-String replica = set.replica();
-String status = "SELECT status FROM runtime_mysql_servers WHERE hostgroup_id = 1 AND hostname LIKE '%s.%%'".formatted(replica);
-try (var _ = new KeptClients(set); Connection blocker = set.connect(cluster.podAddress(replica), 3306, "root", ProxiedSet.ADMIN_PASSWORD, "&sslMode=REQUIRED")) {
-assertThat(admin(status)).isEqualTo("ONLINE");
-run(blocker, "LOCK TABLES ledger READ");
-cluster.await("the replica leaves", () -> admin(status).equals("OFFLINE_SOFT")); }
-cluster.await("the replica returns", () -> admin(status).equals("ONLINE")); }
+  @Test
+  void aLaggingReplicaLeavesAndReturns() throws Exception {
+    String replica = set.replica();
+    String status =
+        "SELECT status FROM runtime_mysql_servers WHERE hostgroup_id = 1 AND hostname LIKE '%s.%%'"
+            .formatted(replica);
+    try (var _ = new KeptClients(set);
+        Connection blocker =
+            set.connect(
+                cluster.podAddress(replica),
+                3306,
+                "root",
+                ProxiedSet.ADMIN_PASSWORD,
+                "&sslMode=REQUIRED")) {
+      assertThat(admin(status)).isEqualTo("ONLINE");
+      run(blocker, "LOCK TABLES ledger READ");
+      cluster.await("the replica leaves", () -> admin(status).equals("OFFLINE_SOFT"));
+    }
+    cluster.await("the replica returns", () -> admin(status).equals("ONLINE"));
+  }
 
-@Test void setVariableChangesOneUnit() {
+  @Test
+  void setVariableChangesOneUnit() {
     var calls = new Calls(cluster, "proxysql");
     calls.make(
         "slow",
