@@ -22,12 +22,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OlderAgentsTest {
   private static final String PLUGINS = "io.upm.plugin.";
 
+  private static final List<String> NEED_NEWER_AGENTS = List.of("pgbouncer", "proxysql");
+
+  @Test
+  void olderAgentsRefuseThePluginsThatNeedNewerOnes() {
+    for (String plugin : NEED_NEWER_AGENTS) {
+      assertThat(
+              EngineNamesTest.repository()
+                  .resolve("plugins/" + plugin + "/src/main/plugin/plugin.properties"))
+          .content()
+          .contains("plugin.requires=>=0.1.2 ");
+    }
+  }
+
   static List<Named<JavaClass>> plugins() {
     JavaClasses all =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.upm.plugin", "io.upm.spi");
     return all.get(EnginePlugin.class).getAllSubclasses().stream()
+        .filter(plugin ->
+            !NEED_NEWER_AGENTS.contains(plugin.getPackageName().substring(PLUGINS.length())))
         .map(plugin -> Named.of(plugin.getSimpleName(), plugin))
         .toList();
   }
