@@ -40,7 +40,7 @@ changes_one_engine() {
 since_commit() {
   (
     cd "$TREE" && git init -q . && git add -A && git -c user.name=a -c user.email=a@b.c commit -qm a
-    echo >>plugins/redis/README.md
+    echo >>docs/redis/README.md
     echo new >docs/new-page.md
   )
   listed --changed=HEAD
@@ -160,7 +160,7 @@ check "a change in a program runs the tests that start it" chooses agent/mover/m
 check "a change in an example runs the tests that apply it" chooses examples/redis-replication.yaml nodes/RedisSmokeIT
 check "a change in an integration test runs no other" \
   chooses_only plugins/redis/src/test/java/io/upm/plugin/redis/it/TlsIT.java "scripts redis/TlsIT acceptance"
-check "a change in a page runs only the docs' tests" chooses_only docs/failover.md "pages acceptance nodes/PagesIT"
+check "a change in a page runs only the docs' tests" chooses_only docs/mysql/failover.md "pages acceptance nodes/PagesIT"
 check "… and the test that generates it" chooses_only docs/reference/kafka.md "pages kafka acceptance nodes/PagesIT"
 check "--changed asks git for changed and new files" test "$(since_commit)" = " pages acceptance nodes/PagesIT "
 check "… and counts a moved file at its old place, too" says " redis/ServerIT " after_move

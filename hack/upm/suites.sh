@@ -62,7 +62,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
 # The same for a suite's integration tests, and for single ones.
 declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [runtime]="crds $CLUSTER_INPUTS" [mysql]=agent/mover [postgresql]=agent/mover
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
-  [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugin-authors.md [EtcdExampleIT]=examples/etcd-plugin)
+  [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin)
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.
 declare -A ENGINE_INPUTS=([mysql]=examples/documented [kafka]=plugins/kafka/src/test/clients)

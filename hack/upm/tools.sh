@@ -34,7 +34,7 @@ find_java() { require_tools locate_java; }
 # find_tools [CHECK…]: all that building UPM and the images in ENGINE_IMAGES needs, and what the further checks look for.
 find_tools() {
   local checks=(locate_java locate_maven locate_go "$@")
-  command -v apt-get >/dev/null || die "This command needs Debian 12, and this machine has no apt-get. To install UPM in a cluster, see docs/install.md."
+  command -v apt-get >/dev/null || die "This command needs Debian 12, and this machine has no apt-get. To install UPM in a cluster, see docs/setup/install.md."
   if [[ " ${ENGINE_IMAGES[*]}" =~ \ postgresql-[0-9] ]]; then checks+=(locate_micromamba); fi
   require_tools "${checks[@]}"
   if ! command -v micromamba >/dev/null && ! cluster_programs_there; then

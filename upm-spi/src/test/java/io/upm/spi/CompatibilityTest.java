@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A plugin that was built against a supported older SPI works with this one. The older ones lie in
- * {@code api/} as they were released; {@code docs/spi-compatibility.md} says what is promised.
+ * {@code api/} as they were released; {@code docs/plugins/spi-compatibility.md} has the rules.
  */
 class CompatibilityTest {
   private static final Path BASELINES = Path.of("api");

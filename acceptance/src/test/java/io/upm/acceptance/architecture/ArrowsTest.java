@@ -12,7 +12,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The arrows of docs/architecture.md: plugins → SPI ← host ← runtime, agent. */
+/** The arrows of docs/internals/architecture.md: plugins → SPI ← host ← runtime, agent. */
 class ArrowsTest {
   private static JavaClasses upm;
 

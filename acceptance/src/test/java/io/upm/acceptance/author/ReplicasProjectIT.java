@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * {@code examples/replicas-plugin}, which {@code docs/plugin-replicas.md} explains, is built
+ * {@code examples/replicas-plugin}, which {@code docs/plugins/replicas.md} explains, is built
  * outside of this project, offline, and passes its tests and the TCK.
  */
 @Tag("authors")

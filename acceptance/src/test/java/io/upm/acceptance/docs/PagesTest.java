@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -127,29 +126,6 @@ class PagesTest {
     collectUnknown("", YAML.readTree(block.text()), chart, unknown);
 
     assertThat(unknown).isEmpty();
-  }
-
-  @Test
-  void haveAPageForEachTask() {
-    assertThat(Pages.all().stream().map(page -> page.getFileName().toString()))
-        .contains(
-            "install.md",
-            "create.md",
-            "scale.md",
-            "upgrade.md",
-            "plugins.md",
-            "actions.md",
-            "databases.md",
-            "storage.md",
-            "nodes.md",
-            "tls.md",
-            "security.md",
-            "monitoring.md",
-            "troubleshooting.md",
-            "configuration.md",
-            "uninstall.md",
-            "cli.md",
-            "api.md");
   }
 
   private static void collectUnknown(

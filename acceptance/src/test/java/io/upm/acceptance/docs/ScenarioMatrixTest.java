@@ -21,7 +21,7 @@ class ScenarioMatrixTest {
       # Scenario matrix
 
       This page is generated from the engines' adapters. It says which scenarios run, not whether they pass.
-      [The scenario suite](../scenarios.md) has the commands and the limits.
+      [The scenario suite](../internals/scenarios.md) has the commands and the limits.
 
       """;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command of {@code docs/plugin-authors.md} as it stands there, from a project that doesn't
+ * Every command of {@code docs/plugins/authors.md} as it stands there, from a project that doesn't
  * exist to a database on the node. Adapted is only what belongs to this machine: the registry is
  * one of its own and without TLS, Maven is offline, and Debian's image has another name.
  */
@@ -48,7 +48,7 @@ class NewPluginIT {
     try (var cluster = Cluster.inNamespace("acceptance-new-plugin")) {
       kubeconfig = ownKubeconfig(cluster.namespace);
       String host = URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost();
-      for (List<String> command : PageCommands.of("plugin-authors.md")) {
+      for (List<String> command : PageCommands.of("plugins/authors.md")) {
         run(adapted(command, host));
         if (command.contains("init")) {
           stayOffline();
