@@ -87,15 +87,15 @@ class RoguePluginIT {
     THROWN.forEach(this::awaitNamed);
     applyRogue("16.0.0");
     // Before the calls that don't end: a plugin with enough of those isn't asked any more.
-    awaitTrouble("it logs more than it may");
+    awaitTrouble("it exceeds its log rate limit");
     ENDLESS.forEach(this::applyRogue);
     Duration atFirst = median(SAMPLES);
     ENDLESS.forEach(version -> awaitNamed(version, "parameters"));
     // Whichever other operations ask for the parameters on their way, and hang there.
     awaitTrouble(
-        "calls don't end although they were interrupted: ",
+        "calls are still running although they were interrupted: ",
         "parameters",
-        "it logs more than it may");
+        "it exceeds its log rate limit");
     Duration later = median(2 * SAMPLES);
 
     assertThat(List.of(atFirst, later))

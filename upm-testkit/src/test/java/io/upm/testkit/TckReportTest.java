@@ -59,9 +59,9 @@ class TckReportTest {
   void holdsForTheClassesThatWereTried() throws IOException {
     TckReport found = report(Paper::new);
 
-    assertThat(zipped(found.json()).sentence()).contains("of other classes than these");
+    assertThat(zipped(found.json()).sentence()).contains("for other classes");
     assertThat(zipped("{}".getBytes(StandardCharsets.UTF_8)).sentence())
-        .contains("can't be understood");
+        .contains("cannot be parsed");
     assertThat(PluginArchive.read(zip()).tck().sentence()).isEqualTo("no TCK report");
     var own = new TckReport("paper", "0.1.0", digestOf(zip()), found.passed());
     assertThat(zipped(own.json()).report().orElseThrow().proves(Capability.TOPOLOGY)).isTrue();

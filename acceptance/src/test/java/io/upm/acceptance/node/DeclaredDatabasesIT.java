@@ -174,7 +174,7 @@ class DeclaredDatabasesIT {
     assertThatThrownBy(() -> calls.make("odd", UNIT, "set-variable", "settings: {a: b}"))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("spec.parameters: \"settings\" is not allowed")
-        .hasMessageContaining("there is no such field; there is variables");
+        .hasMessageContaining("there is no such field; known fields: variables");
     assertThat(cluster.find("GrpcCall", "sings")).isEmpty();
   }
 

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All parts of the agent, put together. */
+/** Creates and connects the components of the agent, and runs its periodic housekeeping. */
 public final class Agent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
   private static final Duration LOOK = Duration.ofSeconds(2);
@@ -126,17 +126,17 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Who an agent is to others.
+   * What the agent needs from the process that runs it.
    *
    * @param version version of the agent
-   * @param makeWay ends the process, for another agent to go on with the engine
+   * @param exitForUpgrade ends the process, so that a new agent can take over the running engine
    */
   public record Identity(String version, Runnable makeWay) {}
 
   /**
-   * Starts everything.
+   * Creates and starts the agent.
    *
-   * @throws IOException when the data volume is not known or can't be written
+   * @throws IOException if the data volume is unknown or not writable
    */
   public static Agent start(Settings settings, Identity identity) throws IOException {
     var mounted = new MountedDocument(settings.files().instance());
@@ -149,7 +149,7 @@ public final class Agent implements AutoCloseable {
             .or(() -> document.map(Written::document).map(StateDirectory::of))
             .orElseThrow(() ->
                 new IOException(
-                    "there is no instance document in %s to tell where the data volume is"
+                    "cannot find the data volume: there is no instance document at %s"
                         .formatted(settings.files().instance())));
     state.create();
     Files.createDirectories(settings.files().run());
@@ -187,7 +187,7 @@ public final class Agent implements AutoCloseable {
     return server == null ? 0 : server.certificateExpiry().getEpochSecond();
   }
 
-  /** Stops the engine and ends. */
+  /** Begins the shutdown: stops the engine, then the supervisor. */
   public void terminate() {
     supervisor.terminate();
   }
@@ -197,7 +197,10 @@ public final class Agent implements AutoCloseable {
     supervisor.awaitFinished();
   }
 
-  /** Asks the plugin what it is asked while an engine runs; for training, without one. */
+  /**
+   * Calls the plugin's lifecycle methods without an engine, so that AOT training loads their
+   * classes.
+   */
   public void rehearse() {
     slot.active()
         .ifPresent(plugin ->
@@ -226,19 +229,19 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** Port of the services; 0 while they aren't there. */
+  /** Returns the gRPC port, or 0 if the server has not started yet. */
   public int grpcPort() {
     RpcServer server = rpc;
     return server == null ? 0 : server.port();
   }
 
-  /** Port of probes and metrics. */
+  /** Returns the port of the probe and metrics endpoints. */
   public int httpPort() {
     HttpEndpoints endpoints = http;
     return endpoints == null ? 0 : endpoints.port();
   }
 
-  /** Ends the services; the engine is not touched. */
+  /** Stops the agent's servers and threads. The engine keeps running. */
   @Override
   public void close() {
     housekeeper.interrupt();
@@ -269,7 +272,7 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** What was known of them holds while one doesn't answer. */
+  /** Keeps the previous result while a volume does not respond. */
   private void lookAtVolumes() {
     List<VolumeUse> uses = volumes.scrape();
     if (!uses.isEmpty()) {
@@ -277,7 +280,10 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** Without certificates, or with broken ones, the engine is looked after all the same. */
+  /**
+   * Starts the gRPC server if it is not running. Supervision continues even if certificates are
+   * missing or invalid.
+   */
   private void serve() {
     if (rpc != null) {
       return;
@@ -291,11 +297,11 @@ public final class Agent implements AutoCloseable {
         renewal.get().serves();
       }
     } catch (IOException | GeneralSecurityException e) {
-      LOG.warn("no services yet: {}", e.toString());
+      LOG.warn("cannot start the gRPC server yet: {}", e.toString());
     }
   }
 
-  /** While it has a process: before and after there is nobody to ask. */
+  /** Returns the engine's target only while its process exists. */
   private Optional<EngineTarget> runningEngine() {
     return board.latest().value().process().pid() == 0
         ? Optional.empty()
@@ -309,7 +315,7 @@ public final class Agent implements AutoCloseable {
         .orElse(Map.of());
   }
 
-  /** The instance, if the plugin is one for it. */
+  /** Returns the instance, or empty if the plugin does not match it. */
   private Optional<Instance> instance(ActivePlugin plugin) {
     return target(plugin).map(EngineTarget::instance);
   }

@@ -12,16 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sun.misc.Signal;
 
-/** The agent's process. */
+/** The entry point of the agent's process. */
 public final class AgentMain {
-  /** Why it ends. */
+  /** Why the process exits. */
   private enum End {
-    /** The container stops. */
+    /** The container is stopping. */
     STOP(0),
-    /** Another agent takes over. */
+    /** A new agent takes over. */
     MAKE_WAY(75);
 
-    /** As the launcher understands it. */
+    /** The launcher interprets this code. */
     private final int exitCode;
 
     End(int exitCode) {
@@ -32,19 +32,21 @@ public final class AgentMain {
   private AgentMain() {}
 
   /**
-   * Runs until it is told to stop, or as {@link AgentTraining} with {@code --train [plugin.zip]}.
+   * Runs the agent until it receives a signal. With {@code --train [plugin.zip]}, runs {@link
+   * AgentTraining} instead.
    */
   public static void main(String[] arguments) {
     NameCache.keepShort();
     Logging.toStandardOutput();
     Logger log = LoggerFactory.getLogger(AgentMain.class);
-    // Not a shutdown hook: that one would race with the hooks of logging and others. A signal that
-    // comes before this line ends the process, and the launcher starts another to stop the engine.
+    // A shutdown hook would race with the hooks of logging and other libraries. A signal that
+    // arrives before this line ends the process, and the launcher then starts another agent to stop
+    // the engine.
     var told = new CompletableFuture<End>();
     Signal.handle(new Signal("TERM"), signal -> told.complete(End.STOP));
     Signal.handle(new Signal("INT"), signal -> told.complete(End.STOP));
     End end = End.STOP;
-    // A request without an end must not hold a thread for ever.
+    // An HTTP request that never completes must not hold a thread forever.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
     try {
       if (arguments.length > 0 && arguments[0].equals("--train")) {
@@ -53,7 +55,7 @@ public final class AgentMain {
         end = run(told);
       }
     } catch (Exception e) {
-      log.error("the agent can't run", e);
+      log.error("the agent cannot run", e);
       System.exit(1);
     }
     System.exit(end.exitCode);

@@ -17,7 +17,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The engine's log files, as its plugin knows them. Without a plugin there are none. */
+/**
+ * Lists and reopens the engine's log files through its plugin. Without a plugin, the list is empty.
+ */
 final class EngineLogs implements LogRotation.Engine {
   private static final Logger LOG = LoggerFactory.getLogger(EngineLogs.class);
 

@@ -1,16 +1,16 @@
 package io.upm.agent;
 
 /**
- * Has garbage collected when the heap has grown. The serial collector empties its old generation
- * only when that is as large as it may be: without this an agent with 10 MiB of objects would hold
- * three times as much, however little it does.
+ * Triggers a garbage collection when the heap has grown. The serial collector collects its old
+ * generation only at the maximum size, so an idle agent with 10 MiB of live objects would otherwise
+ * hold three times as much.
  */
 final class HeapKeeper {
   private static final long GROWTH_BYTES = 2L << 20;
 
   private long settledBytes;
 
-  /** Collects if it is worth it, which takes some 20 ms. */
+  /** Collects garbage if the heap has grown enough. A collection takes about 20 ms. */
   void look() {
     if (Runtime.getRuntime().totalMemory() - settledBytes >= GROWTH_BYTES) {
       System.gc();

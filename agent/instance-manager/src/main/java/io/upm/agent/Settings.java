@@ -8,17 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where things are and how long they may take. From the environment, which holds paths and numbers
- * only.
+ * The agent's paths, ports and timeouts. They come from environment variables, which never contain
+ * secrets.
  *
- * @param files where things are
- * @param grpcPort port of the services; 0 for any
- * @param httpPort port of probes and metrics; 0 for any
- * @param stopBudget how long the engine may take to stop when the Pod goes
- * @param passwordOverlap for how long former passwords are taken beside new ones
- * @param logFormat how lines of the engine's log files are written to the container's log
- * @param tree the tree that the agent runs from; empty where that can't change
- * @param terminating whether the container is stopping already: an earlier agent was told and died
+ * @param files paths of mounts and programs
+ * @param grpcPort gRPC port; 0 for any free port
+ * @param httpPort port of probes and metrics; 0 for any free port
+ * @param stopBudget how long the engine may take to stop when the Pod terminates
+ * @param passwordOverlap how long previous passwords stay valid after a rotation
+ * @param logFormat format of the engine's log lines in the container's log
+ * @param tree the installation that the agent runs from; empty if it cannot upgrade itself
+ * @param terminating whether the container is already stopping: a previous agent received the
+ *     signal and died
  */
 public record Settings(
     Files files,
@@ -30,22 +31,22 @@ public record Settings(
     Optional<Tree> tree,
     boolean terminating) {
   /**
-   * Where things are.
+   * Paths of mounts and programs.
    *
    * @param instance mounted instance document
    * @param tls directory with {@code tls.crt}, {@code tls.key} and {@code ca.crt}
    * @param run directory for sockets and pid files, emptied by the launcher
    * @param data mount point of the data volume; empty to take it from the instance document
    * @param launcher program that starts and signals the engine
-   * @param mover program that carries data to and from object stores
+   * @param mover program that transfers data to and from object stores
    */
   public record Files(
       Path instance, Path tls, Path run, Optional<Path> data, Path launcher, Path mover) {}
 
   /**
-   * Reads the environment.
+   * Reads the settings from environment variables.
    *
-   * @throws IllegalArgumentException when a value is not allowed
+   * @throws IllegalArgumentException if a value is invalid
    */
   public static Settings from(Map<String, String> environment) {
     Optional<Tree> tree = Tree.from(environment);

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An agent without a data volume that it can write to. It looks after nothing, and tells why: were
- * it to end, the runtime would know no more than that nobody answers.
+ * Runs in place of the agent while the data volume is not writable. It supervises nothing and only
+ * reports the cause. If the process exited instead, the runtime would only see an unreachable
+ * agent.
  */
 final class Stranded implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Stranded.class);
@@ -35,10 +36,10 @@ final class Stranded implements AutoCloseable {
   }
 
   /**
-   * Tells why until the volume can be written to.
+   * Reports the problem until the volume becomes writable.
    *
-   * @param end done when the process is to end
-   * @return whether it can; false when the process is to end before
+   * @param end completes when the process must exit
+   * @return true if the volume is writable, false if the process must exit first
    */
   static boolean outlast(Settings settings, String version, UnusableVolume why, Future<?> end)
       throws InterruptedException {
@@ -65,7 +66,10 @@ final class Stranded implements AutoCloseable {
     }
   }
 
-  /** Without certificates it is tried again next time. */
+  /**
+   * Publishes the problem. If certificates are missing, the next call tries to start the server
+   * again.
+   */
   private void tell(UnusableVolume why) {
     String reason = String.valueOf(why.getMessage());
     Status.Cause cause =
@@ -83,11 +87,11 @@ final class Stranded implements AutoCloseable {
     if (rpc != null) {
       return;
     }
-    LOG.error("the agent can't work: {}", reason);
+    LOG.error("the agent cannot supervise the engine: {}", reason);
     try {
       rpc = RpcServer.tell(board, settings.files().tls(), settings.grpcPort(), version);
     } catch (IOException | GeneralSecurityException e) {
-      LOG.warn("nobody can be told yet: {}", e.toString());
+      LOG.warn("cannot start the gRPC server to report the problem yet: {}", e.toString());
     }
   }
 

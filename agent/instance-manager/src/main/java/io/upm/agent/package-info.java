@@ -1,3 +1,6 @@
-/** The instance manager: runs beside one database and keeps it as the instance document says. */
+/**
+ * The instance manager (agent), which runs in a database's Pod and keeps the engine in the state
+ * that the instance document describes.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent;

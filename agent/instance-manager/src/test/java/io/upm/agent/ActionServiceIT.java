@@ -58,13 +58,13 @@ class ActionServiceIT {
       assertRefused(
           Status.Code.FAILED_PRECONDITION,
           () -> pod.runtime().actions().begin(order("second", "say", "hello").build()),
-          "operation long (wait) runs");
+          "operation long (wait) is still running");
       Files.createFile(pod.container().data().resolve("flag"));
       assertThat(last(pod, "long").getMessage()).isEqualTo("flag came");
       assertRefused(
           Status.Code.INVALID_ARGUMENT,
           () -> pod.runtime().actions().begin(order("third", "sing", "hello").build()),
-          "there is no action \"sing\" here; there are: move, say, wait");
+          "there is no action \"sing\" here; available actions: move, say, wait");
       assertRefused(
           Status.Code.INVALID_ARGUMENT,
           () -> pod.runtime().actions().begin(order("third", "say", "").build()),
@@ -127,7 +127,7 @@ class ActionServiceIT {
 
       OperationReport after = pod.runtime().actions().begin(request);
       assertThat(after.getPhase()).isEqualTo(OperationPhase.OPERATION_FAILED);
-      assertThat(after.getMessage()).startsWith("the agent ended while it ran");
+      assertThat(after.getMessage()).startsWith("the agent exited during the operation");
       assertThat(after.getRetryable()).as("nothing is lost by another attempt").isTrue();
       assertThat(lines(pod)).containsExactly("wait never");
       assertThat(pod.container().journal()).containsExactly("start", "ready");
@@ -166,7 +166,7 @@ class ActionServiceIT {
       assertRefused(
           Status.Code.FAILED_PRECONDITION,
           () -> pod.runtime().actions().begin(order("outside", "say", "hello").build()),
-          "the engine does not run");
+          "the action needs a running engine");
       var unused = pod.runtime().actions().begin(request);
       pod.runtime().configure(pod.container().document(3, true, Map.of()));
       pod.runtime()
@@ -222,7 +222,7 @@ class ActionServiceIT {
       assertRefused(
           Status.Code.FAILED_PRECONDITION,
           () -> pod.runtime().actions().begin(order("outside", "say", "hello").build()),
-          "the engine does not run");
+          "the action needs a running engine");
       var unused = pod.runtime().actions().begin(order("restore", "move", "flag").build());
 
       Process made =

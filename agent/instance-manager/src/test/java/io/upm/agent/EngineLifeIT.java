@@ -44,7 +44,7 @@ class EngineLifeIT {
       InstanceReport second = pod.runtime().report("back", after(first));
       assertThat(second.getEngineStarts()).isEqualTo(2);
       assertThat(pod.container().output())
-          .contains("the engine was ended by signal 9 without being asked");
+          .contains("the engine was ended by signal 9 unexpectedly");
 
       Pod.kill(handle(second.getEnginePid()));
       InstanceReport crashed = pod.await(ProcessState.CRASHED);
@@ -150,7 +150,8 @@ class EngineLifeIT {
       pod.runtime().pushAndActivate(pod.plugin("1.0.0"));
       pod.awaitReady();
       assertThat(pod.container().stop()).isZero();
-      assertThat(pod.container().output()).contains("did not stop in time and is killed");
+      assertThat(pod.container().output())
+          .contains("killing the engine, because it did not stop in time");
     }
   }
 

@@ -27,9 +27,11 @@ class InstanceServiceIT {
       assertRefused(
           Status.Code.FAILED_PRECONDITION,
           () -> runtime.configure(pod.container().document(4, false, Map.of())),
-          "revision 4 is older than 5");
+          "revision 4 is older than the current revision 5");
       assertRefused(
-          Status.Code.FAILED_PRECONDITION, () -> runtime.restart(4), "revision 4 is older than 5");
+          Status.Code.FAILED_PRECONDITION,
+          () -> runtime.restart(4),
+          "revision 4 is older than the current revision 5");
     }
   }
 
@@ -58,7 +60,7 @@ class InstanceServiceIT {
       assertRefused(
           Status.Code.INVALID_ARGUMENT,
           () -> use(pod.runtime().instance().configure(request(text))),
-          "the document is for unit space/demo-1, this is space/demo-0");
+          "the document is for unit space/demo-1, but this unit is space/demo-0");
       assertRefused(
           Status.Code.INVALID_ARGUMENT,
           () -> use(pod.runtime().instance().configure(request("{}}"))),
@@ -75,7 +77,7 @@ class InstanceServiceIT {
       Files.writeString(obstacle, "");
       pod.container().start();
       assertThat(pod.await(ProcessState.BLOCKED).getReason())
-          .startsWith("the data volume " + pod.container().data() + " can't be written to: ");
+          .startsWith("the data volume " + pod.container().data() + " is not writable: ");
 
       Files.delete(obstacle);
       pod.await(ProcessState.WAITING);
@@ -93,7 +95,9 @@ class InstanceServiceIT {
       assertThat(stopped.getEnginePid()).isZero();
       assertThat(stopped.hasHealth()).isFalse();
       assertRefused(
-          Status.Code.FAILED_PRECONDITION, () -> pod.runtime().restart(2), "is to be stopped");
+          Status.Code.FAILED_PRECONDITION,
+          () -> pod.runtime().restart(2),
+          "is meant to be stopped");
 
       pod.runtime().configure(pod.container().document(3, true, Map.of()));
       assertThat(pod.awaitReady().getEngineStarts()).isEqualTo(2);
@@ -134,7 +138,7 @@ class InstanceServiceIT {
       InstanceReport killed =
           pod.runtime().report("killed", report -> !report.getConfig().getRefused().isEmpty());
       assertThat(killed.getConfig().getRefused())
-          .isEqualTo("the engine's check of the configuration was killed (exit code 137)");
+          .isEqualTo("the engine's configuration check was killed (exit code 137)");
 
       pod.runtime().configure(pod.container().document(3, true, parameters));
 

@@ -74,9 +74,13 @@ class PluginServiceIT {
           "testengine@1.0.0");
       Path garbage = Files.writeString(pod.directory().resolve("garbage.zip"), "garbage");
       assertRefused(
-          Status.Code.INVALID_ARGUMENT, () -> pod.runtime().push(garbage, wrong), "is not one");
+          Status.Code.INVALID_ARGUMENT,
+          () -> pod.runtime().push(garbage, wrong),
+          "is not a plugin archive");
       assertRefused(
-          Status.Code.FAILED_PRECONDITION, () -> pod.runtime().activate(zip.key()), "not there");
+          Status.Code.FAILED_PRECONDITION,
+          () -> pod.runtime().activate(zip.key()),
+          "does not exist");
       try (Stream<Path> left = Files.list(pod.container().data().resolve(".upm/plugins"))) {
         assertThat(left).isEmpty();
       }
@@ -97,7 +101,7 @@ class PluginServiceIT {
       drop(pod, second.key().digest());
       drop(pod, second.key().digest());
       assertThat(kept(pod)).containsExactly(first);
-      assertRefused(Status.Code.INVALID_ARGUMENT, () -> drop(pod, "../x"), "not a digest");
+      assertRefused(Status.Code.INVALID_ARGUMENT, () -> drop(pod, "../x"), "invalid digest");
     }
   }
 

@@ -14,12 +14,12 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Passwords out of the values of a Secret.
+ * Decodes passwords from the values of a Secret.
  *
- * <p>Plain values are UTF-8 text. Users who come from the Go system have encrypted ones:
- * initialisation vector (16 bytes), then AES-256-CTR ciphertext, as raw bytes or as base64 text of
- * them; the key is 32 ASCII characters. That format has no checksum, so whether a key is right
- * shows only in whether the result is text.
+ * <p>Plain values are UTF-8 text. Users of the legacy Go operators have encrypted values: a 16-byte
+ * initialization vector followed by AES-256-CTR ciphertext, as raw bytes or in base64. The key is
+ * 32 ASCII characters. That format has no checksum, so the only sign of a wrong key is a result
+ * that is not text.
  */
 public final class SecretValues {
   private static final int VECTOR_BYTES = 16;
@@ -28,18 +28,19 @@ public final class SecretValues {
   private SecretValues() {}
 
   /**
-   * The password that a value holds.
+   * Decodes one value.
    *
    * @param value the value of one key of a Secret
-   * @param cipherKey the AES key; empty when values are plain
-   * @throws UnreadableSecretException when it holds none
+   * @param cipherKey the AES key; empty if values are not encrypted
+   * @throws UnreadableSecretException if the value is not a password
    */
   public static Password decode(byte[] value, Optional<byte[]> cipherKey) {
     return cipherKey.isPresent() ? decrypt(value, cipherKey.get()) : plain(value);
   }
 
   /**
-   * Whether a value can only be an encrypted one. Base64 text of one can't be told from a password.
+   * Returns whether a value is certainly encrypted. Ciphertext in base64 is indistinguishable from
+   * a password.
    */
   public static boolean isEncrypted(byte[] value) {
     return value.length > VECTOR_BYTES && text(value, length(value)).isEmpty();
@@ -80,7 +81,7 @@ public final class SecretValues {
       cipher.init(Cipher.DECRYPT_MODE, key, new IvParameterSpec(bytes, 0, VECTOR_BYTES));
       result = cipher.doFinal(bytes, VECTOR_BYTES, bytes.length - VECTOR_BYTES);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES-256 in counter mode", e);
+      throw new IllegalStateException("every JVM supports AES-256 in counter mode", e);
     }
     try {
       return text(result, result.length);
@@ -89,7 +90,7 @@ public final class SecretValues {
     }
   }
 
-  /** The bytes behind base64 text; empty when it is none. */
+  /** Decodes base64, or returns empty if the value is not base64. */
   private static Optional<byte[]> unarmoured(byte[] value) {
     try {
       return Optional.of(Base64.getDecoder().decode(Arrays.copyOf(value, length(value))));
@@ -113,7 +114,7 @@ public final class SecretValues {
     return Optional.of(Password.of(characters));
   }
 
-  /** Length without one trailing newline, which editors and {@code echo} add. */
+  /** Returns the length without one trailing newline, which editors and {@code echo} add. */
   private static int length(byte[] value) {
     int length = value.length;
     if (length > 0 && value[length - 1] == '\n') {

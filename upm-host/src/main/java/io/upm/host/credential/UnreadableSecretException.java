@@ -1,6 +1,9 @@
 package io.upm.host.credential;
 
-/** A value that does not hold a password. The message says why and never holds the value. */
+/**
+ * Thrown when a Secret's value is not a password. The message says why, and never contains the
+ * value.
+ */
 public final class UnreadableSecretException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

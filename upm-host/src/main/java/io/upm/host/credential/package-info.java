@@ -1,3 +1,3 @@
-/** Passwords as users' Secrets hold them. */
+/** Decodes passwords from users' Secrets. */
 @org.jspecify.annotations.NullMarked
 package io.upm.host.credential;

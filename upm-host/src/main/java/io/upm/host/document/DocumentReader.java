@@ -14,8 +14,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads instance documents token by token. Data binding would do the same with 600 classes more,
- * which each agent beside each database would hold in memory for this one record.
+ * Parses instance documents with the streaming API. Data binding would load 600 more classes into
+ * every agent for this one record.
  */
 final class DocumentReader {
   private static final JsonFactory FACTORY = new JsonFactory();
@@ -34,7 +34,7 @@ final class DocumentReader {
       parser.nextToken();
       Object root = value(parser, 0);
       if (parser.nextToken() != null) {
-        throw refused("there is more after its end");
+        throw refused("it has trailing content");
       }
       if (!(root instanceof Map<?, ?> fields)) {
         throw refused("it is not an object");
@@ -43,7 +43,7 @@ final class DocumentReader {
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("not an instance document: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
-      throw new IllegalStateException("text can always be read", e);
+      throw new IllegalStateException("reading a string cannot fail", e);
     }
   }
 
@@ -163,12 +163,12 @@ final class DocumentReader {
     var list = new ArrayList<T>();
     switch (fields.get(name)) {
       case null -> {
-        // Absent is empty.
+        // A missing list is empty.
       }
       case List<?> values -> {
         for (Object value : values) {
           if (!(value instanceof Map<?, ?> inner)) {
-            throw refused(path + name + " holds something that is not an object");
+            throw refused(path + name + " has an element that is not an object");
           }
           list.add(entry.apply(new DocumentReader(inner, path + name + ".")));
         }
@@ -178,7 +178,7 @@ final class DocumentReader {
     return list;
   }
 
-  /** The value that begins with the current token. */
+  /** Reads the value that starts at the current token. */
   private static @Nullable Object value(JsonParser parser, int depth) throws IOException {
     if (depth > MAX_DEPTH) {
       throw refused("it is nested too deeply");
@@ -207,7 +207,7 @@ final class DocumentReader {
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
-      default -> throw refused("it breaks off");
+      default -> throw refused("it is truncated");
     };
   }
 

@@ -6,28 +6,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the runtime wants of one instance. Lies in the ConfigMap {@code <unit>-instance}, is mounted
- * into the Pod, so that a Pod starts while the runtime is down, and is pushed to the agent when it
- * changes. Holds no secret. Unknown fields are ignored, so that an older agent reads a newer
- * document.
+ * The desired state of one instance. It is stored in the ConfigMap {@code <unit>-instance} and
+ * mounted into the Pod, so that the Pod can start while the runtime is down. Changes are also
+ * pushed to the agent. It contains no secrets. Unknown fields are ignored, so that an older agent
+ * can read a newer document.
  *
- * @param revision grows with each change; an agent never goes back
+ * @param revision increases with each change; an agent never accepts an older one
  * @param engine value of {@code spec.type}
  * @param version engine version
  * @param mode replication or cluster mode; empty for none
- * @param running whether the engine is to run ({@code Unit.spec.startup})
- * @param awaitsRestore whether an empty data volume waits for an action that fills it, and is not
- *     made an instance ({@code Unit.spec.restoreFrom}, or a Unit whose data are lost)
- * @param identity who the instance is
- * @param limits what it may use
+ * @param running whether the engine should run ({@code Unit.spec.startup})
+ * @param awaitsRestore whether an empty data volume waits for a restore instead of being
+ *     initialized ({@code Unit.spec.restoreFrom}, or a Unit whose data is lost)
+ * @param identity names of the instance
+ * @param limits its resource limits
  * @param mounts mount point of each volume by name
  * @param settings the UnitSet's environment variables with literal values
  * @param ports number of each port by name
- * @param peers instances of the set by ordinal, itself included
- * @param parameters what the user set, by parameter name
+ * @param peers instances of the set by ordinal, including this one
+ * @param parameters the user's engine parameters, by name
  * @param secretPath directory where the Secret with the passwords is mounted; empty for none
- * @param cipherPath file with the AES key of the old password format; empty when values are plain
- * @param plugin which plugin the runtime uses for this instance; null while it has none
+ * @param cipherPath file with the AES key of the legacy password format; empty if values are not
+ *     encrypted
+ * @param plugin the plugin that the runtime uses for this instance; null while it has none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record InstanceDocument(
@@ -48,15 +49,15 @@ public record InstanceDocument(
     String cipherPath,
     @org.jspecify.annotations.Nullable PluginKey plugin) {
 
-  /** As {@link io.upm.spi.instance.Instance.Identity}. */
+  /** The serialized form of {@link io.upm.spi.instance.Instance.Identity}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Identity(String namespace, String set, String unit, int ordinal, String host) {}
 
-  /** As {@link io.upm.spi.engine.Limits}. */
+  /** The serialized form of {@link io.upm.spi.engine.Limits}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Limits(long memoryBytes, long cpuMillis) {}
 
-  /** As {@link io.upm.spi.instance.Peer}. */
+  /** The serialized form of {@link io.upm.spi.instance.Peer}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Peer(String unit, int ordinal, String host) {}
 
@@ -68,17 +69,17 @@ public record InstanceDocument(
     parameters = Map.copyOf(parameters);
   }
 
-  /** The same with another revision. */
+  /** Returns a copy with another revision. */
   public InstanceDocument withRevision(long number) {
     return copy(number, awaitsRestore, limits);
   }
 
-  /** The same for an instance that may use something else. */
+  /** Returns a copy with other resource limits. */
   public InstanceDocument withLimits(Limits others) {
     return copy(revision, awaitsRestore, others);
   }
 
-  /** The same for an instance that doesn't begin with an empty data volume. */
+  /** Returns a copy whose empty data volume waits for a restore. */
   public InstanceDocument awaitingRestore() {
     return copy(revision, true, limits);
   }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Instance documents as JSON, and as the plugin sees them. */
+/** Converts instance documents to and from JSON, and to the SPI's {@link Instance}. */
 public final class InstanceDocuments {
   /** Directory on the data volume that belongs to the agent. */
   public static final String STATE_DIRECTORY = ".upm";
@@ -21,7 +21,7 @@ public final class InstanceDocuments {
   /** Directory on the data volume with the rendered configuration. */
   public static final String CONFIG_DIRECTORY = "conf";
 
-  /** Only for those who write: an agent, which reads, does without data binding. */
+  /** Loaded only by writers, so that agents, which only read, do not load data binding. */
   private static final class Writer {
     static final JsonMapper MAPPER =
         JsonMapper.builder()
@@ -32,26 +32,26 @@ public final class InstanceDocuments {
 
   private InstanceDocuments() {}
 
-  /** The same document gives the same text. */
+  /** Serializes a document. Equal documents give identical text. */
   public static String write(InstanceDocument document) {
     try {
       return Writer.MAPPER.writeValueAsString(document);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an instance document can always be written", e);
+      throw new IllegalStateException("serializing an instance document cannot fail", e);
     }
   }
 
   /**
-   * The document that a text holds.
+   * Parses a document.
    *
-   * @throws IllegalArgumentException when the text is not an instance document
+   * @throws IllegalArgumentException if the text is not an instance document
    */
   public static InstanceDocument read(String text) {
     return DocumentReader.read(text);
   }
 
   /**
-   * The instance as a plugin sees it.
+   * Converts a document to the instance that a plugin sees.
    *
    * @param dataVolume name of the engine's data volume
    * @param run directory for sockets and pid files

@@ -1,3 +1,3 @@
-/** What a process that outlives the Pods it talks to needs to find them. */
+/** Network settings for processes that outlive the Pods they connect to. */
 @org.jspecify.annotations.NullMarked
 package io.upm.host.net;

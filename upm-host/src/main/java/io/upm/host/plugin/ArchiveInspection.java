@@ -13,8 +13,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /**
- * Looks at every entry of a plugin's zip, and at every entry of the jars in it, for what must not
- * be there. Bounded in all it reads, whatever the zip says of itself.
+ * Checks every entry of a plugin archive, and of the jars in it, for forbidden content. All reads
+ * are bounded, regardless of the sizes that the archive declares.
  */
 final class ArchiveInspection {
   private static final int MAX_ENTRIES = 20_000;
@@ -23,7 +23,10 @@ final class ArchiveInspection {
   private static final int MAX_NAME = 512;
   private static final int MAX_CLASS_BYTES = 8 << 20;
 
-  /** What only the host brings: classes with one identity for all, and where logs end up. */
+  /**
+   * Packages that only the host may provide: classes that it shares with plugins, and logging
+   * backends.
+   */
   private static final List<Banned> BANNED =
       List.of(
           new Banned("io/upm/spi/", "the SPI"),
@@ -55,14 +58,14 @@ final class ArchiveInspection {
   }
 
   /**
-   * @throws PluginArchiveException for the first thing that must not be there
+   * @throws PluginArchiveException for the first violation
    */
   void run() throws IOException {
     if (zip.size() > MAX_ENTRIES) {
       throw refused("has %d entries, more than %d".formatted(zip.size(), MAX_ENTRIES));
     }
     for (String link : ZipDirectory.entriesThatAreNotFiles(path)) {
-      throw refused("holds \"%s\", which is a link or a special file".formatted(link));
+      throw refused("contains \"%s\", which is a link or a special file".formatted(link));
     }
     for (Enumeration<? extends ZipEntry> all = zip.entries(); all.hasMoreElements(); ) {
       ZipEntry entry = all.nextElement();
@@ -81,15 +84,15 @@ final class ArchiveInspection {
             || name.matches("[A-Za-z]:.*")
             || List.of(name.split("/", -1)).contains("..");
     if (outside) {
-      throw refused("holds the path \"%s\", which leads outside of it".formatted(name));
+      throw refused("contains the path \"%s\", which leads outside of it".formatted(name));
     }
     if (name.length() > MAX_NAME) {
-      throw refused("holds a path of %d characters".formatted(name.length()));
+      throw refused("contains a path of %d characters".formatted(name.length()));
     }
-    // Without the slash, or a file and a directory could take each other's place.
+    // Compare without the trailing slash, so that a file and a directory cannot have the same name.
     String plain = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
     if (!names.add(plain)) {
-      throw refused("holds \"%s\" twice".formatted(plain));
+      throw refused("contains \"%s\" twice".formatted(plain));
     }
     if (plain.equals(name)) {
       files.add(name);
@@ -100,7 +103,7 @@ final class ArchiveInspection {
     for (int slash = file.indexOf('/'); slash >= 0; slash = file.indexOf('/', slash + 1)) {
       String parent = file.substring(0, slash);
       if (files.contains(parent)) {
-        throw refused("holds \"%s\" as a file and as a directory".formatted(parent));
+        throw refused("contains \"%s\" as a file and as a directory".formatted(parent));
       }
     }
   }
@@ -121,7 +124,7 @@ final class ArchiveInspection {
     }
   }
 
-  /** Jars are read from front to end, so that none of it has to fit into memory. */
+  /** Streams the jar, so that it does not have to fit into memory. */
   private void inspectJar(String jar, InputStream content) throws IOException {
     var entries = new ZipInputStream(content);
     for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
@@ -147,7 +150,7 @@ final class ArchiveInspection {
     for (Banned banned : BANNED) {
       if (name.startsWith(banned.directory())) {
         throw refused(
-            "bundles %s (%s in %s), which only the host may bring"
+            "bundles %s (%s in %s), which only the host may provide"
                 .formatted(banned.what(), name, where));
       }
     }
@@ -158,13 +161,13 @@ final class ArchiveInspection {
     spend(code.length);
     if (code.length == MAX_CLASS_BYTES) {
       throw refused(
-          "holds a class of more than %d MiB (%s in %s)"
+          "contains a class of more than %d MiB (%s in %s)"
               .formatted(MAX_CLASS_BYTES >> 20, file, where));
     }
     Optional<String> exit = ExitCalls.in(code);
     if (exit.isPresent()) {
       throw refused(
-          "calls %s (%s in %s), which would end the host".formatted(exit.get(), file, where));
+          "calls %s (%s in %s), which would terminate the host".formatted(exit.get(), file, where));
     }
   }
 

@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Counts the calls that are inside a plugin, and lets no new one in once it is shut. */
+/** Counts the calls in flight in a plugin, and rejects new ones once it is closed. */
 final class CallGate {
-  /** What a call is, which decides whether a shut gate lets it in. */
+  /** The kind of a call, which decides whether a closed gate admits it. */
   enum Entry {
-    /** A call of its own: not let in. */
+    /** An independent call, which is rejected. */
     NEW,
-    /** Part of a call that is inside: let in as long as one is. */
+    /** Part of a running call, which is admitted while any call is in flight. */
     WITHIN,
-    /** The host tidying up: always let in. */
+    /** Cleanup by the host, which is always admitted. */
     LAST
   }
 
@@ -25,7 +25,9 @@ final class CallGate {
   private int inFlight;
   private boolean open = true;
 
-  /** Whether the call may go in; each that did is followed by {@link #leave}. */
+  /**
+   * Returns whether the call is admitted. Each admitted call must be followed by {@link #leave}.
+   */
   boolean enter(String operation, Entry entry) {
     lock.lock();
     try {
@@ -67,7 +69,7 @@ final class CallGate {
     }
   }
 
-  /** Whether nothing is inside at the end of the wait. */
+  /** Waits until no call is in flight, up to the limit, and returns whether that is so. */
   boolean awaitEmpty(Duration limit) throws InterruptedException {
     long left = limit.toNanos();
     lock.lockInterruptibly();

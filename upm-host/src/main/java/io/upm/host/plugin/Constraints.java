@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The Jakarta Validation annotations that a CRD can express too, checked on JSON. A plugin that
- * needs more checks it in its own {@code validate}.
+ * Checks JSON against the Jakarta Validation annotations that a CRD can also express. A plugin
+ * checks anything else in its own {@code validate}.
  */
 final class Constraints {
   static final Set<Class<? extends Annotation>> CHECKED =
@@ -36,7 +36,10 @@ final class Constraints {
 
   private Constraints() {}
 
-  /** One bound, and how it is put in words; a message given by the author goes first. */
+  /**
+   * A constraint and its description. A message in the annotation takes precedence over the default
+   * description.
+   */
   record Constraint(Predicate<JsonNode> test, String words) {
     boolean allows(JsonNode value) {
       return test.test(value);
@@ -70,7 +73,7 @@ final class Constraints {
                     words(one.message(), "matching " + one.regexp())));
         case Size one -> constraints.add(size(one));
         default -> {
-          // Not a bound.
+          // This annotation is not a constraint.
         }
       }
     }
@@ -96,7 +99,10 @@ final class Constraints {
     return value.isTextual() ? value.textValue().length() : value.size();
   }
 
-  /** Messages in braces are keys of a bundle that we don't have: the defaults of the API. */
+  /**
+   * A message in braces is the API's default, a key of a resource bundle that is not available
+   * here.
+   */
   private static String words(String message, String ours) {
     return message.startsWith("{") ? ours : message;
   }

@@ -3,17 +3,17 @@ package io.upm.host.plugin;
 import java.time.Duration;
 
 /**
- * How far a host lets the code of one plugin take from others. A call that takes longer than {@code
- * call} is interrupted and given up; whether it ends then is up to the plugin.
+ * The limits that isolate one plugin from the others in a host. A call that exceeds {@code call} is
+ * interrupted and abandoned. Whether it then ends is up to the plugin.
  *
- * @param load what loading may take: constructor, static initializers, descriptor
- * @param call what a call may take
- * @param brisk what every caller waits; longer than that wait only {@code patient} at a time, so
- *     that a slow plugin does not hold all threads of the host
- * @param patient callers that wait longer at the same time
- * @param lost calls that were given up and still run, from which on the plugin gets no new one
- * @param logBurst bytes that a plugin may write at once to standard output and error
- * @param logPerSecond bytes a second that it may write on average
+ * @param load timeout for loading: constructor, static initializers and descriptor
+ * @param call timeout for a call
+ * @param fastCall how long every caller waits. Only {@code maxSlowCalls} callers wait longer, so
+ *     that a slow plugin cannot block all of the host's threads
+ * @param maxSlowCalls maximum number of concurrent callers that wait longer
+ * @param maxAbandonedCalls number of abandoned calls still running at which new calls are rejected
+ * @param logBurst bytes that a plugin may write in one burst to standard output and error
+ * @param logPerSecond bytes per second that it may write on average
  */
 public record Containment(
     Duration load,
@@ -23,7 +23,7 @@ public record Containment(
     int lost,
     long logBurst,
     long logPerSecond) {
-  /** For a process that serves many engines. */
+  /** The limits for a process that hosts many engines. */
   public static final Containment SHARED =
       new Containment(
           Duration.ofSeconds(30),

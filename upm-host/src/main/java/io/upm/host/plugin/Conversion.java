@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A record, or all that stands in its way.
+ * The result of converting JSON to a record.
  *
- * @param value the record; empty when there are problems
- * @param problems what is wrong; empty when there is a record
+ * @param value the record; empty if there are problems
+ * @param problems the validation errors; empty if there is a record
  */
 public record Conversion<T extends Record>(Optional<T> value, List<Problem> problems) {
   public Conversion {
@@ -26,9 +26,9 @@ public record Conversion<T extends Record>(Optional<T> value, List<Problem> prob
   }
 
   /**
-   * The record.
+   * Returns the record.
    *
-   * @throws PluginException of kind USER with every problem's sentence when there is none
+   * @throws PluginException of kind USER with the messages of all problems, if there are any
    */
   public T orThrow() {
     return value.orElseThrow(() ->

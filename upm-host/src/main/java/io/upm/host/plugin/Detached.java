@@ -4,15 +4,15 @@ import io.upm.spi.PluginException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy of a throwable in text. The original refers to classes of the plugin, through its own
- * class and through the frames that the virtual machine keeps with it, so a log or a status that
- * held on to it would hold on to the class loader.
+ * A copy of a throwable that contains only text. The original refers to the plugin's classes
+ * through its type and its backtrace, so a log or a status that kept it would leak the class
+ * loader.
  */
-@SuppressWarnings("OverrideThrowableToString") // The text begins with the original's class.
+@SuppressWarnings("OverrideThrowableToString") // The text starts with the original's class name.
 final class Detached extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Deeper chains of causes are cut: they say nothing new, and may be circular. */
+  /** Longer chains of causes are truncated. They add little and may be circular. */
   private static final int DEPTH = 12;
 
   private final String text;
@@ -26,7 +26,10 @@ final class Detached extends Exception {
     return copy(original, DEPTH);
   }
 
-  /** The same kind, message and stack, without the original's frames and causes. */
+  /**
+   * Copies the kind, message and stack trace, without references to the original's backtrace and
+   * causes.
+   */
   static PluginException copyOf(PluginException original) {
     Throwable cause = original.getCause() == null ? null : copy(original.getCause(), DEPTH);
     String message = String.valueOf(original.getMessage());
@@ -41,7 +44,7 @@ final class Detached extends Exception {
     return copy;
   }
 
-  /** Class and message; a message that can't be had is left out. */
+  /** Returns the class name and the message, or only the name if getting the message fails. */
   static String summary(Throwable throwable) {
     String name = throwable.getClass().getName();
     try {
@@ -61,7 +64,7 @@ final class Detached extends Exception {
     return copy;
   }
 
-  /** No frames of its own: they would be those of the host. */
+  /** Records no stack trace, which would only show the host's frames. */
   @Override
   public synchronized Throwable fillInStackTrace() {
     return this;

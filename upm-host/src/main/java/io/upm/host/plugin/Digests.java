@@ -9,11 +9,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Digests of files. */
+/** Computes digests of files. */
 final class Digests {
   private Digests() {}
 
-  /** Lower-case hexadecimal SHA-256 of a file, which is never in memory as a whole. */
+  /** Streams a file and returns its SHA-256 in lower-case hexadecimal. */
   static String sha256(Path file) throws IOException {
     try (var in = new DigestInputStream(Files.newInputStream(file), newSha256())) {
       in.transferTo(OutputStream.nullOutputStream());
@@ -25,7 +25,7 @@ final class Digests {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM supports SHA-256", e);
     }
   }
 }

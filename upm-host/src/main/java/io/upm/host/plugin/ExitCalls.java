@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds classes that end the process they run in. What is called by reflection isn't found: this is
- * for code that was not meant for a process that it shares, such as the main method of a library.
+ * Finds classes that terminate the JVM. Calls by reflection are not detected. The check is aimed at
+ * code that was not written for a shared process, such as a library's main method.
  */
 final class ExitCalls {
   private static final Set<String> CALLS =
@@ -20,9 +20,9 @@ final class ExitCalls {
 
   private ExitCalls() {}
 
-  /** Which method a class file refers to that ends the process. */
+  /** Returns a method that terminates the JVM, if the class file refers to one. */
   static Optional<String> in(byte[] classFile) {
-    // Few classes have the words; the others need not be understood.
+    // Few classes contain these words, and the others need not be parsed.
     if (!holds(classFile, EXIT) && !holds(classFile, HALT)) {
       return Optional.empty();
     }
@@ -37,7 +37,7 @@ final class ExitCalls {
       }
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      // Not a class that Java would load either.
+      // The JVM would not load this class either.
       return Optional.empty();
     }
   }

@@ -19,8 +19,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Expanded zips, each in a directory named after its digest, so that what a name stands for never
- * changes. A directory appears complete or not at all.
+ * Unpacks each archive into a directory named after its digest, so that a name always means the
+ * same content. A directory appears atomically.
  */
 final class ExpandedArchives {
   private static final String INCOMPLETE = ".incomplete-";
@@ -31,7 +31,10 @@ final class ExpandedArchives {
     this.root = root;
   }
 
-  /** The directory of an archive, expanded now if it is not there or was damaged. */
+  /**
+   * Returns the directory of an archive. Unpacks the archive if the directory is missing or
+   * damaged.
+   */
   Path of(PluginArchive archive) {
     Path directory = root.resolve(name(archive.key()));
     try {
@@ -52,12 +55,12 @@ final class ExpandedArchives {
       return directory;
     } catch (IOException e) {
       throw new PluginLoadException(
-          "plugin %s can't be expanded into %s: %s".formatted(archive.key(), root, e.getMessage()),
+          "plugin %s cannot be unpacked into %s: %s".formatted(archive.key(), root, e.getMessage()),
           e);
     }
   }
 
-  /** Deletes all that belongs to other plugins, and what a crash left half-expanded. */
+  /** Deletes the directories of all other plugins, and incomplete ones left by a crash. */
   void keepOnly(Collection<PluginKey> keys) {
     Set<String> names = keys.stream().map(ExpandedArchives::name).collect(Collectors.toSet());
     if (!Files.isDirectory(root)) {
@@ -93,7 +96,7 @@ final class ExpandedArchives {
         }
       }
     }
-    // What was checked and what was expanded must be the same bytes.
+    // The unpacked bytes must be the ones that were verified.
     if (!Digests.sha256(archive.path()).equals(archive.key().digest())) {
       throw new IOException(archive.path() + " was changed after it was read");
     }

@@ -15,9 +15,8 @@ import org.pf4j.PluginManager;
 import org.pf4j.PropertiesPluginDescriptorFinder;
 
 /**
- * A pf4j manager for exactly one plugin: pf4j refuses two versions of one id in a manager, and is
- * not safe for concurrent use. Plugins are loaded, never "started": what there is to start, the
- * host starts.
+ * A pf4j manager for exactly one plugin, because pf4j refuses two versions of one id in a manager
+ * and is not thread-safe. Plugins are only loaded. pf4j's "start" is never used.
  */
 final class IsolatedPlugins extends DefaultPluginManager {
   IsolatedPlugins(Path workDirectory, String spiVersion) {
@@ -35,7 +34,10 @@ final class IsolatedPlugins extends DefaultPluginManager {
     return new Loader(this);
   }
 
-  /** Class path in a fixed order: {@code classes/}, then the jars of {@code lib/} by name. */
+  /**
+   * Builds the class path in a fixed order: {@code classes/}, then the jars in {@code lib/} by
+   * name.
+   */
   private record Loader(PluginManager manager) implements PluginLoader {
     @Override
     public boolean isApplicable(Path directory) {
@@ -68,7 +70,7 @@ final class IsolatedPlugins extends DefaultPluginManager {
     }
   }
 
-  /** Own classes first, except for those that host and plugins share. */
+  /** Loads the plugin's own classes first, except for those that it shares with the host. */
   private static final class IsolatedClassLoader extends PluginClassLoader {
     IsolatedClassLoader(PluginManager manager, PluginDescriptor descriptor) {
       super(manager, descriptor, SharedClasses.OF_HOST);

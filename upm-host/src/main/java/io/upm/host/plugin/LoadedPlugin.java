@@ -22,13 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only way to a plugin. Every call is counted, runs with the plugin's class loader as context
- * loader, and lets nothing but {@link PluginException} and {@link PluginFault} out.
+ * The handle through which all calls to a plugin go. Every call is counted, runs with the plugin's
+ * class loader as the context loader, and throws only {@link PluginException} or {@link
+ * PluginFault}.
  *
- * <p>Safe for concurrent use. Where the host {@linkplain Containment contains} it, its code runs on
- * threads of its own, and callers wait only so long. Elsewhere call from virtual threads: what a
- * plugin's libraries leave in thread locals ends with the thread. No object or class of the plugin
- * may be kept outside this handle; what must live longer than a call is {@linkplain #hold held}.
+ * <p>Thread-safe. If the host applies {@link Containment}, plugin code runs on dedicated threads
+ * and callers wait with a timeout. Otherwise, call from virtual threads, so that thread locals of
+ * the plugin's libraries end with the thread. No object or class of the plugin may be kept outside
+ * this handle. Use {@link #hold} for objects that outlive a call.
  */
 public final class LoadedPlugin {
   private static final Logger LOG = LoggerFactory.getLogger(LoadedPlugin.class);
@@ -46,8 +47,8 @@ public final class LoadedPlugin {
   private volatile PluginPhase phase = PluginPhase.ACTIVE;
 
   /**
-   * What is let go at unload. The codec is made when it is first asked for: an agent that converts
-   * no records should not hold all the classes that it takes.
+   * The references that are released at unload. The codec is created lazily, so that an agent that
+   * converts no records does not load its classes.
    */
   static final class Contents {
     private final PluginManager manager;
@@ -95,7 +96,7 @@ public final class LoadedPlugin {
     return key;
   }
 
-  /** The plugin's descriptor, read once when it was loaded; stays valid after unload. */
+  /** Returns the descriptor that was read at load time. It stays valid after unload. */
   public EngineDescriptor descriptor() {
     return descriptor;
   }
@@ -104,31 +105,31 @@ public final class LoadedPlugin {
     return phase;
   }
 
-  /** Calls that are inside the plugin now. */
+  /** Returns the number of calls in flight. */
   public int inFlight() {
     return gate.inFlight();
   }
 
-  /** Names of the operations that are inside the plugin now. */
+  /** Returns the names of the operations in flight. */
   public List<String> running() {
     return gate.running();
   }
 
   /**
-   * Faults in a row of the operation that fails most. A call that returns, or ends with a {@link
-   * PluginException} that is not INTERNAL, ends the row of its operation.
+   * Returns the highest number of consecutive faults of any operation. A call that returns, or
+   * throws a {@link PluginException} that is not INTERNAL, resets the count of its operation.
    */
   public int faults() {
     return faults.values().stream().mapToInt(Integer::intValue).max().orElse(0);
   }
 
-  /** Faults in a row of one operation. */
+  /** Returns the number of consecutive faults of one operation. */
   public int faults(String operation) {
     return faults.getOrDefault(operation, 0);
   }
 
   /**
-   * Converts between records of the plugin and JSON.
+   * Returns the codec between the plugin's records and JSON.
    *
    * @throws PluginDrainedException once the plugin is unloaded
    */
@@ -139,16 +140,16 @@ public final class LoadedPlugin {
   /**
    * Calls the plugin.
    *
-   * @param operation what is asked, for messages and counts, such as {@code decide}
-   * @throws PluginDrainedException when the plugin takes no new call
-   * @throws PluginException when the plugin says so
-   * @throws PluginFault when anything else left the plugin
+   * @param operation name of the call in messages and counters, such as {@code decide}
+   * @throws PluginDrainedException if the plugin accepts no new calls
+   * @throws PluginException if the plugin throws it
+   * @throws PluginFault if the plugin throws anything else
    */
   public <T> T call(String operation, PluginCall<T> call) {
     return counted(operation, () -> call.on(contents(operation).plugin()));
   }
 
-  /** As {@link #call}, without a result. */
+  /** Like {@link #call}, without a result. */
   public void run(String operation, PluginAction action) {
     call(
         operation,
@@ -159,8 +160,8 @@ public final class LoadedPlugin {
   }
 
   /**
-   * Makes an object of the plugin that lives longer than a call, such as a topology manager. It is
-   * closed, if it can be, and let go when the plugin is unloaded.
+   * Creates a plugin object that outlives a call, such as a topology manager. At unload it is
+   * released, and closed if it is closeable.
    */
   public <T> PluginObject<T> hold(String operation, Function<EnginePlugin, T> maker) {
     return call(
@@ -173,8 +174,9 @@ public final class LoadedPlugin {
   }
 
   /**
-   * Runs code that the plugin handed to the host during a call, on another thread: counted and
-   * contained as a call of its own. Goes on while the plugin drains, as long as a call is inside.
+   * Runs, on another thread, code that the plugin passed to the host during a call. It is counted
+   * and contained like a separate call. It is also admitted during a drain, as long as a call is in
+   * flight.
    */
   public <T> T callback(String operation, Callable<T> code) {
     Supplier<T> work = () -> entered(operation, CallGate.Entry.WITHIN, code);
@@ -183,10 +185,10 @@ public final class LoadedPlugin {
   }
 
   /**
-   * Runs work that calls this plugin on a thread of the plugin, and waits so long for it.
+   * Runs work that calls this plugin on one of the plugin's threads, with a timeout.
    *
-   * @throws StuckCallException when it takes longer; it was interrupted then
-   * @throws IllegalStateException when the host does not contain its plugins
+   * @throws StuckCallException if it times out; it has been interrupted then
+   * @throws IllegalStateException if the host applies no containment
    */
   public <T> T within(String operation, Duration limit, Supplier<T> work)
       throws InterruptedException {
@@ -203,8 +205,8 @@ public final class LoadedPlugin {
   }
 
   /**
-   * What the plugin does that it should not, as far as its host noticed: calls that don't end, too
-   * much in the log. Stays the same as long as that does.
+   * Describes the misbehavior that the host has detected: stuck calls or excessive logging. The
+   * text is stable while the cause lasts.
    */
   public Optional<String> trouble() {
     PluginRoom own = room;
@@ -212,7 +214,7 @@ public final class LoadedPlugin {
   }
 
   /**
-   * Takes no new call from now on, and waits for those that are inside. May be repeated.
+   * Rejects new calls and waits for those in flight. May be called repeatedly.
    *
    * @return whether none is left
    */
@@ -230,10 +232,9 @@ public final class LoadedPlugin {
   }
 
   /**
-   * Lets go of the plugin and closes its class loader. Takes no new call from now on, whatever
-   * comes of it.
+   * Releases the plugin and closes its class loader. New calls are rejected even if this fails.
    *
-   * @throws IllegalStateException when calls are inside; drain first
+   * @throws IllegalStateException if calls are in flight; drain first
    */
   public void unload() {
     lifecycle.lock();
@@ -260,10 +261,11 @@ public final class LoadedPlugin {
   }
 
   /**
-   * Whether nothing of the unloaded plugin is left in memory; collects garbage until that is so or
-   * the time is over. The phase becomes RECLAIMED or LEAKED. May be repeated.
+   * Runs garbage collections until the unloaded plugin's class loader is collected or the limit
+   * expires, and returns whether it was. The phase becomes RECLAIMED or LEAKED. May be called
+   * repeatedly.
    *
-   * @throws IllegalStateException when the plugin was not unloaded
+   * @throws IllegalStateException if the plugin was not unloaded
    */
   public boolean reclaimed(Duration limit) throws InterruptedException {
     if (contents != null) {
@@ -274,7 +276,7 @@ public final class LoadedPlugin {
     return gone;
   }
 
-  /** The plugin's class loader as long as something holds it, for who looks for what that is. */
+  /** Returns a weak reference to the plugin's class loader, for leak analysis. */
   public WeakReference<ClassLoader> remains() {
     return loader.weak();
   }
@@ -283,7 +285,7 @@ public final class LoadedPlugin {
     return awaited(operation, () -> entered(operation, CallGate.Entry.NEW, code));
   }
 
-  /** Closes an object of the plugin, also when the gate is shut. A failure is logged. */
+  /** Closes a plugin object, even after the gate is closed. A failure is logged. */
   void closing(String operation, AutoCloseable object) {
     try {
       awaited(
@@ -305,7 +307,7 @@ public final class LoadedPlugin {
     held.remove(object);
   }
 
-  /** On a thread of the plugin, unless this is one. */
+  /** Runs the work on one of the plugin's threads, unless the current thread is one. */
   private <T> T awaited(String operation, Supplier<T> work) {
     PluginRoom own = room;
     if (own == null || own.isHere()) {
@@ -345,13 +347,14 @@ public final class LoadedPlugin {
       count(operation, e.kind() == PluginException.Kind.INTERNAL);
       throw Detached.copyOf(e);
     } catch (PluginDrainedException | PluginFault e) {
-      // From a call within this one, which was counted there.
+      // A nested call threw this, and has counted it already.
       throw e;
     } catch (InterruptedException e) {
       thread.interrupt();
       throw new PluginFault(key, operation, e);
     } catch (Throwable e) {
-      // A full stack and an exhausted heap too: what the call had piled up is free again by now.
+      // This includes stack overflows and out-of-memory errors. The call's memory is free again by
+      // now.
       count(operation, true);
       throw new PluginFault(key, operation, e);
     } finally {

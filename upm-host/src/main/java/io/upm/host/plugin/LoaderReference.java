@@ -5,7 +5,7 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A class loader, without keeping it. */
+/** A weak reference to a class loader. */
 final class LoaderReference {
   private static final long FIRST_WAIT_MILLIS = 20;
 
@@ -24,7 +24,10 @@ final class LoaderReference {
     return reference;
   }
 
-  /** Collects garbage, less and less often, until the loader is gone or the time is over. */
+  /**
+   * Runs garbage collections at growing intervals, until the loader is collected or the limit
+   * expires.
+   */
   boolean awaitCollected(Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     long wait = FIRST_WAIT_MILLIS;

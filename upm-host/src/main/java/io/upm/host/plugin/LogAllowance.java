@@ -2,9 +2,9 @@ package io.upm.host.plugin;
 
 import java.util.concurrent.TimeUnit;
 
-/** How much may be written: so much at once, and so much a second on average. */
+/** A token bucket that limits how many bytes a plugin may log. */
 final class LogAllowance {
-  /** How long after the last thing that was left out it is told about. */
+  /** How long after the last dropped output the drop is still reported. */
   private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final long burst;
@@ -20,7 +20,7 @@ final class LogAllowance {
     this.left = burst;
   }
 
-  /** Whether so much more may be written now; if not, it is to be left out. */
+  /** Returns whether this many bytes may be written now. Otherwise they must be dropped. */
   synchronized boolean take(int bytes) {
     long now = System.nanoTime();
     left = Math.min(burst, left + (now - refilled) * 1e-9 * perSecond);
@@ -34,7 +34,6 @@ final class LogAllowance {
     return true;
   }
 
-  /** Whether something was left out lately. */
   synchronized boolean dropped() {
     dropped &= System.nanoTime() - lastDrop < REMEMBERED_NANOS;
     return dropped;

@@ -6,9 +6,9 @@ import io.upm.spi.EnginePlugin;
 @FunctionalInterface
 public interface PluginAction {
   /**
-   * Asks it.
+   * Runs against the plugin.
    *
-   * @throws Exception contained by the host and reported as a {@link PluginFault}
+   * @throws Exception caught by the host and reported as a {@link PluginFault}
    */
   void on(EnginePlugin plugin) throws Exception;
 }

@@ -14,14 +14,14 @@ import java.util.zip.ZipFile;
 import org.pf4j.DefaultVersionManager;
 
 /**
- * A plugin's zip, read and verified. It holds:
+ * A verified plugin archive. The zip contains:
  *
  * <ul>
  *   <li>{@code plugin.properties} with {@code plugin.id}, {@code plugin.version} and {@code
- *       plugin.requires}, the range of SPI versions that it works with;
+ *       plugin.requires}, the range of SPI versions that it supports;
  *   <li>{@code classes/} and {@code lib/*.jar}, its class path;
- *   <li>{@code crds/*.yaml}, the resource kinds of its topologies;
- *   <li>{@code tck/report.json}, if the TCK was run when it was built.
+ *   <li>{@code crds/*.yaml}, the CRDs of its topologies;
+ *   <li>{@code tck/report.json}, if the TCK ran when it was built.
  * </ul>
  */
 public final class PluginArchive {
@@ -48,13 +48,13 @@ public final class PluginArchive {
   /**
    * Reads and verifies a zip.
    *
-   * @throws PluginArchiveException with one sentence that says what is wrong with it
+   * @throws PluginArchiveException with one sentence that says what is wrong
    */
   public static PluginArchive read(Path zip) {
     String name = String.valueOf(zip.getFileName());
     try {
       if (!Files.isRegularFile(zip)) {
-        throw new PluginArchiveException("%s is not there, or not a file".formatted(zip));
+        throw new PluginArchiveException("%s does not exist, or is not a file".formatted(zip));
       }
       if (Files.size(zip) > MAX_FILE_BYTES) {
         throw new PluginArchiveException(
@@ -81,17 +81,19 @@ public final class PluginArchive {
     return key;
   }
 
-  /** Range of SPI versions that the plugin works with, such as {@code >=0.1.0 & <0.2.0}. */
+  /**
+   * Returns the range of SPI versions that the plugin supports, such as {@code >=0.1.0 & <0.2.0}.
+   */
   public String requires() {
     return requires;
   }
 
-  /** Text of each file in {@code crds/}, in the order of their names. */
+  /** Returns the text of each file in {@code crds/}, ordered by file name. */
   public List<String> crds() {
     return crds;
   }
 
-  /** What the TCK found when it was built. */
+  /** Returns the TCK's results from the plugin's build. */
   public TckEvidence tck() {
     return tck;
   }
@@ -138,7 +140,7 @@ public final class PluginArchive {
     boolean bounded = range.matches(".*[<>=~^].*");
     try {
       if (bounded) {
-        // The answer does not matter here: only whether the range can be understood.
+        // The result is irrelevant. This only checks that the range can be parsed.
         new DefaultVersionManager().checkVersionConstraint("0.1.0", range);
         return range;
       }

@@ -1,6 +1,9 @@
 package io.upm.host.plugin;
 
-/** A zip that is not a plugin. The message is one sentence that names the zip and what is wrong. */
+/**
+ * Thrown when a zip is not a valid plugin. The message is one sentence that names the zip and the
+ * problem.
+ */
 public final class PluginArchiveException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

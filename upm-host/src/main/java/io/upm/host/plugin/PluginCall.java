@@ -2,15 +2,13 @@ package io.upm.host.plugin;
 
 import io.upm.spi.EnginePlugin;
 
-/**
- * Something asked of a plugin. What it returns must not outlive the plugin unless it is of the SPI.
- */
+/** A call to a plugin. Its result must not outlive the plugin, unless it is an SPI type. */
 @FunctionalInterface
 public interface PluginCall<T> {
   /**
-   * Asks it.
+   * Runs against the plugin.
    *
-   * @throws Exception contained by the host and reported as a {@link PluginFault}
+   * @throws Exception caught by the host and reported as a {@link PluginFault}
    */
   T on(EnginePlugin plugin) throws Exception;
 }

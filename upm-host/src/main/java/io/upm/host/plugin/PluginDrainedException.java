@@ -1,10 +1,13 @@
 package io.upm.host.plugin;
 
-/** The plugin takes no new call: it is being replaced or removed. Ask again with the new one. */
+/**
+ * Thrown when a plugin rejects new calls because it is being replaced or removed. Retry with the
+ * new plugin.
+ */
 public final class PluginDrainedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   PluginDrainedException(PluginKey key, String operation) {
-    super("plugin %s is draining and takes no new call (%s)".formatted(key, operation));
+    super("plugin %s is draining and accepts no new calls (%s)".formatted(key, operation));
   }
 }

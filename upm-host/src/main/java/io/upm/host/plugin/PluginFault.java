@@ -1,8 +1,8 @@
 package io.upm.host.plugin;
 
 /**
- * Something other than a {@link io.upm.spi.PluginException} left a plugin: a bug of its author, an
- * error of its libraries. Holds no object of the plugin, so it may be kept.
+ * Thrown when a plugin throws anything other than a {@link io.upm.spi.PluginException}, which
+ * indicates a bug in it or its libraries. It refers to no plugin object, so it is safe to keep.
  */
 public sealed class PluginFault extends RuntimeException permits StuckCallException {
   private static final long serialVersionUID = 1L;
@@ -28,7 +28,7 @@ public sealed class PluginFault extends RuntimeException permits StuckCallExcept
     return key;
   }
 
-  /** What was asked of the plugin. */
+  /** Returns the name of the failed call. */
   public String operation() {
     return operation;
   }

@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads plugins, each build in a class loader of its own. Versions of one plugin, and builds of one
- * version, live side by side.
+ * Loads each plugin build into its own class loader. Several versions of a plugin, and several
+ * builds of a version, can be loaded at the same time.
  *
- * <p>Safe for concurrent use; loading is one at a time.
+ * <p>Thread-safe. Plugins are loaded one at a time.
  */
 public final class PluginHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginHost.class);
@@ -38,7 +38,7 @@ public final class PluginHost implements AutoCloseable {
   private final ReentrantLock loading = new ReentrantLock();
 
   /**
-   * @param workDirectory where zips are expanded; belongs to this host alone
+   * @param workDirectory where archives are unpacked; used only by this host
    * @param spiVersion {@link EnginePlugin#SPI_VERSION} of this host
    */
   public PluginHost(Path workDirectory, String spiVersion) {
@@ -46,10 +46,10 @@ public final class PluginHost implements AutoCloseable {
   }
 
   /**
-   * A host that serves more than one engine.
+   * Creates a host for several engines.
    *
-   * @param containment how far each plugin is kept from the others; without, plugins run on the
-   *     threads of who calls them
+   * @param containment the limits for each plugin; if empty, plugin code runs on the caller's
+   *     thread
    */
   public PluginHost(Path workDirectory, String spiVersion, Optional<Containment> containment) {
     if (spiVersion.equals("0.0.0")) {
@@ -59,17 +59,17 @@ public final class PluginHost implements AutoCloseable {
     this.workDirectory = workDirectory;
     this.spiVersion = spiVersion;
     this.expanded = new ExpandedArchives(workDirectory);
-    // The first use of the driver manager looks for drivers with the context class loader of that
-    // moment and keeps what it finds for ever: let that not be a plugin's.
+    // On first use, DriverManager searches the context class loader for drivers and keeps them
+    // forever. That must not be a plugin's loader.
     DriverManager.drivers().close();
   }
 
   /**
-   * Loads a plugin and asks it for its descriptor. A build that is loaded and active is not loaded
-   * again.
+   * Loads a plugin and reads its descriptor. Returns the existing instance if the build is already
+   * active.
    *
-   * @throws PluginLoadException when it can't be loaded: wrong SPI range, no or several {@link
-   *     EnginePlugin}s, classes missing, constructor or descriptor failing
+   * @throws PluginLoadException if the SPI range does not match, there is not exactly one {@link
+   *     EnginePlugin}, classes are missing, or the constructor or descriptor fails
    */
   public LoadedPlugin load(PluginArchive archive) {
     loading.lock();
@@ -87,12 +87,12 @@ public final class PluginHost implements AutoCloseable {
     }
   }
 
-  /** Plugins that are loaded and not unloaded. */
+  /** Returns the plugins that are currently loaded. */
   public List<LoadedPlugin> loaded() {
     return List.copyOf(active.values());
   }
 
-  /** Deletes expanded archives of plugins that are not loaded. */
+  /** Deletes the unpacked archives of plugins that are not loaded. */
   public void prune() {
     loading.lock();
     try {
@@ -102,7 +102,10 @@ public final class PluginHost implements AutoCloseable {
     }
   }
 
-  /** Drains and unloads every plugin; one whose calls do not end within ten seconds is left. */
+  /**
+   * Drains and unloads every plugin. A plugin whose calls do not end within ten seconds stays
+   * loaded.
+   */
   @Override
   public void close() {
     for (LoadedPlugin plugin : loaded()) {
@@ -113,22 +116,22 @@ public final class PluginHost implements AutoCloseable {
         Thread.currentThread().interrupt();
         return;
       } catch (IllegalStateException e) {
-        LOG.warn("left loaded: {}", e.getMessage());
+        LOG.warn("a plugin stays loaded: {}", e.getMessage());
       }
     }
   }
 
-  /** Calls the listener when {@link LoadedPlugin#trouble} of a plugin may have changed. */
+  /** Calls the listener when a plugin's {@link LoadedPlugin#misbehavior} may have changed. */
   public void onTrouble(Consumer<PluginKey> listener) {
     listeners.add(listener);
   }
 
-  /** Whether plugins that are contained have processors of their own in this process. */
+  /** Returns whether contained plugins get their own carrier threads in this process. */
   public static boolean separatesProcessors() {
     return PluginThreads.separate();
   }
 
-  /** Its code runs in a room of its own from the first line on. */
+  /** Loads the plugin on its own executor, so that even its initializers are contained. */
   private LoadedPlugin admit(PluginArchive archive) {
     if (containment.isEmpty()) {
       return open(archive, null);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.Objects;
 
 /**
- * One build of a plugin. Two builds with the same version are different plugins.
+ * Identifies one build of a plugin. Two builds with the same version count as different plugins.
  *
  * @param id such as {@code my-engine}
  * @param version such as {@code 1.0.0}
@@ -16,7 +16,7 @@ public record PluginKey(String id, String version, String digest) {
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(version, "version");
     if (!digest.matches("[0-9a-f]{64}")) {
-      throw new IllegalArgumentException("digest of plugin " + id + ": " + digest);
+      throw new IllegalArgumentException("invalid digest of plugin " + id + ": " + digest);
     }
   }
 

@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object of a plugin that lives longer than a call. Used only through its plugin's gate; let go
- * when the plugin is unloaded, whoever still has this handle.
+ * A handle to a plugin object that outlives a call. All access goes through the plugin's gate. The
+ * object is released when the plugin is unloaded, even if the handle is still referenced.
  */
 public final class PluginObject<T> implements AutoCloseable {
   private final LoadedPlugin plugin;
@@ -21,7 +21,7 @@ public final class PluginObject<T> implements AutoCloseable {
   /**
    * Calls the object, as {@link LoadedPlugin#call} calls the plugin.
    *
-   * @throws PluginDrainedException also when the object was let go
+   * @throws PluginDrainedException also if the object was released
    */
   public <R> R call(String operation, Function<? super T, R> use) {
     return plugin.counted(
@@ -35,7 +35,7 @@ public final class PluginObject<T> implements AutoCloseable {
         });
   }
 
-  /** As {@link #call}, without a result. */
+  /** Like {@link #call}, without a result. */
   public void run(String operation, Consumer<? super T> use) {
     call(
         operation,
@@ -45,13 +45,14 @@ public final class PluginObject<T> implements AutoCloseable {
         });
   }
 
-  /** Whether the object can still be called, as far as this handle goes. */
+  /** Returns whether this handle has not released the object yet. */
   public boolean isOpen() {
     return object.get() != null;
   }
 
   /**
-   * Lets go of the object, and closes it if it can be closed. A failure is logged. May be repeated.
+   * Releases the object, and closes it if it is closeable. A failure is logged. May be called
+   * repeatedly.
    */
   @Override
   public void close() {

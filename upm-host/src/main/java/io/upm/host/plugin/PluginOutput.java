@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Standard output or error of a process that runs plugins: what code of a plugin writes beyond its
- * allowance is left out, by a logger or not.
+ * Wraps standard output or error, and drops what plugin code writes beyond its rate limit, whether
+ * through a logger or directly.
  */
 public final class PluginOutput extends OutputStream {
   private final OutputStream target;
@@ -16,7 +16,7 @@ public final class PluginOutput extends OutputStream {
     this.target = target;
   }
 
-  /** Has everything that is written from now on to standard output and error go through here. */
+  /** Replaces standard output and error with rate-limited streams. */
   public static void install() {
     System.setOut(limited(System.out));
     System.setErr(limited(System.err));

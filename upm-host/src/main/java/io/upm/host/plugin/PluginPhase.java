@@ -1,19 +1,19 @@
 package io.upm.host.plugin;
 
-/** Where a plugin is between its zip and its end. */
+/** The lifecycle phase of a plugin. */
 public enum PluginPhase {
-  /** Its zip was found. */
+  /** Its archive was found. */
   RESOLVED,
-  /** Its zip was read and holds what it must and nothing that it must not. */
+  /** Its archive was read and is valid. */
   VERIFIED,
-  /** Takes calls. */
+  /** It accepts calls. */
   ACTIVE,
-  /** Takes no new call; calls that run go on. */
+  /** It rejects new calls, while running calls continue. */
   DRAINING,
   /** Its class loader is closed. */
   UNLOADED,
-  /** Its class loader was collected: nothing of it is left. */
+  /** Its class loader was garbage collected. */
   RECLAIMED,
-  /** Its class loader was not collected in time: something still refers to it. */
+  /** Its class loader was not collected in time, so something still refers to it. */
   LEAKED
 }

@@ -15,13 +15,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the code of one build of a plugin runs in a process that it shares with others: on threads
- * of its own, with somebody who waits for them only for so long, and with a limit to what it logs.
+ * Runs the code of one plugin build in a shared process, on dedicated threads, with timeouts and a
+ * log rate limit.
  */
 final class PluginRoom {
   private static final ScopedValue<PluginRoom> HERE = ScopedValue.newInstance();
 
-  /** Between two looks at the processors. */
+  /** Interval between two samples of the carriers' CPU time. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private final PluginKey key;
@@ -33,7 +33,7 @@ final class PluginRoom {
   private final Set<Run<?>> lost = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param onTrouble called when what {@link #trouble} says may have changed
+   * @param onMisbehavior called when the result of {@link #misbehavior} may have changed
    */
   PluginRoom(PluginKey key, Containment limits, Runnable onTrouble) {
     this.key = key;
@@ -44,7 +44,7 @@ final class PluginRoom {
     this.log = new LogAllowance(limits.logBurst(), limits.logPerSecond());
   }
 
-  /** One piece of work on a thread of the plugin. */
+  /** A task on one of the plugin's threads. */
   private final class Run<T> {
     private final String operation;
     private final FutureTask<T> task;
@@ -66,7 +66,7 @@ final class PluginRoom {
       }
     }
 
-    /** Looks twice what the processors are at, should it take long. */
+    /** Waits for the result. If that takes long, samples the carriers' CPU time twice. */
     T await(Duration limit) throws TimeoutException, InterruptedException {
       Duration left = limit;
       for (Duration look : List.of(limits.brisk(), LOOK)) {
@@ -90,12 +90,12 @@ final class PluginRoom {
       }
     }
 
-    /** Nobody waits any more. */
+    /** Interrupts the task and stops waiting for it. */
     StuckCallException giveUp(Duration after) {
       threads.look();
       lost.add(this);
       thread.interrupt();
-      // It may have ended, and looked whether it is lost, just before.
+      // The task may have finished, and checked whether it was abandoned, just before it was added.
       if (!running()) {
         lost.remove(this);
       }
@@ -108,7 +108,7 @@ final class PluginRoom {
     }
   }
 
-  /** The room whose code runs on this thread. */
+  /** Returns the executor whose plugin code is running on this thread. */
   static Optional<PluginRoom> current() {
     return HERE.isBound() ? Optional.of(HERE.get()) : Optional.empty();
   }
@@ -117,15 +117,15 @@ final class PluginRoom {
     return HERE.isBound() && HERE.get() == this;
   }
 
-  /** Runs work on this thread, as the plugin's. */
+  /** Runs work on this thread, and attributes it to the plugin. */
   <T> T here(Supplier<T> work) {
     return ScopedValue.where(HERE, this).call(work::get);
   }
 
   /**
-   * A short call, from whatever thread of the host.
+   * Runs a short call from any host thread.
    *
-   * @throws StuckCallException when it takes too long, or too many calls don't end
+   * @throws StuckCallException if it times out, or too many abandoned calls are still running
    */
   <T> T call(String operation, Supplier<T> work) throws InterruptedException {
     refuseWhenLost(operation);
@@ -139,9 +139,9 @@ final class PluginRoom {
   }
 
   /**
-   * Work that calls the plugin, with a limit of its own.
+   * Runs work that calls the plugin, with its own timeout.
    *
-   * @throws StuckCallException when it takes too long
+   * @throws StuckCallException if it times out
    */
   <T> T within(String operation, Duration limit, Supplier<T> work) throws InterruptedException {
     Run<T> run = start(operation, work);
@@ -155,19 +155,19 @@ final class PluginRoom {
     }
   }
 
-  /** What is amiss, in a sentence that stays the same as long as that does. */
+  /** Describes the plugin's misbehavior. The text is stable while the cause lasts. */
   Optional<String> trouble() {
     var said = new TreeSet<String>();
     if (!lost.isEmpty()) {
       said.add(stuck());
     }
     if (log.dropped()) {
-      said.add("it logs more than it may, so part of its log is left out");
+      said.add("it exceeds its log rate limit, so part of its log is dropped");
     }
     return said.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", said));
   }
 
-  /** Whether the plugin may log so much more now. */
+  /** Returns whether the plugin may log this many bytes now. */
   boolean mayLog(int bytes) {
     boolean before = log.dropped();
     boolean may = log.take(bytes);
@@ -210,10 +210,11 @@ final class PluginRoom {
   private String stuck() {
     var operations = new TreeSet<String>();
     lost.forEach(run -> operations.add(run.operation));
-    return "calls don't end although they were interrupted: " + String.join(", ", operations);
+    return "calls are still running although they were interrupted: "
+        + String.join(", ", operations);
   }
 
-  /** Calls throw nothing else: {@link LoadedPlugin} contains them. */
+  /** Calls throw only unchecked exceptions, because {@link LoadedPlugin} wraps the others. */
   private static RuntimeException unchecked(@Nullable Throwable failure) {
     if (failure instanceof Error error) {
       throw error;

@@ -6,13 +6,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual threads for the code of one plugin, with processors of their own. Java takes no processor
- * from a virtual thread that does not let go of it; on common ones, as many endless loops as there
- * are processors would be the end of all other work.
+ * Creates virtual threads for one plugin's code, on dedicated carrier threads. Java does not
+ * preempt virtual threads, so on shared carriers a few endless loops would stop all other work.
  *
- * <p>Virtual threads that such a thread starts run on the same processors. Java's way to choose
- * them is not public: it has to be opened ({@code --add-opens java.base/java.lang=ALL-UNNAMED}).
- * Where it isn't, the threads share the processors of all others.
+ * <p>Virtual threads that these threads start use the same carriers. The API for choosing carriers
+ * is not public and needs {@code --add-opens java.base/java.lang=ALL-UNNAMED}. Without that, the
+ * threads use the common carriers.
  */
 final class PluginThreads {
   private static final @Nullable Constructor<?> BUILDER = builder();
@@ -25,7 +24,7 @@ final class PluginThreads {
     threads = on(processors);
   }
 
-  /** Whether plugins get processors of their own here. */
+  /** Returns whether plugins get their own carrier threads in this JVM. */
   static boolean separate() {
     return BUILDER != null;
   }
@@ -36,7 +35,7 @@ final class PluginThreads {
     }
   }
 
-  /** To be called twice or more while a call takes long. */
+  /** Must be called at least twice during a slow call. */
   void look() {
     processors.look();
   }

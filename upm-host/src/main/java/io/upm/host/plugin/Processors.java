@@ -18,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads that carry a plugin's virtual threads. One that computes without end is given the
- * lowest priority there is, so that it gets what nobody else wants; there is no way back for it.
+ * The carrier threads of a plugin's virtual threads. A carrier that keeps using CPU during a slow
+ * call is permanently given the lowest priority, so that it only gets spare CPU time.
  */
 final class Processors {
   private static final Logger LOG = LoggerFactory.getLogger(Processors.class);
 
-  /** More than one, so that a call that is stuck in a native frame doesn't stop the next. */
+  /** More than one, so that a call that is stuck in a native frame does not block the next. */
   private static final int COUNT = 2;
 
-  /** Idle ones end, and nothing has to be closed. */
+  /** Idle carriers exit, so the pool does not need to be closed. */
   private static final int IDLE_SECONDS = 5;
 
   private static final int LOWEST_PRIORITY = 19;
@@ -49,7 +49,10 @@ final class Processors {
     return pool;
   }
 
-  /** To be called twice or more while a call takes long: looks what they did in between. */
+  /**
+   * Measures the CPU time used since the last sample. Must be called at least twice during a slow
+   * call.
+   */
   void look() {
     processors.forEach(Processor::look);
   }
@@ -84,18 +87,21 @@ final class Processors {
       long cpu = Native.THREADS.getThreadCpuTime(threadId());
       if (used >= 0 && cpu - used > BUSY * (now - seen) && !task.isEmpty()) {
         lowered = Native.lower(task);
-        LOG.warn("plugin {} computes without end; its thread has the lowest priority now", key);
+        LOG.warn(
+            "plugin {} keeps using CPU without finishing; its thread now has the lowest"
+                + " priority",
+            key);
       }
       seen = now;
       used = cpu;
     }
   }
 
-  /** What Java has no words for. Loaded when a plugin is slow for the first time. */
+  /** Operations that Java has no API for. This class is loaded when a plugin is first slow. */
   private static final class Native {
     static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** The kernel's number of this thread; empty where there is none. */
+    /** Returns the kernel's id of this thread, or an empty string if it is unavailable. */
     static String task() {
       try {
         return String.valueOf(Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName());
@@ -104,7 +110,9 @@ final class Processors {
       }
     }
 
-    /** On Linux a priority is a thread's, whatever its manual says of processes. */
+    /**
+     * On Linux, setpriority applies to a single thread, although POSIX specifies it for processes.
+     */
     static boolean lower(String task) {
       try {
         Linker linker = Linker.nativeLinker();
@@ -118,7 +126,7 @@ final class Processors {
                     ValueLayout.JAVA_INT));
         return (int) setPriority.invokeExact(0, Integer.parseInt(task), LOWEST_PRIORITY) == 0;
       } catch (Throwable e) {
-        LOG.warn("the priority of a thread can't be lowered here: {}", e.toString());
+        LOG.warn("cannot lower the priority of a thread here: {}", e.toString());
         return true;
       }
     }

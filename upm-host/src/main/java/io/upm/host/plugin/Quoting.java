@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Values that were written without the quotes that YAML wants, or with some too many: {@code
- * overwrite: true} for a text, {@code parallel: "4"} for a number. Pure.
+ * Coerces YAML scalars that have missing or superfluous quotes, such as {@code overwrite: true} for
+ * a string or {@code parallel: "4"} for a number.
  */
 final class Quoting {
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
@@ -23,11 +23,11 @@ final class Quoting {
   private Quoting() {}
 
   /**
-   * The value as it was meant; itself where that isn't plain. A number is never taken for a text:
-   * YAML has read 8.10 as 8.1, 2024_01 as 202401 and 0010 as 8.
+   * Returns the value in the expected type, or unchanged if that is ambiguous. A number never
+   * becomes a string, because YAML has already read 8.10 as 8.1, 2024_01 as 202401 and 0010 as 8.
    *
-   * @param choices the words of an enumeration, whose case nobody has to know
-   * @param allowed whether the field may have a value
+   * @param choices the constants of an enum, matched case-insensitively
+   * @param allowed whether the field accepts a value
    */
   static JsonNode undo(
       RecordCheck.Kind kind, List<String> choices, Predicate<JsonNode> allowed, JsonNode value) {
@@ -57,7 +57,7 @@ final class Quoting {
     };
   }
 
-  /** Whether no other word can have been written that YAML reads as the same. */
+  /** Returns whether the field accepts no other word that YAML reads as the same boolean. */
   private static boolean isPlain(boolean truth, Predicate<JsonNode> allowed) {
     return Stream.of(truth ? "true y yes on" : "false n no off")
         .flatMap(words -> Stream.of(words.split(" ")))

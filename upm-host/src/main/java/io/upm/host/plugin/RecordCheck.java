@@ -23,14 +23,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Compares JSON with a record, field by field, and fills in defaults. Finds everything that is
- * wrong at once, before any code of the record runs. What YAML makes of a value that is written
- * with or without quotes is taken for what the record wants.
+ * Validates JSON against a record, field by field, and fills in defaults. It reports all problems
+ * at once, before any code of the record runs. Scalars are coerced to the record's types by {@link
+ * ScalarCoercion}.
  */
 final class RecordCheck {
   private static final int EXCERPT = 80;
 
-  /** Type of what is inside a raw collection. */
+  /** The element type of a raw collection. */
   private static final AnnotatedType ANYTHING = Object[].class.getAnnotatedSuperclass();
 
   private final JsonMapper mapper;
@@ -40,13 +40,13 @@ final class RecordCheck {
     this.mapper = mapper;
   }
 
-  /** Everything that is wrong with the tree, which becomes what the record is made of. */
+  /** Returns all problems. The tree is modified in place with defaults and coerced values. */
   List<Problem> check(Class<? extends Record> type, JsonNode tree, String path) {
     record(type, tree, path);
     return List.copyOf(problems);
   }
 
-  /** A value for a message: short, on one line. */
+  /** Abbreviates a value for a message. */
   static String excerpt(JsonNode value) {
     String text = value.isValueNode() ? value.asText() : value.toString();
     return text.length() <= EXCERPT ? text : text.substring(0, EXCERPT) + "…";
@@ -66,7 +66,7 @@ final class RecordCheck {
     }
   }
 
-  /** Refuses fields that the record doesn't have; returns those that were meant by them. */
+  /** Rejects unknown fields. Returns the known fields that they probably misspell. */
   private Set<String> unknown(List<RecordField> fields, ObjectNode object, String path) {
     List<String> known = fields.stream().map(RecordField::name).toList();
     var misspelt = new HashSet<String>();
@@ -80,7 +80,7 @@ final class RecordCheck {
                 path,
                 name,
                 meant.isEmpty()
-                    ? "there is no such field; there is " + String.join(", ", known)
+                    ? "there is no such field; known fields: " + String.join(", ", known)
                     : "write " + String.join(" or ", meant)));
         misspelt.addAll(meant);
       }
@@ -100,7 +100,7 @@ final class RecordCheck {
     }
   }
 
-  /** The value as the record is made of it. */
+  /** Validates a value and returns it in the record's type. */
   private JsonNode value(
       AnnotatedType type, List<Annotation> annotations, JsonNode given, String path) {
     Class<?> plain = RecordField.raw(type.getType());
@@ -162,7 +162,7 @@ final class RecordCheck {
     return type == long.class || type == Long.class || type == java.math.BigInteger.class;
   }
 
-  /** What a field may hold, in words. */
+  /** Describes the values that a field accepts. */
   private String allowed(AnnotatedType type, List<Annotation> annotations) {
     Class<?> plain = RecordField.raw(type.getType());
     if (plain == Optional.class) {
@@ -188,7 +188,7 @@ final class RecordCheck {
     return bounds.isEmpty() ? kind : kind + ", " + bounds;
   }
 
-  /** Constants as JSON has them, in their order; none of what isn't an enumeration. */
+  /** Returns an enum's constants in their JSON form and order, or an empty list for other types. */
   private List<String> choices(Class<?> type) {
     return !type.isEnum()
         ? List.of()
@@ -213,7 +213,7 @@ final class RecordCheck {
         : ANYTHING;
   }
 
-  /** What JSON holds for a Java type. */
+  /** The kind of JSON value that represents a Java type. */
   enum Kind {
     TEXT,
     WHOLE,

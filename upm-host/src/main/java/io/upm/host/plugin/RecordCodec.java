@@ -21,14 +21,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Records of a plugin from JSON and back. One for each loaded plugin, and gone with it: what
- * Jackson remembers about classes stays in here, never in a static cache.
+ * Converts a plugin's records to and from JSON. Each loaded plugin has its own codec, so Jackson's
+ * caches of its classes are released with it.
  *
- * <p>Before a record is made, the JSON is checked against it: unknown fields, missing ones, types,
- * allowed values and the Jakarta Validation annotations on its components. A component is required
- * when it is {@code @NotNull}, {@code @NotBlank}, {@code @NotEmpty} or of a primitive type, and has
- * no {@code @JsonProperty(defaultValue)}. One that is absent is its default; without a default an
- * absent list, set or map is empty, an absent {@code Optional} too, anything else is null.
+ * <p>The JSON is validated first: unknown and missing fields, types, allowed values, and the
+ * Jakarta Validation annotations on the components. A component is required if it is
+ * {@code @NotNull}, {@code @NotBlank}, {@code @NotEmpty} or primitive, and has no
+ * {@code @JsonProperty(defaultValue)}. An absent component gets its default. Without a default, a
+ * list, set, map or {@code Optional} is empty, and anything else is null.
  */
 public final class RecordCodec {
   private static final int CACHED_TYPES = 200;
@@ -57,11 +57,11 @@ public final class RecordCodec {
   }
 
   /**
-   * Makes a record.
+   * Converts JSON to a record.
    *
-   * @param type the record
-   * @param tree what to make it of
-   * @param path where the tree comes from, for problems; such as {@code spec}
+   * @param type the record's class
+   * @param tree the JSON
+   * @param path the tree's location in problem messages, such as {@code spec}
    */
   public <T extends Record> Conversion<T> read(Class<T> type, JsonNode tree, String path) {
     JsonNode complete = tree.deepCopy();
@@ -80,9 +80,9 @@ public final class RecordCodec {
   }
 
   /**
-   * As {@link #read(Class, JsonNode, String)}, from text.
+   * Like {@link #read(Class, JsonNode, String)}, from text.
    *
-   * @throws IllegalArgumentException when it is no JSON
+   * @throws IllegalArgumentException if the text is not JSON
    */
   public <T extends Record> Conversion<T> read(Class<T> type, String json, String path) {
     try {
@@ -92,15 +92,17 @@ public final class RecordCodec {
     }
   }
 
-  /** As {@link #read(Class, JsonNode, String)}, from maps, lists, strings, numbers, booleans. */
+  /**
+   * Like {@link #read(Class, JsonNode, String)}, from maps, lists, strings, numbers and booleans.
+   */
   public <T extends Record> Conversion<T> read(Class<T> type, Map<String, ?> tree, String path) {
     return read(type, mapper.<JsonNode>valueToTree(tree), path);
   }
 
   /**
-   * The same tree with each value as the record's field has it, such as a number without quotes:
-   * codecs of earlier builds take no others. Nothing is added, as their records may lack it. A tree
-   * that is refused stays as it is.
+   * Returns the tree with each value coerced to its field's type, because codecs of older versions
+   * do not coerce. No defaults are added, because older records may lack those fields. An invalid
+   * tree is returned unchanged.
    */
   public JsonNode exact(Class<? extends Record> type, JsonNode tree) {
     JsonNode complete = tree.deepCopy();
@@ -122,17 +124,17 @@ public final class RecordCodec {
     return exact;
   }
 
-  /** The record as JSON, without components that are null or empty Optionals. */
+  /** Converts a record to JSON, omitting nulls and empty Optionals. */
   public JsonNode write(Record value) {
     return mapper.valueToTree(value);
   }
 
-  /** The record as maps, lists, strings, numbers and booleans. */
+  /** Converts a record to maps, lists, strings, numbers and booleans. */
   public Map<String, Object> writeMap(Record value) {
     return mapper.convertValue(value, MAP);
   }
 
-  /** What is wrong with a record that was made by other means than {@link #read}. */
+  /** Validates a record that was not created by {@link #read}. */
   public List<Problem> check(Record value, String path) {
     return new RecordCheck(mapper).check(value.getClass(), write(value), path);
   }

@@ -19,22 +19,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One component of a record, as a field of JSON. The one place with the rules of what is required
- * and what the default is, for the codec and for the CRDs.
+ * A record component as a JSON field. It defines for both the codec and the CRDs which fields are
+ * required and what their defaults are.
  *
- * @param name in JSON
- * @param type type, with the annotations on it and inside it
+ * @param name the name in JSON
+ * @param type the type with its type annotations
  * @param annotations annotations on the component itself
  */
 public record RecordField(String name, AnnotatedType type, List<Annotation> annotations) {
-  /** For trees only: never sees a class of a plugin. */
+  /** Used only for trees, so it never caches a plugin's class. */
   private static final JsonMapper JSON = new JsonMapper();
 
   public RecordField {
     annotations = List.copyOf(annotations);
   }
 
-  /** The components of a record, in their order. */
+  /** Returns the components of a record in declaration order. */
   public static List<RecordField> of(Class<?> record) {
     var fields = new ArrayList<RecordField>();
     for (RecordComponent component : record.getRecordComponents()) {
@@ -46,8 +46,8 @@ public record RecordField(String name, AnnotatedType type, List<Annotation> anno
   private static RecordField of(Class<?> record, RecordComponent component) {
     List<Annotation> annotations;
     try {
-      // Jackson's and Jakarta's annotations do not name record components as their target; the
-      // compiler puts them on the component's private field.
+      // Jackson's and Jakarta's annotations do not target record components, so the compiler puts
+      // them on the component's private field.
       annotations =
           Arrays.asList(record.getDeclaredField(component.getName()).getDeclaredAnnotations());
     } catch (NoSuchFieldException e) {
@@ -61,7 +61,7 @@ public record RecordField(String name, AnnotatedType type, List<Annotation> anno
     return new RecordField(name, component.getAnnotatedType(), annotations);
   }
 
-  /** Whether JSON must have it. */
+  /** Returns whether the field must be present. */
   public boolean required() {
     boolean wanted =
         has(NotNull.class)
@@ -71,7 +71,10 @@ public record RecordField(String name, AnnotatedType type, List<Annotation> anno
     return wanted && defaultValue().isEmpty();
   }
 
-  /** What an absent field stands for: the text of its default, as text or else as JSON. */
+  /**
+   * Returns the default of an absent field: a string for string and enum types, and otherwise
+   * parsed as JSON.
+   */
   public Optional<JsonNode> defaultValue() {
     return annotation(JsonProperty.class)
         .map(JsonProperty::defaultValue)
@@ -91,10 +94,7 @@ public record RecordField(String name, AnnotatedType type, List<Annotation> anno
     }
   }
 
-  /**
-   * Jakarta constraints on it that neither the codec nor a CRD checks, by simple name; a record
-   * with such a one promises what nobody keeps.
-   */
+  /** Returns the simple names of Jakarta constraints that neither the codec nor a CRD enforces. */
   public List<String> uncheckedConstraints() {
     return annotations.stream()
         .map(Annotation::annotationType)

@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a plugin sees of its host: the JDK, and the packages that both must have in common. A
- * library that a plugin forgot to bring is missing at once, instead of working by accident with
- * whatever version the host happens to have.
+ * The parent class loader of plugins. It exposes only the JDK and the packages that host and plugin
+ * must share. A library that a plugin forgot to bundle therefore fails immediately, instead of
+ * working by accident with the host's version.
  */
 final class SharedClasses extends ClassLoader {
-  /** Packages with one identity for host and plugins. */
+  /** The packages that the host shares with plugins. */
   static final List<String> PREFIXES =
       List.of(
           "io.upm.spi.",

@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A private key that signs: Ed25519, or ECDSA with P-256 and SHA-256; from a file, never told. */
+/**
+ * A private signing key from a file: Ed25519, or ECDSA with P-256 and SHA-256. The key never
+ * appears in messages.
+ */
 public final class SigningKey {
-  /** Curve P-256 is the one of this size. */
+  /** The field size that identifies curve P-256. */
   private static final int P256_BITS = 256;
 
   private static final int MAX_BYTES = 4096;
@@ -34,8 +37,7 @@ public final class SigningKey {
   /**
    * Reads PKCS #8 in PEM, as {@code openssl genpkey} writes it.
    *
-   * @throws IllegalArgumentException with one sentence, when the file holds something else, or
-   *     others may read it
+   * @throws IllegalArgumentException if the file contains something else, or is world-readable
    */
   public static SigningKey read(Path file) throws IOException {
     if (Files.size(file) > MAX_BYTES) {
@@ -49,7 +51,7 @@ public final class SigningKey {
     return new SigningKey(decode(file, Base64.getMimeDecoder().decode(pem.group(1))));
   }
 
-  /** A signature over a file's bytes, in base64 on a line. */
+  /** Returns a signature of the file's bytes as one line of base64. */
   public String sign(Path file) throws IOException {
     boolean elliptic = key instanceof ECPrivateKey;
     try (var content = Files.newInputStream(file)) {
@@ -61,7 +63,7 @@ public final class SigningKey {
       }
       return Base64.getEncoder().encodeToString(signature.sign()) + "\n";
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java signs with Ed25519 and P-256", e);
+      throw new IllegalStateException("every JVM supports Ed25519 and P-256", e);
     }
   }
 
@@ -75,7 +77,8 @@ public final class SigningKey {
           return key;
         }
       } catch (GeneralSecurityException e) {
-        // Not of this algorithm; its words might tell of the key.
+        // Try the next algorithm. The exception is dropped, because its message might reveal key
+        // material.
       }
     }
     throw wrong(file);
@@ -86,14 +89,15 @@ public final class SigningKey {
     if (view != null
         && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
       throw new IllegalArgumentException(
-          "everybody on this machine may read %s; keep it to you: chmod 600 %s"
+          "%s is readable by every user of this machine; restrict it: chmod 600 %s"
               .formatted(file, file));
     }
   }
 
   private static IllegalArgumentException wrong(Path file) {
     return new IllegalArgumentException(
-        "%s is not a private key of Ed25519 or P-256 in PEM, unencrypted: openssl genpkey -algorithm ed25519"
+        ("%s is not an unencrypted Ed25519 or P-256 private key in PEM; generate"
+                + " one: openssl genpkey -algorithm ed25519")
             .formatted(file));
   }
 }

@@ -3,7 +3,7 @@ package io.upm.host.plugin;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** A plugin has not come back from a call; it was interrupted, and nobody waits for it any more. */
+/** Thrown when a plugin call times out. The call was interrupted and abandoned. */
 public final class StuckCallException extends PluginFault {
   private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ public final class StuckCallException extends PluginFault {
     return new StuckCallException(
         key,
         operation,
-        "plugin %s: %s has not ended within %s"
+        "plugin %s: %s has not finished within %s"
             .formatted(
                 key,
                 operation,
@@ -33,11 +33,11 @@ public final class StuckCallException extends PluginFault {
     return new StuckCallException(
         key,
         operation,
-        "plugin %s is not asked for %s: %s".formatted(key, operation, stuck),
+        "plugin %s is not called for %s: %s".formatted(key, operation, stuck),
         running);
   }
 
-  /** Whether what it is about still runs. */
+  /** Returns whether the stuck call is still running. */
   public boolean running() {
     return running.getAsBoolean();
   }

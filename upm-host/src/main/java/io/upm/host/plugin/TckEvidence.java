@@ -9,20 +9,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The report in a plugin's zip, if it is one about this zip.
+ * The TCK report in a plugin archive, if it matches the archive's classes.
  *
- * @param report empty when there is none that counts
- * @param sentence what it says, or why none counts
- * @param signed the report with its signature, if it has one; who may sign is not known here
+ * @param report empty if there is no valid report
+ * @param sentence a summary of the report, or why there is no valid one
+ * @param signed the report with its signature, if it has one; the signer is not verified here
  */
 public record TckEvidence(Optional<TckReport> report, String sentence, Optional<Signed> signed) {
   private static final int MAX_BYTES = 64 << 10;
   private static final String CLASSES = "classes/";
 
   /**
-   * What a key vouches for.
+   * Signed content.
    *
-   * @param signature over the content, in base64 or as it is
+   * @param signature signature of the content, in base64 or raw
    */
   public record Signed(byte[] content, byte[] signature) {
     public Signed {
@@ -44,12 +44,12 @@ public record TckEvidence(Optional<TckReport> report, String sentence, Optional<
             : Optional.of(new Signed(json, read(zip, beside, MAX_BYTES)));
     Optional<TckReport> report = TckReport.parse(json);
     if (report.isEmpty()) {
-      return none("a TCK report that can't be understood");
+      return none("a TCK report that cannot be parsed");
     }
     return report.get().classes().equals(digest(zip))
         ? new TckEvidence(
             report, report.get().sentence() + (signed.isPresent() ? ", signed" : ""), signed)
-        : none("a TCK report of other classes than these: it was built without its tests");
+        : none("a TCK report for other classes: the plugin was built without running its tests");
   }
 
   private static TckEvidence none(String why) {

@@ -16,25 +16,25 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the TCK found when a plugin was built. It travels in the zip, and holds for the classes that
- * were tried and for no others.
+ * The TCK's results from a plugin's build. The report is part of the archive and is valid only for
+ * the tested classes.
  *
  * @param engine the plugin's engine
  * @param spi version of the SPI, and so of the TCK
- * @param classes digest of the plugin's own classes and resources, as {@link #digest} makes it
- * @param passed how many tests each proven capability took; one that isn't proven isn't there
+ * @param classes {@link #digest} of the plugin's own classes and resources
+ * @param passed number of passed tests for each proven capability; others are absent
  */
 public record TckReport(
     String engine, String spi, String classes, Map<Capability, Integer> passed) {
-  /** Where it is in a zip. */
+  /** The report's path in an archive. */
   public static final String ENTRY = "tck/report.json";
 
-  /** Where its signature is, if it has one. */
+  /** The path of its optional signature. */
   public static final String SIGNATURE = ENTRY + ".sig";
 
   private static final int FORMAT = 1;
 
-  /** What a plugin can do. The first two are what every plugin can. */
+  /** The capabilities of a plugin. Every plugin has the first two. */
   public enum Capability {
     CONFIG("config"),
     LIFECYCLE("life cycle"),
@@ -47,13 +47,13 @@ public record TckReport(
       this.word = word;
     }
 
-    /** As reports and messages say it. */
+    /** Returns the name in reports and messages. */
     public String word() {
       return word;
     }
   }
 
-  /** Content of a file, read when it is asked for. */
+  /** A file's content, read on demand. */
   @FunctionalInterface
   public interface Content {
     byte[] read() throws IOException;
@@ -67,7 +67,7 @@ public record TckReport(
     return passed.containsKey(capability);
   }
 
-  /** The same bytes for the same findings. */
+  /** Serializes the report. Equal reports give identical bytes. */
   public byte[] json() {
     ObjectNode tree = new JsonMapper().createObjectNode();
     tree.put("format", FORMAT).put("engine", engine).put("spi", spi).put("classes", classes);
@@ -76,7 +76,7 @@ public record TckReport(
     return (tree.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Reads a report; empty when the bytes aren't one that this version understands. */
+  /** Parses a report. Returns empty if this version does not understand it. */
   public static Optional<TckReport> parse(byte[] json) {
     JsonNode tree;
     try {
@@ -101,9 +101,9 @@ public record TckReport(
   }
 
   /**
-   * One digest over many files.
+   * Computes one digest of many files.
    *
-   * @param files by their paths, with slashes
+   * @param files the files by path, with forward slashes
    */
   public static String digest(SortedMap<String, Content> files) throws IOException {
     MessageDigest all = Digests.newSha256();
@@ -115,7 +115,7 @@ public record TckReport(
     return "sha256:" + HexFormat.of().formatHex(all.digest());
   }
 
-  /** One sentence for status and the command line. */
+  /** Returns a summary for the status and the command line. */
   public String sentence() {
     String proven =
         new TreeMap<>(passed)

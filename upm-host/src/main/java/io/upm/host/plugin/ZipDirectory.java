@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.zip.ZipException;
 
 /**
- * The central directory of a zip, for the one thing in it that the JDK does not tell: what kind of
- * file an entry is on Unix. Offsets are those of the zip specification (APPNOTE 4.3.12 and 4.3.16).
+ * Reads a zip's central directory to get each entry's Unix file type, which the JDK does not
+ * expose. The offsets are those of the zip specification (APPNOTE 4.3.12 and 4.3.16).
  */
 final class ZipDirectory {
   private static final int END_SIGNATURE = 0x06054b50;
@@ -27,14 +27,14 @@ final class ZipDirectory {
 
   private ZipDirectory() {}
 
-  /** Names of entries that are symbolic links, devices or the like. */
+  /** Returns the names of entries that are symbolic links, devices or other special files. */
   static List<String> entriesThatAreNotFiles(Path zip) throws IOException {
     try (var channel = FileChannel.open(zip)) {
       ByteBuffer end = end(channel);
       int size = end.getInt(12);
       long offset = Integer.toUnsignedLong(end.getInt(16));
       if (size < 0 || size > MAX_DIRECTORY_BYTES || offset + size > channel.size()) {
-        throw new ZipException("its directory is too large, or not where it should be");
+        throw new ZipException("its central directory is too large or at an invalid offset");
       }
       return special(read(channel, offset, size));
     }
@@ -51,7 +51,7 @@ final class ZipDirectory {
         return tail.slice(at, END_BYTES).order(ByteOrder.LITTLE_ENDIAN);
       }
     }
-    throw new ZipException("it has no directory");
+    throw new ZipException("it has no central directory");
   }
 
   private static List<String> special(ByteBuffer directory) throws IOException {
@@ -62,7 +62,7 @@ final class ZipDirectory {
       int extra = Short.toUnsignedInt(directory.getShort(at + 30));
       int comment = Short.toUnsignedInt(directory.getShort(at + 32));
       if (at + ENTRY_BYTES + name > directory.limit()) {
-        throw new ZipException("its directory is cut off");
+        throw new ZipException("its central directory is truncated");
       }
       int kind = directory.getInt(at + 38) >>> 16 & KIND;
       if (kind != 0 && kind != DIRECTORY && kind != REGULAR) {
@@ -79,7 +79,7 @@ final class ZipDirectory {
     var buffer = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
     while (buffer.hasRemaining()) {
       if (channel.read(buffer, offset + buffer.position()) < 0) {
-        throw new ZipException("it is cut off");
+        throw new ZipException("it is truncated");
       }
     }
     return buffer.flip();

@@ -1,3 +1,3 @@
-/** Loading, calling and unloading of plugins. */
+/** Loads, calls and unloads plugins. */
 @org.jspecify.annotations.NullMarked
 package io.upm.host.plugin;

@@ -84,13 +84,13 @@ class ContainmentTest {
           .withMessageContaining("parameters");
     }
     assertThat(hostile.trouble())
-        .contains("calls don't end although they were interrupted: parameters");
+        .contains("calls are still running although they were interrupted: parameters");
     assertThat(hostile.faults()).isPositive();
     assertThat(told).contains(hostile.key()).doesNotContain(sound.key());
     assertThatExceptionOfType(StuckCallException.class)
         .isThrownBy(() -> ask(hostile, 1))
         .withMessage(
-            "plugin %s is not asked for parameters: calls don't end although they were"
+            "plugin %s is not called for parameters: calls are still running although they were"
                 + " interrupted: parameters",
             hostile.key());
     assertThat(sound.trouble()).isEmpty();
@@ -131,7 +131,7 @@ class ContainmentTest {
       System.setOut(before);
     }
     assertThat(hostile.trouble())
-        .contains("it logs more than it may, so part of its log is left out");
+        .contains("it exceeds its log rate limit, so part of its log is dropped");
     assertThat(told).containsExactly(hostile.key());
   }
 
@@ -142,7 +142,7 @@ class ContainmentTest {
 
     assertThatExceptionOfType(PluginLoadException.class)
         .isThrownBy(() -> host.load(archive))
-        .withMessage("plugin %s: load has not ended within 1 s", archive.key());
+        .withMessage("plugin %s: load has not finished within 1 s", archive.key());
     assertThat(host.load(archive(TestPlugins.sample("1.0.0"), "sound")).phase())
         .isEqualTo(PluginPhase.ACTIVE);
   }
@@ -153,7 +153,7 @@ class ContainmentTest {
 
     assertThatExceptionOfType(StuckCallException.class)
         .isThrownBy(() -> hostile.within("observe", Duration.ofMillis(200), () -> ask(hostile, 15)))
-        .withMessage("plugin %s: observe has not ended within 200 ms", hostile.key())
+        .withMessage("plugin %s: observe has not finished within 200 ms", hostile.key())
         .satisfies(stuck -> assertThat(stuck.running()).isTrue());
     System.setProperty(END, "true");
     awaitNothing(hostile);

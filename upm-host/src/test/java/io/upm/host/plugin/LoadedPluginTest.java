@@ -172,7 +172,7 @@ class LoadedPluginTest {
       assertThat(plugin.running()).containsExactly("backup");
       assertThatThrownBy(() -> ask(1))
           .isInstanceOf(PluginDrainedException.class)
-          .hasMessage("plugin %s is draining and takes no new call (parameters)", plugin.key());
+          .hasMessage("plugin %s is draining and accepts no new calls (parameters)", plugin.key());
       assertThatIllegalStateException()
           .isThrownBy(plugin::unload)
           .withMessage("plugin %s is still busy with [backup]", plugin.key());

@@ -48,15 +48,15 @@ class PluginArchiveTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "../evil.txt                              | holds the path \"../evil.txt\", which leads outside of it",
-        "lib/../../evil.jar                       | holds the path \"lib/../../evil.jar\", which leads outside of it",
-        "/etc/evil                                | holds the path \"/etc/evil\", which leads outside of it",
-        "lib\\..\\evil.jar                        | holds the path \"lib\\..\\evil.jar\", which leads outside of it",
-        "C:evil                                   | holds the path \"C:evil\", which leads outside of it",
-        "classes/io/upm/spi/Problem.class         | bundles the SPI (io/upm/spi/Problem.class in classes/io/upm/spi/Problem.class), which only the host may bring",
-        "classes/org/slf4j/Logger.class           | bundles slf4j (org/slf4j/Logger.class in classes/org/slf4j/Logger.class), which only the host may bring",
-        "classes/META-INF/versions/21/ch/qos/logback/core/Appender.class | bundles the logging backend Logback (ch/qos/logback/core/Appender.class in classes/META-INF/versions/21/ch/qos/logback/core/Appender.class), which only the host may bring",
-        "plugin.properties/lib.jar                | holds \"plugin.properties\" as a file and as a directory",
+        "../evil.txt                              | contains the path \"../evil.txt\", which leads outside of it",
+        "lib/../../evil.jar                       | contains the path \"lib/../../evil.jar\", which leads outside of it",
+        "/etc/evil                                | contains the path \"/etc/evil\", which leads outside of it",
+        "lib\\..\\evil.jar                        | contains the path \"lib\\..\\evil.jar\", which leads outside of it",
+        "C:evil                                   | contains the path \"C:evil\", which leads outside of it",
+        "classes/io/upm/spi/Problem.class         | bundles the SPI (io/upm/spi/Problem.class in classes/io/upm/spi/Problem.class), which only the host may provide",
+        "classes/org/slf4j/Logger.class           | bundles slf4j (org/slf4j/Logger.class in classes/org/slf4j/Logger.class), which only the host may provide",
+        "classes/META-INF/versions/21/ch/qos/logback/core/Appender.class | bundles the logging backend Logback (ch/qos/logback/core/Appender.class in classes/META-INF/versions/21/ch/qos/logback/core/Appender.class), which only the host may provide",
+        "plugin.properties/lib.jar                | contains \"plugin.properties\" as a file and as a directory",
       })
   void refusesAnEntry(String entry, String why) throws IOException {
     Path zip = TestPlugins.sample("1.0.0").text(entry, "x").writeTo(directory.resolve("p.zip"));
@@ -79,7 +79,7 @@ class PluginArchiveTest {
 
     assertRefused(
         zip,
-        "p.zip bundles %s (%s in lib/fat.jar), which only the host may bring"
+        "p.zip bundles %s (%s in lib/fat.jar), which only the host may provide"
             .formatted(what, file));
   }
 
@@ -106,7 +106,7 @@ class PluginArchiveTest {
     Path zip = TestPlugins.sample("1.0.0").classes(source).writeTo(directory.resolve("p.zip"));
     assertRefused(
         zip,
-        "p.zip calls %s (classes/own/End.class in classes/own/End.class), which would end the host"
+        "p.zip calls %s (classes/own/End.class in classes/own/End.class), which would terminate the host"
             .formatted(call));
 
     byte[] jar = TestPlugins.zip(TestPlugins.compile(source));
@@ -114,7 +114,8 @@ class PluginArchiveTest {
         TestPlugins.sample("1.0.0").bytes("lib/own.jar", jar).writeTo(directory.resolve("q.zip"));
     assertRefused(
         inJar,
-        "q.zip calls %s (own/End.class in lib/own.jar), which would end the host".formatted(call));
+        "q.zip calls %s (own/End.class in lib/own.jar), which would terminate the host"
+            .formatted(call));
   }
 
   @Test
@@ -124,7 +125,7 @@ class PluginArchiveTest {
     int entry = directoryEntry(zip, "lib/link");
     patch(zip, entry + 38, 0xa1ff0000);
 
-    assertRefused(zip, "p.zip holds \"lib/link\", which is a link or a special file");
+    assertRefused(zip, "p.zip contains \"lib/link\", which is a link or a special file");
   }
 
   @Test
@@ -137,7 +138,7 @@ class PluginArchiveTest {
     bytes[directoryEntry(zip, "lib/b.jar") + 46 + 4] = 'a';
     Files.write(zip, bytes);
 
-    assertRefused(zip, "p.zip holds \"lib/a.jar\" twice");
+    assertRefused(zip, "p.zip contains \"lib/a.jar\" twice");
   }
 
   @ParameterizedTest
@@ -231,7 +232,7 @@ class PluginArchiveTest {
         .isInstanceOf(PluginArchiveException.class)
         .hasMessageStartingWith("p.zip can't be read as a zip: ");
     Path absent = directory.resolve("absent.zip");
-    assertRefused(absent, absent + " is not there, or not a file");
+    assertRefused(absent, absent + " does not exist, or is not a file");
   }
 
   @Test

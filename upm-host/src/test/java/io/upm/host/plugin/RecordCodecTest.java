@@ -189,7 +189,7 @@ class RecordCodecTest {
         "{mode: 'rpl_async', source: {host: 'a', port: 1.5}} | spec.source.port: \"1.5\" is not allowed: a whole number, at least 1, at most 65535",
         "{mode: 'rpl_async', source: {host: 'a', prt: 1}} | spec.source: \"prt\" is not allowed: write port",
         "{mode: 'rpl_async', source: {hst: 'a'}} | spec.source: \"hst\" is not allowed: write host",
-        "{mode: 'rpl_async', source: {host: 'a', colour: 1}} | spec.source: \"colour\" is not allowed: there is no such field; there is host, port",
+        "{mode: 'rpl_async', source: {host: 'a', colour: 1}} | spec.source: \"colour\" is not allowed: there is no such field; known fields: host, port",
         "{mode: 'rpl_async', source: {host: 'a'}, replica: [{host: 'a'}, {port: 1}]} | spec.replica[1].host is missing: text, not empty, a DNS name",
         "{mode: 'rpl_async', source: {host: 'a'}, replica: [null]} | spec.replica[0] is missing: an object",
         "{mode: 'rpl_async', source: {host: 'a'}, replica: {}} | spec.replica: \"{}\" is not allowed: a list, at most 2 long",

@@ -118,7 +118,7 @@ class PluginAuthorTest {
 
     assertThat(run("sign", zip().toString(), "--key", key)).isEqualTo(1);
 
-    assertThat(err.toString()).contains("is not a private key of Ed25519 or P-256");
+    assertThat(err.toString()).contains("is not an unencrypted Ed25519 or P-256 private key");
   }
 
   @Test

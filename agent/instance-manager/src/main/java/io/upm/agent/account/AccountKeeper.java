@@ -21,16 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a changed Secret to the engine that runs. Until the engine has been seen to take the new
- * passwords, everything here goes on with the ones before. One thread only.
+ * Applies changed passwords from the Secret to the running engine. The agent keeps using the old
+ * passwords until the engine has accepted the new ones. After the overlap period, the old ones are
+ * discarded. Not thread-safe.
  */
 public final class AccountKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(AccountKeeper.class);
 
-  /** Between two looks at the Secret, and between two attempts at what waits. */
+  /** Interval between checks of the Secret, and between attempts at a pending rotation. */
   private static final Duration LOOK = Duration.ofSeconds(3);
 
-  /** A refused password is looked at again: what the engine allows may have changed. */
+  /** A refused password is retried, because the engine's password policy may have changed. */
   private static final Duration REFUSED = Duration.ofSeconds(60);
 
   private final SecretAccounts accounts;
@@ -43,7 +44,7 @@ public final class AccountKeeper {
   private long againNanos = System.nanoTime();
 
   /**
-   * @param overlap for how long former passwords are taken beside the new ones
+   * @param overlap how long previous passwords stay valid together with the new ones
    */
   public AccountKeeper(SecretAccounts accounts, FirstSecret first, Clock clock, Duration overlap) {
     this.accounts = accounts;
@@ -56,7 +57,7 @@ public final class AccountKeeper {
     return status;
   }
 
-  /** Looks, now and then, whether there is anything to do for an engine that answers. */
+  /** Starts or continues a rotation if a check is due. Call it only for an engine that responds. */
   public void look(ActivePlugin plugin, Instance instance, long nowNanos) throws IOException {
     if (nowNanos - lookNanos < 0) {
       return;
@@ -126,7 +127,7 @@ public final class AccountKeeper {
       KnownPasswords next = known.changedTo(mounted, clock.millis());
       accounts.book().write(next);
       status = awaiting("", next);
-      LOG.info("the engine takes the passwords of the Secret");
+      LOG.info("the engine now accepts the Secret's passwords");
     } catch (PluginException e) {
       if (e.kind() != PluginException.Kind.USER) {
         throw e;
@@ -138,13 +139,13 @@ public final class AccountKeeper {
       againNanos = System.nanoTime() + REFUSED.toNanos();
       String reason = String.valueOf(e.getMessage());
       if (!reason.equals(status.refused())) {
-        LOG.warn("the passwords of the Secret are not used: {}", reason);
+        LOG.warn("the Secret's passwords were refused: {}", reason);
       }
       status = new Status.Accounts(reason, "", formerUntil(known));
     }
   }
 
-  /** Has the former passwords forgotten when all have had the time to learn the present ones. */
+  /** Discards the previous passwords once clients have had time to switch to the current ones. */
   private void settle(ActivePlugin plugin, Instance instance, KnownPasswords known)
       throws IOException {
     if (known.former().isEmpty() || clock.millis() < formerUntil(known)) {
@@ -154,7 +155,7 @@ public final class AccountKeeper {
     Optional<String> awaited =
         ask(
             plugin,
-            "forget former passwords",
+            "discard previous passwords",
             live -> live.settle(instance, accounts.of(known.former())));
     if (awaited.isPresent()) {
       status = awaiting(awaited.get(), known);
@@ -163,7 +164,7 @@ public final class AccountKeeper {
     KnownPasswords next = known.settled();
     accounts.book().write(next);
     status = awaiting("", next);
-    LOG.info("the engine takes no former passwords any more");
+    LOG.info("the engine no longer accepts the previous passwords");
   }
 
   private static Optional<String> ask(
@@ -177,7 +178,7 @@ public final class AccountKeeper {
     return new Status.Accounts("", what, formerUntil(known));
   }
 
-  /** 0 when there are none. */
+  /** Returns 0 if there are no previous passwords. */
   private long formerUntil(KnownPasswords known) {
     return known.former().isEmpty() ? 0 : known.sinceMillis() + overlap.toMillis();
   }

@@ -9,20 +9,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the Secret said when an engine first answered whose plugin changes no passwords. It is only
- * compared with: nobody logs in with it, as the user may have changed the engine's, too.
+ * Records the Secret's content when the engine first responded, for plugins that cannot rotate
+ * passwords. It serves only to detect changes. It is never used to log in, because the user may
+ * have changed the engine's passwords too.
  */
 public final class FirstSecret {
   private final Path file;
 
   /**
-   * @param file on the data volume, as the accounts are
+   * @param file a file on the data volume, where the engine stores its accounts too
    */
   public FirstSecret(Path file) {
     this.file = file;
   }
 
-  /** Users of whom the Secret says something else now. Of a new one this is the first. */
+  /**
+   * Returns the users whose password in the Secret differs from the recorded one. Records the
+   * password of a new user.
+   */
   List<String> differing(SortedMap<String, String> mounted) throws IOException {
     var book = new PasswordBook(file);
     book.recover();
@@ -37,7 +41,7 @@ public final class FirstSecret {
         .toList();
   }
 
-  /** When a later plugin changes passwords. */
+  /** Deletes the record, once a newer plugin can rotate passwords. */
   void forget() throws IOException {
     Files.deleteIfExists(file);
   }

@@ -5,14 +5,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which passwords the engine takes, by user, as the Secret had them: what is encrypted there is
- * encrypted here, too. In base64. Immutable.
+ * The passwords that the engine accepts, by user. Values are the Secret's bytes in base64, so what
+ * is encrypted there is encrypted here too. Immutable.
  *
- * @param inForce the present ones, each proven
- * @param begun those that the engine was told to take and may take; empty when that has come to an
- *     end
- * @param former those before the present ones, as long as the engine takes them as well
- * @param sinceMillis when the present ones came into force, in milliseconds since the epoch
+ * @param inForce the current passwords, each verified
+ * @param begun passwords of an unfinished rotation, which the engine may already accept; otherwise
+ *     empty
+ * @param former the previous passwords, as long as the engine still accepts them
+ * @param sinceMillis when the current passwords took effect, in milliseconds since the epoch
  */
 record KnownPasswords(
     SortedMap<String, String> inForce,
@@ -33,12 +33,17 @@ record KnownPasswords(
     former = new TreeMap<>(former);
   }
 
-  /** The engine is about to be told. Going back forgets nothing of what it was told before. */
+  /**
+   * Records a rotation before it is sent to the engine. Reverting to the current passwords keeps
+   * the record of an unfinished one.
+   */
   KnownPasswords beginning(SortedMap<String, String> wanted) {
     return wanted.equals(inForce) ? this : new KnownPasswords(inForce, wanted, former, sinceMillis);
   }
 
-  /** The engine takes these now, and the ones before them for a while. */
+  /**
+   * Records that the engine accepts the new passwords, and the previous ones during the overlap.
+   */
   KnownPasswords changedTo(SortedMap<String, String> wanted, long nowMillis) {
     var before = new TreeMap<>(former);
     before.putAll(begun);
@@ -46,12 +51,15 @@ record KnownPasswords(
     return new KnownPasswords(wanted, new TreeMap<>(), differing(before, wanted), nowMillis);
   }
 
-  /** The engine takes the present ones only. */
+  /** Records that the engine accepts only the current passwords. */
   KnownPasswords settled() {
     return new KnownPasswords(inForce, begun, new TreeMap<>(), sinceMillis);
   }
 
-  /** What it may take beside others, and not as the one that a change would retain. */
+  /**
+   * Returns the passwords that the engine may accept as secondary ones, which a further change
+   * would not retain.
+   */
   SortedMap<String, String> second() {
     var second = new TreeMap<>(former);
     if (!begun.isEmpty()) {
@@ -60,7 +68,7 @@ record KnownPasswords(
     return second;
   }
 
-  /** Of users that both have, what the first says and the other doesn't. */
+  /** Returns the entries of the first map for users that have a different value in the other. */
   private static SortedMap<String, String> differing(
       Map<String, String> these, Map<String, String> those) {
     var differing = new TreeMap<>(these);
@@ -77,12 +85,15 @@ record KnownPasswords(
     return text.append("%s %d -%n".formatted(SINCE, sinceMillis)).toString();
   }
 
-  /** Neither keys of Secrets nor base64 hold a space. */
+  /** Neither Secret keys nor base64 contain spaces. */
   private static void lines(StringBuilder text, String what, Map<String, String> values) {
     values.forEach((user, value) -> text.append("%s %s %s%n".formatted(what, user, value)));
   }
 
-  /** Lines that aren't known, of a later version, are passed over. */
+  /**
+   * Parses the result of {@link #text}. Ignores unknown lines, which a newer version may have
+   * written.
+   */
   static KnownPasswords parse(String text) {
     var found = new KnownPasswords(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), 0);
     long since = 0;
@@ -95,7 +106,7 @@ record KnownPasswords(
           case FORMER -> found.former.put(words[1], words[2]);
           case SINCE -> since = Long.parseLong(words[1]);
           default -> {
-            // Of a later version.
+            // Written by a newer version.
           }
         }
       }
@@ -103,7 +114,7 @@ record KnownPasswords(
     return new KnownPasswords(found.inForce, found.begun, found.former, since);
   }
 
-  /** Without what it holds. */
+  /** Omits the passwords. */
   @Override
   public String toString() {
     return "passwords of " + inForce.keySet();

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The passwords that the engine takes, in a file for the engine's user alone. It is on the data
- * volume, as the accounts are: a Secret may change while no agent runs, and without the former
- * password nobody could log in to set the new one. Safe for concurrent use.
+ * Stores the passwords that the engine accepts in a file that only the engine's user can read. The
+ * file is on the data volume, like the accounts: the Secret may change while no agent runs, and the
+ * old password is needed to log in and set the new one. Thread-safe.
  */
 public final class PasswordBook {
   private final Path file;
@@ -19,7 +19,7 @@ public final class PasswordBook {
     this.file = file;
   }
 
-  /** Takes up what an earlier agent knew. */
+  /** Loads the passwords that a previous agent stored. */
   public void recover() throws IOException {
     if (Files.exists(file)) {
       known = KnownPasswords.parse(Files.readString(file));

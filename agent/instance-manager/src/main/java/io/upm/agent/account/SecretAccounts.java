@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Passwords that the engine takes, as far as they are known, and else those of the mounted Secret,
- * whose keys are user names; looked up anew at each call.
+ * Provides the passwords that the engine is known to accept, and falls back to the mounted Secret,
+ * whose keys are user names. Nothing is cached.
  */
 public final class SecretAccounts implements Accounts {
   private final Supplier<Optional<InstanceDocument>> document;
@@ -43,7 +43,7 @@ public final class SecretAccounts implements Accounts {
     return password(user, this::mounted);
   }
 
-  /** By user, the passwords in force that the Secret no longer has. */
+  /** Returns, by user, the current passwords that differ from those in the Secret. */
   Map<String, Password> outdated() {
     var outdated = new TreeMap<String, Password>();
     for (String user : book.known().inForce().keySet()) {
@@ -62,7 +62,7 @@ public final class SecretAccounts implements Accounts {
     return book;
   }
 
-  /** What the Secret says of these users, in base64; those that it doesn't have are left out. */
+  /** Returns the Secret's values for these users in base64. Users without a value are omitted. */
   SortedMap<String, String> mounted(Set<String> users) {
     var values = new TreeMap<String, String>();
     for (String user : users) {
@@ -71,7 +71,7 @@ public final class SecretAccounts implements Accounts {
     return values;
   }
 
-  /** Passwords out of values as {@link #mounted(Set)} has them. */
+  /** Decodes values in the format of {@link #mounted(Set)}. */
   Accounts of(Map<String, String> values) {
     return user ->
         password(
@@ -94,7 +94,7 @@ public final class SecretAccounts implements Accounts {
 
   private Optional<byte[]> mounted(String user) {
     if (user.isEmpty() || user.startsWith(".") || user.contains("/")) {
-      throw PluginException.user("\"%s\" can't be a key of a Secret".formatted(user));
+      throw PluginException.user("\"%s\" is not a valid Secret key".formatted(user));
     }
     String directory = document.get().map(InstanceDocument::secretPath).orElse("");
     return directory.isEmpty() ? Optional.empty() : content(Path.of(directory, user));
@@ -107,7 +107,7 @@ public final class SecretAccounts implements Accounts {
     Optional<byte[]> key = content(Path.of(path));
     if (key.isEmpty()) {
       throw PluginException.user(
-          "the Secret with the AES key lacks " + Path.of(path).getFileName());
+          "the Secret with the AES key has no entry " + Path.of(path).getFileName());
     }
     return key;
   }
@@ -119,7 +119,7 @@ public final class SecretAccounts implements Accounts {
       return Optional.empty();
     } catch (IOException e) {
       throw PluginException.retryable(
-          "key %s of the Secret can't be read".formatted(file.getFileName()), e);
+          "cannot read key %s of the Secret".formatted(file.getFileName()), e);
     }
   }
 }

@@ -1,3 +1,3 @@
-/** Passwords of the engine's accounts: those of the Secret, and those that the engine takes. */
+/** Tracks the passwords of the engine's accounts, and rotates them when the Secret changes. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.account;

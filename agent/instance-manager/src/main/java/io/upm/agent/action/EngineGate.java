@@ -2,23 +2,24 @@ package io.upm.agent.action;
 
 import io.upm.spi.action.ActionDescriptor;
 
-/** Who knows whether the engine runs, and can keep it from being started. */
+/** Lets an action check the engine's state and keep the engine stopped. */
 public interface EngineGate {
   /**
-   * Sees to it that the engine is in the state that an action needs, and stays stopped when it has
-   * to be.
+   * Checks that the engine is in the state that an action needs. If that state is stopped, keeps it
+   * stopped.
    *
-   * @throws IllegalStateException when it is not; the message says what the user can do
+   * @throws IllegalStateException if it is in another state; the message says what the user can do
    */
   void enter(ActionDescriptor.Engine needed);
 
   /**
-   * Stops the engine in order, if it runs, and keeps it stopped. Returns when it is.
+   * Stops the engine gracefully if it is running, and keeps it stopped. Blocks until it has
+   * stopped.
    *
-   * @throws InterruptedException when the action is cancelled
+   * @throws InterruptedException if the action is cancelled
    */
   void stop() throws InterruptedException;
 
-  /** The action has ended: an engine that is to run is started. */
+  /** Signals the end of the action, so that the engine may start again. */
   void leave();
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One operation: its state, and who waits for another one. Safe for concurrent use. */
+/** The observable state of one run of an action. Thread-safe. */
 public final class Operation {
   private static final int LINES = 20;
   private static final int LINE_LENGTH = 500;
@@ -37,12 +37,12 @@ public final class Operation {
     return report.latest();
   }
 
-  /** Waits for a change after the given version, but no longer than the limit. */
+  /** Waits for a version newer than the given one, up to the limit. */
   public void awaitAfter(long seen, Duration limit) throws InterruptedException {
     report.awaitAfter(seen, limit);
   }
 
-  /** Waits for the end, but no longer than the limit. */
+  /** Waits until the operation has ended, up to the limit. */
   public void awaitEnd(Duration limit) throws InterruptedException {
     report.await(posted -> hasEnded(posted.value()), limit);
   }
@@ -56,7 +56,7 @@ public final class Operation {
     }
   }
 
-  /** Who is interrupted when it is cancelled; null for nobody. */
+  /** Sets the thread that {@link #cancel} interrupts; null if the operation cannot be cancelled. */
   void runsOn(@Nullable Thread thread) {
     lock.lock();
     try {
@@ -67,9 +67,9 @@ public final class Operation {
   }
 
   /**
-   * Asks the one who works on it to end.
+   * Interrupts the operation's worker.
    *
-   * @throws IllegalStateException when its action can't be cancelled half-way
+   * @throws IllegalStateException if the action cannot be cancelled
    */
   public void cancel() {
     lock.lock();
@@ -80,7 +80,7 @@ public final class Operation {
       Thread busy = worker;
       if (busy == null) {
         throw new IllegalStateException(
-            "action %s can't be cancelled half-way".formatted(report().getAction()));
+            "action %s cannot be cancelled once it has started".formatted(report().getAction()));
       }
       cancelled = true;
       busy.interrupt();
@@ -100,7 +100,7 @@ public final class Operation {
     });
   }
 
-  /** Changes the state of one that runs; nothing is changed after the end. */
+  /** Updates the report, unless the operation has ended. */
   void change(UnaryOperator<OperationReport.Builder> change) {
     report.update(now -> hasEnded(now) ? now : change.apply(now.toBuilder()).build());
   }

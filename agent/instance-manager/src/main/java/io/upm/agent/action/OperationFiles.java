@@ -13,11 +13,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** States of operations on the data volume: that one began, and how it ended. No parameters. */
+/**
+ * Persists on the data volume that an operation started, and how it ended. Parameters are not
+ * stored.
+ */
 final class OperationFiles {
   private static final Logger LOG = LoggerFactory.getLogger(OperationFiles.class);
 
-  /** Enough for the runtime to hear of each, however long it was away. */
+  /** Enough for the runtime to read every result, even after a long outage. */
   private static final int KEPT = 200;
 
   private final Path directory;
@@ -31,7 +34,7 @@ final class OperationFiles {
         directory.resolve(report.getOperation()), report.toByteArray(), DurableFile.SHARED);
   }
 
-  /** All that are kept, the oldest first; of too many the oldest are removed. */
+  /** Returns the stored reports, oldest first. Deletes the oldest ones if there are too many. */
   List<OperationReport> read() throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -42,7 +45,7 @@ final class OperationFiles {
         try {
           reports.add(OperationReport.parseFrom(Files.readAllBytes(file)));
         } catch (InvalidProtocolBufferException e) {
-          LOG.warn("{} is left aside: {}", file, e.getMessage());
+          LOG.warn("ignoring {}: {}", file, e.getMessage());
         }
       }
     }
@@ -53,7 +56,7 @@ final class OperationFiles {
     return reports;
   }
 
-  /** Not one that a crash left half written. */
+  /** Excludes temporary files left by a crash. */
   private static boolean isOne(Path file) {
     return Operations.isId(file.getFileName().toString());
   }

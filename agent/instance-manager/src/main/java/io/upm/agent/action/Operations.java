@@ -33,14 +33,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Operations beside the engine, one at a time. That one begins is on disk before it does anything,
- * so that none ever runs twice: one that its agent did not see to its end has failed, and whoever
- * wants it again begins another. Safe for concurrent use.
+ * Runs actions in the database's Pod, one at a time and at most once. The start of an operation is
+ * persisted before it does anything. If the agent dies during an operation, it counts as failed,
+ * and the caller must start a new one. Thread-safe.
  */
 public final class Operations {
   private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
 
-  /** For the plugin to say what an action needs. */
+  /** How long the plugin may take to describe an action. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final Pattern ID = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
@@ -57,12 +57,12 @@ public final class Operations {
   private boolean closed;
 
   /**
-   * What is to be done.
+   * A request to run an action.
    *
-   * @param id chosen by whoever wants it; never done twice
+   * @param id chosen by the caller; the same id never runs twice
    * @param parameters JSON
-   * @param secrets for this operation alone
-   * @param stopsEngine whether a running engine is stopped if the action needs that
+   * @param secrets secrets for this operation only
+   * @param stopsEngine whether to stop a running engine if the action requires that
    */
   public record Order(
       String id,
@@ -73,7 +73,9 @@ public final class Operations {
     public Order {
       if (!isId(id)) {
         throw new IllegalArgumentException(
-            "operation \"%s\": lower-case letters, digits and dashes, at most 63".formatted(id));
+            ("invalid operation id \"%s\": use at most 63 lower-case letters, digits and"
+                    + " dashes")
+                .formatted(id));
       }
       secrets = Map.copyOf(secrets);
     }
@@ -84,12 +86,12 @@ public final class Operations {
   }
 
   /**
-   * What operations need of the rest of the agent.
+   * What operations need from the rest of the agent.
    *
-   * @param engine who knows whether the engine runs
-   * @param lent what plugins are lent
-   * @param mover what carries data to and from stores
-   * @param instance the instance as a plugin sees it; empty when the plugin is not for it
+   * @param engine checks the engine's state and keeps it stopped
+   * @param agentContext the services that plugins may use
+   * @param mover transfers data to and from object stores
+   * @param instance the instance as a plugin sees it; empty if the plugin does not match it
    */
   public record Surroundings(
       EngineGate engine,
@@ -98,7 +100,7 @@ public final class Operations {
       Function<ActivePlugin, Optional<Instance>> instance) {}
 
   /**
-   * @param directory where states are kept
+   * @param directory where the operations' states are stored
    */
   public Operations(Path directory, PluginSlot plugins, Surroundings around) {
     this.files = new OperationFiles(directory);
@@ -114,7 +116,7 @@ public final class Operations {
     return ID.matcher(text).matches();
   }
 
-  /** Takes up what an earlier agent left. */
+  /** Loads the operations of a previous agent, and marks unfinished ones as failed. */
   public synchronized void recover() throws IOException {
     for (OperationReport report : files.read()) {
       OperationReport now = report;
@@ -122,7 +124,7 @@ public final class Operations {
         now =
             report.toBuilder()
                 .setPhase(OperationPhase.OPERATION_FAILED)
-                .setMessage("the agent ended while it ran: how far it came is not known")
+                .setMessage("the agent exited during the operation, so its progress is unknown")
                 .setEndedMillis(clock.millis())
                 .build();
         files.write(now);
@@ -137,11 +139,11 @@ public final class Operations {
   }
 
   /**
-   * Begins an operation, unless it is known.
+   * Starts an operation, or returns the existing one with the same id.
    *
-   * @throws IllegalStateException when it can't begin now
-   * @throws IllegalArgumentException when the action or its parameters are wrong
-   * @throws IOException when it can't be noted that it begins
+   * @throws IllegalStateException if it cannot start now
+   * @throws IllegalArgumentException if the action or its parameters are invalid
+   * @throws IOException if the start cannot be persisted
    */
   public synchronized Operation begin(Order order) throws IOException {
     Operation before = known.get(order.id());
@@ -149,13 +151,14 @@ public final class Operations {
       return before;
     }
     if (closed) {
-      throw new IllegalStateException("the agent is about to be changed for another one");
+      throw new IllegalStateException("the agent is about to be replaced");
     }
     Optional<OperationReport> busy = busy();
     if (busy.isPresent()) {
       OperationReport report = busy.get();
       throw new IllegalStateException(
-          "operation %s (%s) runs".formatted(report.getOperation(), report.getAction()));
+          "operation %s (%s) is still running"
+              .formatted(report.getOperation(), report.getAction()));
     }
     ActivePlugin plugin =
         plugins.active().orElseThrow(() -> new IllegalStateException("there is no plugin yet"));
@@ -166,7 +169,7 @@ public final class Operations {
     return begin(plugin, order, new Work(order, beside, lent, mover));
   }
 
-  /** Has none begin any more; returns false, and changes nothing, while one runs. */
+  /** Refuses all further operations. Returns false, and changes nothing, while one is running. */
   public synchronized boolean close() {
     closed = busy().isEmpty();
     return closed;
@@ -193,7 +196,7 @@ public final class Operations {
       if (!order.stopsEngineFor(descriptor)) {
         engine.enter(descriptor.engine());
       }
-      // Until it has ended: whether it may be begun again should the agent not live to see that.
+      // Until the operation ends, this flag says whether it may be retried if the agent dies.
       operation.change(now -> now.setRetryable(!descriptor.destructive()));
       try {
         files.write(operation.report());
@@ -210,19 +213,19 @@ public final class Operations {
     }
     known.put(order.id(), operation);
     current = operation;
-    LOG.info("operation {} begins: {}", order.id(), order.action());
+    LOG.info("operation {} started: {}", order.id(), order.action());
     go.complete(null);
     return operation;
   }
 
-  /** Between who wants the operation and who works on it. */
+  /** Synchronizes the caller of {@link #begin} with the worker thread. */
   private record Handshake(
       CompletableFuture<ActionDescriptor<?>> ready, CompletableFuture<@Nullable Void> go) {
     void await() {
       try {
         go.join();
       } catch (CompletionException e) {
-        throw PluginException.user("it is not to begin", e);
+        throw PluginException.user("the operation was not allowed to start", e);
       }
     }
   }
@@ -231,11 +234,11 @@ public final class Operations {
     try {
       return ready.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw new IllegalStateException("the plugin does not say what the action needs", e);
+      throw new IllegalStateException("the plugin did not describe the action in time", e);
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
         case PluginDrainedException drained ->
-            new IllegalStateException("the plugin is being exchanged", drained);
+            new IllegalStateException("the plugin is being replaced", drained);
         case PluginException wrong when wrong.kind() == PluginException.Kind.USER ->
             new IllegalArgumentException(wrong.getMessage(), wrong);
         case RuntimeException other -> other;
@@ -262,7 +265,7 @@ public final class Operations {
         .build();
   }
 
-  /** On a thread of its own: the one that cancelling interrupts. */
+  /** Runs on the worker thread, which a cancellation interrupts. */
   private void work(ActivePlugin plugin, Work work, Operation operation, Handshake handshake) {
     try {
       ActionResult result =
@@ -314,13 +317,16 @@ public final class Operations {
         builder -> builder.setMessage(String.valueOf(e.getMessage())).setRetryable(retryable));
   }
 
-  /** On disk before anybody is told; if that can't be, it will have been interrupted. */
+  /**
+   * Persists the result before publishing it. If that fails, the next agent reports the operation
+   * as interrupted.
+   */
   private void end(
       Operation operation,
       OperationPhase phase,
       Function<OperationReport.Builder, OperationReport.Builder> change) {
     operation.runsOn(null);
-    // What was meant for the action must not end the writing.
+    // An interrupt that was meant for the action must not abort the write.
     boolean unused = Thread.interrupted();
     OperationReport last =
         change
@@ -331,7 +337,7 @@ public final class Operations {
     try {
       files.write(last);
     } catch (IOException e) {
-      LOG.error("the end of operation {} can't be kept", last.getOperation(), e);
+      LOG.error("cannot persist the result of operation {}", last.getOperation(), e);
     }
     engine.leave();
     LOG.info("operation {} {}: {}", last.getOperation(), phase, last.getMessage());

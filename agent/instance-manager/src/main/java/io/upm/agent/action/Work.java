@@ -19,20 +19,23 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One action of a plugin, with its parameters, from the look whether it can begin to its end: all
- * within one call, so that the plugin stays as long as that takes.
+ * Runs one action of a plugin, from the precheck to the result. Everything happens within one
+ * plugin call, so the plugin stays loaded until the action ends.
  *
- * @param order what is to be done
- * @param instance the database beside which
- * @param lent what the agent lends to plugins
- * @param mover what carries data to and from stores
+ * @param order the action and its parameters
+ * @param instance the database that the action works on
+ * @param agentContext the services that plugins may use
+ * @param mover transfers data to and from object stores
  */
 record Work(Operations.Order order, Instance instance, AgentContext lent, Mover mover) {
-  /** Told what is about to run; returns when it may, or throws when it must not. */
+  /**
+   * Is notified before the action runs. It returns to let the action proceed, or throws to prevent
+   * it.
+   */
   interface Start {
     void ready(ActionDescriptor<?> descriptor);
 
-    /** Has the engine stopped; returns when it is. */
+    /** Stops the engine, and blocks until it has stopped. */
     void stopEngine() throws InterruptedException;
   }
 
@@ -52,7 +55,7 @@ record Work(Operations.Order order, Instance instance, AgentContext lent, Mover 
         .findFirst()
         .orElseThrow(() ->
             PluginException.user(
-                "there is no action \"%s\" here; there are: %s"
+                "there is no action \"%s\" here; available actions: %s"
                     .formatted(
                         order.action(),
                         actions.stream()
@@ -67,9 +70,9 @@ record Work(Operations.Order order, Instance instance, AgentContext lent, Mover 
     start.ready(action.descriptor());
     var context = new Context(this, operation);
     if (order.stopsEngineFor(action.descriptor())) {
-      context.progress(new ActionContext.Progress(0, 0, "looks whether it can be done"));
+      context.progress(new ActionContext.Progress(0, 0, "checking preconditions"));
       action.precheck(parameters, context);
-      context.progress(new ActionContext.Progress(0, 0, "waits until the engine is stopped"));
+      context.progress(new ActionContext.Progress(0, 0, "waiting for the engine to stop"));
       stopEngine(start);
     }
     return action.run(parameters, context);
@@ -91,7 +94,7 @@ record Work(Operations.Order order, Instance instance, AgentContext lent, Mover 
     }
   }
 
-  /** What an action works with. */
+  /** The context that the action receives. */
   private record Context(Work work, Operation operation) implements ActionContext {
     @Override
     public Instance instance() {

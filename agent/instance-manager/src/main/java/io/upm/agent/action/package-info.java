@@ -1,3 +1,3 @@
-/** What the plugin can do beside the engine: operations, one at a time, told of while they run. */
+/** Runs a plugin's actions in the database's Pod, one at a time, and reports their progress. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.action;

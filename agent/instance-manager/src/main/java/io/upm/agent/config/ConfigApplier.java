@@ -23,60 +23,64 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Renders a configuration, has the engine check it, and puts it in force. One that is refused
- * changes nothing: the last good one stays.
+ * Renders a configuration, validates it with the engine, and activates it. A refused configuration
+ * changes nothing, so the last good one stays active.
  */
 public final class ConfigApplier {
   private static final Duration CHECK_LIMIT = Duration.ofMinutes(2);
   private static final int LINES_TOLD = 5;
 
-  /** By SIGKILL or SIGTERM, as whoever is short of memory or of patience does: no verdict. */
+  /**
+   * Exit codes after SIGKILL and SIGTERM, for example from the OOM killer or a timeout. They say
+   * nothing about the configuration.
+   */
   private static final Set<Integer> KILLED = Set.of(128 + 9, 128 + 15);
 
   private final ConfigFiles files;
   private final ProcessRunner processes;
 
-  /** The engine and its data, as far as a staged configuration is a matter of theirs. */
+  /** What applying a staged configuration needs from the engine and its data. */
   public interface Served {
-    /** Whether the engine runs with this very configuration. */
+    /** Returns whether the engine is running with exactly this configuration. */
     boolean runsWith(String digest) throws IOException;
 
     /**
-     * @throws PluginException of kind USER when the data can't be served with it
+     * @throws PluginException of kind USER if the configuration is incompatible with the existing
+     *     data
      */
     void judge(String digest) throws IOException;
 
-    /** Whether the engine is asked about it, too. */
+    /** Returns whether the engine's own configuration check must run too. */
     boolean isAsked(String digest);
 
     /**
-     * Brings it to the engine that runs, before it is in force.
+     * Applies the configuration to the running engine, before it is activated.
      *
-     * @throws PluginException when that fails, and it is not to be put in force
+     * @throws PluginException if that fails; the configuration must not be activated then
      */
     void bring(String digest) throws IOException;
   }
 
   /**
-   * @param directory where configurations are kept
-   * @param link where the engine finds the one in force
+   * @param directory where configurations are stored
+   * @param link the path at which the engine reads the active configuration
    */
   public ConfigApplier(Path directory, Path link, ProcessRunner processes) {
     this.files = new ConfigFiles(directory, link);
     this.processes = processes;
   }
 
-  /** Digest of the configuration in force; empty when there is none. */
+  /** Returns the digest of the active configuration, if there is one. */
   public Optional<String> inForce() throws IOException {
     return files.inForce();
   }
 
   /**
-   * Puts the instance's configuration in force.
+   * Renders, validates and activates the instance's configuration.
    *
-   * @param served what it is for
+   * @param engineView the engine and data that it is for
    * @return its digest
-   * @throws PluginException when it is refused
+   * @throws PluginException if it is refused
    */
   public String apply(
       ActivePlugin plugin, InstanceDocument document, Instance instance, Served served)
@@ -93,20 +97,23 @@ public final class ConfigApplier {
     return digest;
   }
 
-  /** Puts a configuration in force that is kept. */
+  /** Activates a stored configuration. */
   public void putInForce(String digest) throws IOException {
     if (files.inForce().filter(digest::equals).isEmpty()) {
       files.putInForce(digest);
     }
   }
 
-  /** Forgets configurations that are neither in force nor the running engine's. */
+  /** Deletes the configurations that are neither active nor used by the running engine. */
   public void forgetOthers(Set<String> running) throws IOException {
     files.keepOnly(
         Stream.concat(files.inForce().stream(), running.stream()).collect(Collectors.toSet()));
   }
 
-  /** What an earlier build gave the running engine stays, if its parameters are the same. */
+  /**
+   * If the parameters are unchanged, a running engine keeps the values that an older version
+   * derived from them.
+   */
   private static List<ConfigFile> render(
       ActivePlugin plugin, InstanceDocument document, Instance instance, Served served)
       throws IOException {
@@ -167,8 +174,7 @@ public final class ConfigApplier {
     var result = processes.run(program.get(), new byte[0], CHECK_LIMIT);
     if (KILLED.contains(result.exitCode())) {
       throw PluginException.retryable(
-          "the engine's check of the configuration was killed (exit code %d)"
-              .formatted(result.exitCode()),
+          "the engine's configuration check was killed (exit code %d)".formatted(result.exitCode()),
           null);
     }
     if (!result.succeeded()) {

@@ -19,23 +19,25 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Configurations on disk, each in a directory named after its digest; the one in force is where a
- * link leads, so that all its files change in one step.
+ * Stores each configuration in a directory named after its digest. A symbolic link points to the
+ * active one, so all its files change atomically.
  */
 final class ConfigFiles {
   private final Path directory;
   private final Path link;
 
   /**
-   * @param directory where configurations are kept
-   * @param link where the engine finds the one in force
+   * @param directory where configurations are stored
+   * @param link the path at which the engine reads the active configuration
    */
   ConfigFiles(Path directory, Path link) {
     this.directory = directory;
     this.link = link;
   }
 
-  /** SHA-256 over paths, contents and secrecy, whatever the order. */
+  /**
+   * Returns a SHA-256 of the files' paths, contents and secret flags, independent of their order.
+   */
   static String digest(List<ConfigFile> files) {
     MessageDigest digest = sha256();
     files.stream()
@@ -48,7 +50,7 @@ final class ConfigFiles {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /** Digest of the configuration in force; empty when there is none. */
+  /** Returns the digest of the active configuration, if there is one. */
   Optional<String> inForce() throws IOException {
     try {
       Path target = link.resolveSibling(Files.readSymbolicLink(link));
@@ -60,7 +62,7 @@ final class ConfigFiles {
     }
   }
 
-  /** Writes a configuration where it can be checked; it is not in force yet. */
+  /** Writes a configuration for validation, without activating it. */
   Path stage(String digest, List<ConfigFile> files) throws IOException {
     Path staged = directory.resolve(digest);
     for (ConfigFile file : files) {
@@ -73,21 +75,21 @@ final class ConfigFiles {
     return staged;
   }
 
-  /** Puts a staged configuration in force. */
+  /** Activates a staged configuration. */
   void putInForce(String digest) throws IOException {
     if (Files.exists(link, LinkOption.NOFOLLOW_LINKS) && !Files.isSymbolicLink(link)) {
       throw new IOException(
-          "%s is not the agent's: it must be moved away before the instance can start"
+          "%s was not created by the agent; move it away so that the instance can start"
               .formatted(link));
     }
     Path fresh = directory.resolve("link.new");
     Files.deleteIfExists(fresh);
-    Path home = Objects.requireNonNull(link.getParent(), "the link lies on the data volume");
+    Path home = Objects.requireNonNull(link.getParent(), "the link must be on the data volume");
     Files.createSymbolicLink(fresh, home.relativize(directory.resolve(digest)));
     DurableFile.replace(fresh, link);
   }
 
-  /** Deletes all configurations but the given ones. */
+  /** Deletes all configurations except the given ones. */
   void keepOnly(Set<String> digests) throws IOException {
     if (!Files.isDirectory(directory)) {
       return;
@@ -126,7 +128,7 @@ final class ConfigFiles {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM supports SHA-256", e);
     }
   }
 }

@@ -8,13 +8,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * How earlier builds read parameters. A running engine that has such values keeps them: an upgrade
- * must neither start it again nor take memory from it. Pure.
+ * Reproduces how older versions interpreted parameters. A running engine keeps such values, because
+ * an upgrade must neither restart it nor reduce its memory.
  */
 final class FormerReadings {
   private FormerReadings() {}
 
-  /** The values as plugins were given them: all as written, or sizes only; none if as today. */
+  /**
+   * Returns the older interpretations that differ from the current one: no value normalized, or all
+   * but sizes.
+   */
   static List<Map<String, String>> of(ParameterCatalog catalog, Map<String, String> given) {
     Map<String, String> normal = catalog.normalize(given);
     var sizes = new TreeMap<>(normal);

@@ -20,20 +20,20 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Brings what a configuration changes to the engine that runs, as far as that takes no restart.
+ * Applies the dynamic parameters of a configuration to the running engine.
  *
- * <p>Which configurations the running engine may have values of is noted before it is told, so that
- * whoever comes after a crash half-way knows what to change, or to change back. One thread only.
+ * <p>Before each change, it records all configurations whose values the engine may have. After a
+ * crash in between, the next agent therefore knows what to change or revert. Not thread-safe.
  */
 public final class LiveConfig {
   private final Path directory;
   private final Path note;
 
   /**
-   * What waits for the engine's next start.
+   * Changes that take effect at the engine's next start.
    *
-   * @param restart whether something does
-   * @param parameters which do, if the plugin can tell
+   * @param restart whether there are any
+   * @param parameters their names, if the plugin can report them
    */
   public record Pending(boolean restart, List<String> parameters) {
     public static final Pending NOTHING = new Pending(false, List.of());
@@ -44,15 +44,15 @@ public final class LiveConfig {
   }
 
   /**
-   * @param directory where configurations are kept
-   * @param note file of the run directory, which doesn't outlive the container, as the engine
+   * @param directory where configurations are stored
+   * @param digestsFile a file in the run directory, which ends with the container, like the engine
    */
   public LiveConfig(Path directory, Path note) {
     this.directory = directory;
     this.note = note;
   }
 
-  /** Digests of the configurations that a running engine may have values of. */
+  /** Returns the digests of the configurations whose values a running engine may have. */
   public Set<String> digests(EngineRun run) throws IOException {
     if (Files.exists(note)) {
       List<String> lines = Files.readAllLines(note);
@@ -63,15 +63,17 @@ public final class LiveConfig {
     return Set.of(run.start().configDigest());
   }
 
-  /** Whether a running engine was started with a configuration, or was brought to it since. */
+  /**
+   * Returns whether a running engine was started with a configuration, or has had it applied since.
+   */
   public boolean has(EngineRun run, String digest) throws IOException {
     return run.start().configDigest().equals(digest) || digests(run).equals(Set.of(digest));
   }
 
   /**
-   * Gives the engine the values of a staged configuration; does nothing when it has them.
+   * Applies a staged configuration to the engine, unless it has those values already.
    *
-   * @throws PluginException of kind USER when the engine refuses them and has its former ones
+   * @throws PluginException of kind USER if the engine refuses them and keeps its previous values
    */
   public void bring(ActivePlugin plugin, Instance instance, EngineRun run, String digest)
       throws IOException {
@@ -111,7 +113,7 @@ public final class LiveConfig {
     }
   }
 
-  /** What a configuration changes that the engine takes only at its next start. */
+  /** Returns the changes of a configuration that need a restart. */
   public Pending pending(ActivePlugin plugin, Instance instance, EngineRun run, String digest) {
     String started = run.start().configDigest();
     if (started.equals(digest)) {
@@ -132,9 +134,9 @@ public final class LiveConfig {
         .orElse(new Pending(true, List.of()));
   }
 
-  /** What the engine does beside a configuration, a sentence each. */
+  /** Describes the engine's settings that differ from a configuration, one message each. */
   public List<String> drift(ActivePlugin plugin, Instance instance, String digest) {
-    return ask(plugin, "look for drift", live -> live.drift(instance, path(digest)))
+    return ask(plugin, "check for drift", live -> live.drift(instance, path(digest)))
         .orElse(List.of());
   }
 

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configuration that the engine served its data with last: the proof of what fits them. An
- * engine that has answered vouches for it, whatever was wanted before and since. One thread only.
+ * Records the last configuration with which the engine started and responded. That configuration is
+ * known to be compatible with the data, whatever was requested before or since. Not thread-safe.
  */
 public final class ServedConfig {
   private static final Logger LOG = LoggerFactory.getLogger(ServedConfig.class);
@@ -30,34 +30,34 @@ public final class ServedConfig {
   private final Path note;
 
   /**
-   * @param directory where configurations are kept
-   * @param note file beside the data, which it is about
+   * @param directory where configurations are stored
+   * @param digestFile a file on the same volume as the data
    */
   public ServedConfig(Path directory, Path note) {
     this.directory = directory;
     this.note = note;
   }
 
-  /** Its digest; empty while the engine has yet to serve these data. */
+  /** Returns the configuration's digest, or empty if the engine has not run on this data yet. */
   public Optional<String> digest() throws IOException {
     return Files.exists(note) ? Optional.of(Files.readString(note).strip()) : Optional.empty();
   }
 
-  /** The engine that was started with it has answered. */
+  /** Records that the engine responded after it was started with this configuration. */
   public void note(String digest) throws IOException {
     if (digest().filter(digest::equals).isEmpty()) {
       DurableFile.write(note, digest + "\n");
     }
   }
 
-  /** The data may be others from now on. */
+  /** Clears the record, because the data may be replaced. */
   public void forget() throws IOException {
     Files.deleteIfExists(note);
   }
 
   /**
-   * Why the data can't be served with a staged configuration: what it changes is fixed by them.
-   * Empty also when that can't be told.
+   * Returns the changes in a staged configuration to parameters that the existing data fixes. The
+   * list is also empty if the plugin cannot compare configurations.
    */
   public List<Problem> problems(ActivePlugin plugin, Instance instance, String wanted)
       throws IOException {
@@ -88,12 +88,12 @@ public final class ServedConfig {
                           values(changes, ParameterChange::before),
                           values(changes, ParameterChange::after)));
     } catch (PluginException | PluginFault e) {
-      LOG.warn("the plugin can't compare configurations: {}", e.getMessage());
+      LOG.warn("the plugin cannot compare configurations: {}", e.getMessage());
       return List.of();
     }
   }
 
-  /** What is left to the engine has the default. */
+  /** Omits unset parameters, so that they count as having their default. */
   private static Map<String, String> values(
       List<ParameterChange> changes, Function<ParameterChange, String> value) {
     return changes.stream()

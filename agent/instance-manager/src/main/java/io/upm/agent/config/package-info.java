@@ -1,3 +1,3 @@
-/** Configuration files: rendered, checked with the engine, swapped in. */
+/** Renders configuration files, validates them with the engine, and activates them. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.config;

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the instance document with the highest revision that was ever accepted, across restarts of
- * Pod and agent. Safe for concurrent use.
+ * Stores the instance document with the highest revision ever accepted, across restarts of the Pod
+ * and the agent. Thread-safe.
  */
 public final class DocumentStore {
   private static final Logger LOG = LoggerFactory.getLogger(DocumentStore.class);
@@ -24,13 +24,13 @@ public final class DocumentStore {
   private volatile Runnable onChange = () -> {};
 
   /**
-   * @param file where the document is kept
+   * @param file where the document is stored
    */
   public DocumentStore(Path file) {
     this.file = file;
   }
 
-  /** Called after each change, by whoever made it. */
+  /** Sets a listener that runs after each change, on the thread that made it. */
   public void onChange(Runnable listener) {
     onChange = listener;
   }
@@ -39,17 +39,17 @@ public final class DocumentStore {
     return Optional.ofNullable(current);
   }
 
-  /** Revision that is held; 0 without a document. */
+  /** Returns the current revision, or 0 without a document. */
   public long revision() {
     InstanceDocument held = current;
     return held == null ? 0 : held.revision();
   }
 
   /**
-   * Takes up the document that an earlier agent kept. One of another instance, as on a restored
-   * volume, does not count.
+   * Loads the document that a previous agent stored. Ignores a document of another instance, such
+   * as one on a restored volume.
    *
-   * @param mounted what the Pod brings along, if anything
+   * @param mounted the document from the Pod's ConfigMap, if any
    */
   public synchronized void recover(Optional<Written> mounted) throws IOException {
     Optional<InstanceDocument> kept =
@@ -68,11 +68,11 @@ public final class DocumentStore {
   }
 
   /**
-   * Takes a document, which is on disk when this returns. The one that is held may be given again.
+   * Persists a document. Passing the current one again is allowed.
    *
-   * @return revision that is held now
-   * @throws StaleRevisionException when it is older than the one that is held
-   * @throws IllegalArgumentException when it is of another instance
+   * @return the current revision
+   * @throws StaleRevisionException if it is older than the current one
+   * @throws IllegalArgumentException if it belongs to another instance
    */
   public long accept(Written written) throws IOException {
     InstanceDocument document = written.document();
@@ -81,7 +81,8 @@ public final class DocumentStore {
       if (held != null) {
         if (!sameInstance(held, document)) {
           throw new IllegalArgumentException(
-              "the document is for unit %s, this is %s".formatted(name(document), name(held)));
+              "the document is for unit %s, but this unit is %s"
+                  .formatted(name(document), name(held)));
         }
         if (document.revision() < held.revision()) {
           throw new StaleRevisionException(document.revision(), held.revision());
@@ -97,8 +98,8 @@ public final class DocumentStore {
   }
 
   /**
-   * Whether a document of the same revision says more: that there have been data, and an empty
-   * volume isn't to be begun with. That changes nothing for an engine that runs.
+   * Returns whether a document of the same revision adds that the unit once had data, so that an
+   * empty volume must not be initialized. This does not affect a running engine.
    */
   private static boolean adds(InstanceDocument next, InstanceDocument held) {
     return next.revision() == held.revision() && next.awaitsRestore() && !held.awaitsRestore();
@@ -117,7 +118,7 @@ public final class DocumentStore {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      LOG.warn("{} is left aside: {}", file, e.getMessage());
+      LOG.warn("ignoring {}: {}", file, e.getMessage());
       return Optional.empty();
     }
   }

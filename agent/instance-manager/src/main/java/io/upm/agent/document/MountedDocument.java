@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The document in the Pod's ConfigMap, which Kubernetes updates while it is mounted. */
+/**
+ * Reads the instance document from the Pod's ConfigMap, which Kubernetes updates while it is
+ * mounted.
+ */
 public final class MountedDocument {
   private static final Logger LOG = LoggerFactory.getLogger(MountedDocument.class);
 
@@ -19,7 +22,7 @@ public final class MountedDocument {
     this.file = file;
   }
 
-  /** The document as it is; empty when there is none or it can't be read. */
+  /** Returns the document, or empty if it is missing or unreadable. */
   public Optional<Written> read() {
     try {
       seen = Files.readString(file);
@@ -27,12 +30,12 @@ public final class MountedDocument {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
-      LOG.warn("{} is left aside: {}", file, e.getMessage());
+      LOG.warn("ignoring {}: {}", file, e.getMessage());
       return Optional.empty();
     }
   }
 
-  /** Hands the document to the store if its text changed since it was read last. */
+  /** Passes the document to the store if its text has changed since the last read. */
   public void offerIfChanged(DocumentStore store) {
     try {
       if (!Files.exists(file) || Files.readString(file).equals(seen)) {

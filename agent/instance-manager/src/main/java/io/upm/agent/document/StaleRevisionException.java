@@ -1,10 +1,10 @@
 package io.upm.agent.document;
 
-/** Somebody spoke of an instance document older than the one that is held. */
+/** Thrown when a request refers to an older instance document than the current one. */
 public final class StaleRevisionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public StaleRevisionException(long given, long held) {
-    super("revision %d is older than %d, which is held".formatted(given, held));
+    super("revision %d is older than the current revision %d".formatted(given, held));
   }
 }

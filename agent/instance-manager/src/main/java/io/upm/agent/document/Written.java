@@ -4,14 +4,14 @@ import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
 
 /**
- * A document and the text that it was read from, which is kept as it came: a newer runtime may have
- * said things in it that only a newer agent will understand.
+ * An instance document with its original text. The text is stored unchanged, because a newer
+ * runtime may have written fields that only a newer agent understands.
  */
 public record Written(InstanceDocument document, String text) {
   /**
-   * Reads a text.
+   * Parses a document.
    *
-   * @throws IllegalArgumentException when it is not an instance document
+   * @throws IllegalArgumentException if the text is not an instance document
    */
   public static Written read(String text) {
     return new Written(InstanceDocuments.read(text), text);

@@ -1,3 +1,3 @@
-/** The instance document: which one is held, and where it comes from. */
+/** Receives and stores the instance document. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.document;

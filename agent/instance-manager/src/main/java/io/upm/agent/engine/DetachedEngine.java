@@ -19,17 +19,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, finds and signals the engine by way of the launcher, which becomes its parent: the engine
- * neither notices when the agent dies, nor when another one takes over. The same goes for the
- * process that a plugin may want beside it.
+ * Starts, finds and signals the engine through the launcher, which becomes its parent. The engine
+ * therefore survives when the agent dies or is replaced. A plugin's companion process is managed in
+ * the same way.
  *
- * <p>In the run directory: {@code engine.start} is noted before a start; {@code engine.pid} is
- * written by the process itself before it turns into the engine, so that there is never an engine
- * without it; {@code engine.answered} names the last process that answered a probe; {@code
- * exits/<pid>} is written by the launcher before the process id is gone.
+ * <p>Files in the run directory: {@code engine.start} is written before a start. {@code engine.pid}
+ * is written by the new process before it executes the engine, so no engine exists without it.
+ * {@code engine.answered} names the last process that answered a probe. {@code exits/<pid>} is
+ * written by the launcher before it releases the process id.
  */
 public final class DetachedEngine {
-  /** The launcher only waits for the program to be executed. */
+  /** The launcher only waits until the program has been executed. */
   private static final long LAUNCH_SECONDS = 30;
 
   private final Path launcher;
@@ -39,13 +39,13 @@ public final class DetachedEngine {
   private final Path exits;
   private final InstantSource clock;
 
-  /** Held while the record changes, so that what is signalled is what was meant. */
+  /** Held while the pid file changes, so that a signal reaches the intended process. */
   private final ReentrantLock recording = new ReentrantLock();
 
   private volatile @Nullable EngineRun condemned;
 
   /**
-   * @param name what its files in the run directory begin with
+   * @param name prefix of its files in the run directory
    */
   public DetachedEngine(Path launcher, Path run, String name, InstantSource clock) {
     this.launcher = launcher;
@@ -56,7 +56,7 @@ public final class DetachedEngine {
     this.clock = clock;
   }
 
-  /** The engine that runs in this container, whoever started it. */
+  /** Returns the engine that is running in this container, even if another agent started it. */
   public Optional<EngineRun> find() throws IOException {
     return recorded()
         .filter(ProcessIdentity::exists)
@@ -67,15 +67,15 @@ public final class DetachedEngine {
     return run.process().exists();
   }
 
-  /** Starts of the engine since the container started. */
+  /** Returns how often the engine has been started in this container. */
   public int starts() {
     return lastStart().number();
   }
 
   /**
-   * Starts the engine; its output goes to the container's standard output.
+   * Starts the engine. Its output goes to the container's standard output.
    *
-   * @throws IOException when the program can't be executed
+   * @throws IOException if the program cannot be executed
    */
   public EngineRun start(ProcessSpec spec, String configDigest) throws IOException {
     recording.lock();
@@ -96,10 +96,10 @@ public final class DetachedEngine {
     launch(builder);
     return recorded()
         .map(process -> new EngineRun(process, start))
-        .orElseThrow(() -> new IOException("the launcher left no record of the engine"));
+        .orElseThrow(() -> new IOException("the launcher wrote no pid file for the engine"));
   }
 
-  /** Notes for a later agent that a run has answered a probe. */
+  /** Records for a later agent that a run has answered a probe. */
   public void noteAnswer(EngineRun run) throws IOException {
     DurableFile.write(answered, run.process().toString());
   }
@@ -109,20 +109,20 @@ public final class DetachedEngine {
     return Files.exists(answered) && Files.readString(answered).equals(run.process().toString());
   }
 
-  /** Asks the engine to stop. Nothing happens when it is gone. */
+  /** Signals the engine to stop. Does nothing if it has exited. */
   public void signal(StopRequest.Signal signal) throws IOException {
     send(signal.name());
   }
 
-  /** Ends the engine without asking. */
+  /** Sends SIGKILL to the engine. */
   public void kill() throws IOException {
     send("KILL");
   }
 
   /**
-   * Ends the run that fits without asking, and no other; from any thread.
+   * Sends SIGKILL to the current run only if it matches. May be called from any thread.
    *
-   * @return the run, which may take a moment to go; empty when none that fits is there
+   * @return the run, which may take a moment to exit; empty if no matching run exists
    */
   public Optional<EngineRun> kill(Predicate<EngineRun> meant) throws IOException {
     recording.lock();
@@ -138,12 +138,17 @@ public final class DetachedEngine {
     }
   }
 
-  /** Whether a run was ended by {@link #kill(Predicate)}: its end is no crash. */
+  /**
+   * Returns whether a run was ended by {@link #kill(Predicate)}, which does not count as a crash.
+   */
   public boolean wasMeant(EngineRun run) {
     return run.equals(condemned);
   }
 
-  /** Whether a run was ended by SIGKILL. Ask before {@link #ending}, which deletes the record. */
+  /**
+   * Returns whether a run was ended by SIGKILL. Call it before {@link #consumeExitDescription},
+   * which deletes the exit file.
+   */
   public boolean endedBySigkill(EngineRun run) {
     try {
       return exitCode(run) == 128 + 9;
@@ -152,7 +157,10 @@ public final class DetachedEngine {
     }
   }
 
-  /** How a run ended, as half a sentence such as {@code was killed by signal 9}. */
+  /**
+   * Describes how a run ended, as a predicate such as {@code was ended by signal 9}, and deletes
+   * its exit file.
+   */
   public String ending(EngineRun run) {
     try {
       int code = exitCode(run);
@@ -187,7 +195,7 @@ public final class DetachedEngine {
     try {
       process.getOutputStream().close();
       if (!process.waitFor(LAUNCH_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("the launcher does not answer");
+        throw new IOException("the launcher did not respond");
       }
       if (process.exitValue() != 0) {
         byte[] failure = process.getErrorStream().readAllBytes();

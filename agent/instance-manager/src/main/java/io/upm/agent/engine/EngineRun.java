@@ -1,14 +1,14 @@
 package io.upm.agent.engine;
 
 /**
- * One run of the engine, from its start to its end.
+ * One run of the engine, from its start to its exit.
  *
  * @param process its process
- * @param start what was noted when it was started
+ * @param start what was recorded when it was started
  */
 public record EngineRun(ProcessIdentity process, Start start) {
   /**
-   * Noted before each start.
+   * Recorded before each start.
    *
    * @param number 1 for the first start in this container
    * @param atMillis milliseconds since the epoch
@@ -17,12 +17,12 @@ public record EngineRun(ProcessIdentity process, Start start) {
   public record Start(int number, long atMillis, String configDigest) {
     static final Start NONE = new Start(0, 0, "");
 
-    /** On one line. */
+    /** Serializes this as one line. */
     String write() {
       return number + " " + atMillis + " " + configDigest;
     }
 
-    /** What {@link #write} gave, or {@link #NONE}. */
+    /** Parses the result of {@link #write}. Returns {@link #NONE} for anything else. */
     static Start read(String line) {
       String[] parts = line.split(" ", -1);
       try {

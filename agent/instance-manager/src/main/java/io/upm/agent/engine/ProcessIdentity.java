@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One process for ever: a process id is given again, but not with the same start.
+ * Identifies a process uniquely. Process ids are reused, but never with the same start time.
  *
  * @param pid process id
  * @param startTicks clock ticks from boot to its start, as in {@code /proc/<pid>/stat}
  */
 public record ProcessIdentity(long pid, long startTicks) {
-  /** Place of the start among what follows the program's name; proc(5) counts it as field 22. */
+  /**
+   * Index of the start time among the fields after the program's name. In proc(5), it is field 22.
+   */
   private static final int START = 19;
 
-  /** As the launcher records it: both numbers with a space between. */
+  /** Parses the launcher's pid file: both numbers, separated by a space. */
   static Optional<ProcessIdentity> parse(String record) {
     String[] parts = record.strip().split(" ", -1);
     if (parts.length != 2 || !parts[0].matches("\\d{1,10}") || !parts[1].matches("\\d{1,18}")) {
@@ -25,11 +27,11 @@ public record ProcessIdentity(long pid, long startTicks) {
     return Optional.of(new ProcessIdentity(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
   }
 
-  /** Whether it is there; also while it has ended and nobody has taken its exit code yet. */
+  /** Returns whether the process exists, even as a zombie. */
   boolean exists() {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-      // The name is in parentheses and may itself hold any character.
+      // The name is in parentheses and may contain any character.
       List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
       return fields.size() > START && fields.get(START).equals(Long.toString(startTicks));
     } catch (IOException e) {

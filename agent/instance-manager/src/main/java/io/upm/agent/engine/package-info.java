@@ -1,3 +1,3 @@
-/** The engine's process, which is not the agent's child. */
+/** Controls the engine's process, which is not a child of the agent. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.engine;

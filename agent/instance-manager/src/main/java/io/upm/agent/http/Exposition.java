@@ -5,15 +5,15 @@ import io.upm.spi.metric.MetricSample;
 import java.util.List;
 import java.util.Locale;
 
-/** The text format of Prometheus. Samples of a family come one after the other. */
+/** Writes the Prometheus text format. The samples of a family must be added consecutively. */
 final class Exposition {
-  /** From here on not every whole number is one. */
+  /** A double cannot represent every integer above this value. */
   private static final double LARGEST_WHOLE = 1L << 53;
 
   private final StringBuilder text = new StringBuilder();
   private String family = "";
 
-  /** A family of one sample without labels. */
+  /** Adds a gauge with one sample and no labels. */
   Exposition gauge(String name, String help, double value) {
     return sample(MetricFamily.gauge(name, "", help).sample(value));
   }

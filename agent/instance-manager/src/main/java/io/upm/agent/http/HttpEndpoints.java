@@ -12,7 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Plain HTTP for the kubelet and for Prometheus: {@code /livez}, {@code /readyz}, {@code /metrics}.
+ * Serves {@code /livez}, {@code /readyz} and {@code /metrics} over plain HTTP, for the kubelet and
+ * Prometheus.
  */
 public final class HttpEndpoints implements AutoCloseable {
   private final HttpServer server;
@@ -33,10 +34,10 @@ public final class HttpEndpoints implements AutoCloseable {
   }
 
   /**
-   * Serves.
+   * Starts the server.
    *
-   * @param port port on all addresses; 0 for any
-   * @param facts what there is to measure, read at each scrape
+   * @param port port on all addresses; 0 for any free port
+   * @param facts supplies the values for each scrape
    */
   public static HttpEndpoints start(StatusBoard board, int port, Supplier<Metrics.Facts> facts)
       throws IOException {

@@ -9,9 +9,9 @@ import io.upm.spi.metric.MetricFamily;
 import java.util.List;
 import java.util.Optional;
 
-/** What the agent knows, in the text format of Prometheus. */
+/** Renders the agent's metrics in the Prometheus text format. */
 public final class Metrics {
-  /** Gauge of every plugin whose engine replicates. */
+  /** The probe gauge that every plugin with replication provides. */
   private static final String LAG = "lagSeconds";
 
   private static final MetricFamily INFO =
@@ -31,17 +31,17 @@ public final class Metrics {
       MetricFamily.gauge(
           "upm_volume_available_bytes",
           "bytes",
-          "What the engine can still write to a volume.",
+          "Space on a volume that is available to the engine.",
           "volume");
 
   private Metrics() {}
 
   /**
-   * What there is to tell.
+   * The values of one scrape.
    *
-   * @param status of the instance
-   * @param engine what the engine told of itself; empty when its plugin has no metrics
-   * @param volumes how full they are
+   * @param status status of the instance
+   * @param engine the engine's own metrics; empty if its plugin has none
+   * @param volumes usage of the volumes
    * @param version version of the agent
    * @param certificateExpiry when its certificate expires, in seconds since the epoch; 0 without
    *     one
@@ -53,7 +53,6 @@ public final class Metrics {
       String version,
       long certificateExpiry) {}
 
-  /** The text. */
   static String text(Facts facts) {
     var text = new Exposition();
     engine(text, facts.status());
@@ -66,7 +65,7 @@ public final class Metrics {
         .ifPresent(seconds ->
             text.gauge(
                 "upm_replication_lag_seconds",
-                "How far the engine is behind what it replicates from; absent where it does not.",
+                "Replication lag of the engine; absent if it does not replicate.",
                 seconds));
     Optional<PluginKey> plugin = facts.status().plugin();
     text.sample(
@@ -82,7 +81,7 @@ public final class Metrics {
   }
 
   private static void engine(Exposition text, Status status) {
-    text.gauge("upm_engine_up", "Whether the engine's process runs.", up(status));
+    text.gauge("upm_engine_up", "Whether the engine's process is running.", up(status));
     text.gauge("upm_engine_ready", "Whether the engine serves clients.", status.ready() ? 1 : 0);
     text.gauge(
         "upm_engine_starts",
@@ -101,11 +100,11 @@ public final class Metrics {
   private static void config(Exposition text, Status status) {
     text.gauge(
         "upm_config_pending_restart",
-        "Whether the engine needs a restart for the files in force.",
+        "Whether the engine needs a restart to apply the active configuration.",
         status.config().pendingRestart() ? 1 : 0);
     text.gauge(
         "upm_config_drift",
-        "Parameters that somebody changed in the engine, beside its configuration.",
+        "Number of parameters whose value in the engine differs from its configuration.",
         status.config().drift().size());
     text.gauge(
         "upm_config_refused",
@@ -118,7 +117,7 @@ public final class Metrics {
   private static void scrape(Exposition text, EngineScrape scrape) {
     text.gauge(
         "upm_engine_scrape_success",
-        "Whether the engine's own metrics could be read; without it none of them follow.",
+        "Whether the engine's own metrics could be read; if not, they are absent.",
         scrape.success() ? 1 : 0);
     text.gauge(
         "upm_engine_scrape_duration_seconds",
@@ -127,7 +126,7 @@ public final class Metrics {
     scrape.samples().forEach(text::sample);
   }
 
-  /** What the engine's plugin says; absent when it says nothing, or what is no number. */
+  /** Returns the lag that the plugin reports, or empty if it is missing or not a number. */
   private static Optional<Double> lag(Status status) {
     return status
         .probe()

@@ -12,9 +12,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A log file that is followed through renames and truncation. One thread only. */
+/** Tails a log file across renames and truncation. Not thread-safe. */
 final class FollowedFile implements AutoCloseable {
-  /** Of a file that nobody followed before, such as one on a restored volume. */
+  /** How much is read of a file that was never tailed before, such as one on a restored volume. */
   private static final int MOST_OF_THE_PAST = 64 << 10;
 
   private final Path path;
@@ -25,7 +25,7 @@ final class FollowedFile implements AutoCloseable {
   private long position;
 
   /**
-   * @param mark where an earlier agent had come to; empty if none followed this file
+   * @param checkpoint how far a previous agent had read; empty if none tailed this file
    */
   FollowedFile(Path path, String mark) {
     this.path = path;
@@ -50,7 +50,8 @@ final class FollowedFile implements AutoCloseable {
       position = Long.parseLong(parts[0]);
       return;
     }
-    // Renamed while nobody looked: its rest comes first, and then all of its successor.
+    // The file was rotated while no agent ran. Read the rest of it first, and then all of the new
+    // file.
     Optional<Path> former = sibling(parts[1]);
     if (former.isPresent()) {
       channel = FileChannel.open(former.get(), StandardOpenOption.READ);
@@ -72,12 +73,12 @@ final class FollowedFile implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** How far it was read, for a later agent. */
+  /** Returns the read position and file key, from which a later agent can resume. */
   String mark() {
     return position - line.pending() + " " + key;
   }
 
-  /** Copies the lines that were added since the last time. */
+  /** Copies the lines that were added since the last call. */
   void copyTo(LineCutter.Lines out) throws IOException {
     if (channel == null) {
       open();
@@ -85,7 +86,7 @@ final class FollowedFile implements AutoCloseable {
     if (channel != null) {
       copyRest(channel, out);
       if (rotated()) {
-        // What was written between the last read and the rename.
+        // Copy what was written between the last read and the rename.
         copyRest(channel, out);
         line.flush(out);
         close();
@@ -109,7 +110,7 @@ final class FollowedFile implements AutoCloseable {
         position = 0;
       }
     } catch (NoSuchFileException e) {
-      // Not written yet.
+      // The file does not exist yet.
       position = 0;
     }
   }
@@ -118,7 +119,7 @@ final class FollowedFile implements AutoCloseable {
     try {
       return !keyOf(path).equals(key);
     } catch (NoSuchFileException e) {
-      // Renamed, and the next one isn't there yet: the old one may still grow.
+      // The file was renamed and the new one does not exist yet, so the old one may still grow.
       return false;
     }
   }

@@ -4,21 +4,21 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Makes lines out of bytes, within bounded memory. */
+/** Splits a byte stream into lines, with bounded memory. */
 final class LineCutter {
-  /** A longer line is cut into several, never within a character. */
+  /** A longer line is split, but never within a character. */
   static final int LONGEST = 16 << 10;
 
-  /** Bytes after the first one of the longest character in UTF-8. */
+  /** Maximum number of continuation bytes in a UTF-8 character. */
   private static final int MOST_FOLLOWING = 3;
 
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-  /** Takes a line. */
+  /** Receives the lines. */
   interface Lines {
     /**
-     * @param line without its end
-     * @param cut whether more of it follows
+     * @param line the line without its terminator
+     * @param cut whether the line continues in the next call
      */
     void take(byte[] line, boolean cut) throws IOException;
   }
@@ -38,7 +38,7 @@ final class LineCutter {
     line.write(next);
   }
 
-  /** Whatever there is becomes a line; at a file's end, its last one may have none. */
+  /** Emits the remaining bytes as a line, because a file's last line may have no terminator. */
   void flush(Lines lines) throws IOException {
     if (line.size() > 0) {
       end(lines);
@@ -49,7 +49,7 @@ final class LineCutter {
     line.reset();
   }
 
-  /** Bytes that are no line yet. */
+  /** Returns the number of buffered bytes that do not form a line yet. */
   int pending() {
     return line.size();
   }
@@ -60,7 +60,7 @@ final class LineCutter {
     lines.take(whole, false);
   }
 
-  /** Where to cut so that a character that goes on in the next byte stays in one piece. */
+  /** Returns where to split so that a character that continues in the next byte stays intact. */
   private static int beginOfLastCharacter(byte[] full, byte next) {
     if (!follows(next)) {
       return full.length;
@@ -70,7 +70,7 @@ final class LineCutter {
         return at;
       }
     }
-    // No character at all.
+    // The bytes are not valid UTF-8.
     return full.length;
   }
 

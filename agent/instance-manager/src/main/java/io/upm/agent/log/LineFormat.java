@@ -7,7 +7,10 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
-/** One line for each record: time, level, where, message, and the causes of a failure. */
+/**
+ * Formats each log record as one line: time, level, logger, message, and the causes of an
+ * exception.
+ */
 final class LineFormat extends Formatter {
   private static final int CAUSES = 5;
   private static final int FRAMES = 3;

@@ -5,19 +5,19 @@ import java.nio.file.Path;
 /**
  * A log file of the engine.
  *
- * @param path where it is
- * @param unit whose it is
+ * @param path its path
+ * @param unit name of the unit that writes it
  */
 public record LogFile(Path path, String unit) {
   private static final String SUFFIX = ".log";
 
-  /** What it is called: {@code slow} for {@code slow.log}. */
+  /** Returns the log's name: {@code slow} for {@code slow.log}. */
   String source() {
     String name = String.valueOf(path.getFileName());
     return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
   }
 
-  /** The name that it gets when another takes its place. */
+  /** Returns its path after rotation. */
   Path rotated() {
     return path.resolveSibling(path.getFileName() + ".1");
   }

@@ -19,7 +19,7 @@ public final class LogFollower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  /** Which files there are changes rarely, if ever. */
+  /** The list of files rarely changes. */
   private static final int ROUNDS = 20;
 
   private final Supplier<List<LogFile>> files;
@@ -31,9 +31,9 @@ public final class LogFollower implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("logs").unstarted(this::work);
 
   /**
-   * Where lines go, and how.
+   * The destination and format of the lines.
    *
-   * @param stream each line is written to it at once
+   * @param stream receives each line in a single write
    */
   public record Output(PrintStream stream, LogFormat format, Clock clock) {
     void write(LogFile file, byte[] line, boolean cut) throws IOException {
@@ -43,8 +43,8 @@ public final class LogFollower implements AutoCloseable {
   }
 
   /**
-   * @param files what is followed; asked again and again
-   * @param marks directory where it is noted how far each was read
+   * @param files supplies the files to follow; called periodically
+   * @param checkpointDirectory where the read position of each file is saved
    */
   public LogFollower(
       Supplier<List<LogFile>> files, Path marks, LogRotation rotation, Output output) {
@@ -79,7 +79,7 @@ public final class LogFollower implements AutoCloseable {
     }
   }
 
-  /** Copies what is new in all files. */
+  /** Copies the new lines of all files. */
   void copy(List<LogFile> wanted) {
     followed.keySet().stream()
         .filter(path -> wanted.stream().noneMatch(file -> file.path().equals(path)))
@@ -94,7 +94,7 @@ public final class LogFollower implements AutoCloseable {
         output.stream().flush();
         note(path, file.mark());
       } catch (IOException e) {
-        LOG.warn("{} can't be followed: {}", path, e.toString());
+        LOG.warn("cannot follow {}: {}", path, e.toString());
         forget(path);
       }
     }

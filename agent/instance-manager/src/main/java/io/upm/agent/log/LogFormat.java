@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** How a line of a log file is written to the container's log. Pure. */
+/** The format in which lines of the engine's log files are written to the container's log. */
 public enum LogFormat {
-  /** One object a line: when it was read, whose it is, which file it is from, what it says. */
+  /**
+   * One JSON object per line, with the time it was read, the unit, the source file and the message.
+   */
   JSON {
     @Override
     byte[] of(LogFile file, byte[] line, boolean cut, Instant at) throws IOException {
@@ -20,7 +22,7 @@ public enum LogFormat {
         json.writeStringField("time", at.truncatedTo(ChronoUnit.MILLIS).toString());
         json.writeStringField("unit", file.unit());
         json.writeStringField("source", file.source());
-        // What is no UTF-8 becomes U+FFFD.
+        // Invalid UTF-8 becomes U+FFFD.
         json.writeStringField("message", new String(line, StandardCharsets.UTF_8));
         if (cut) {
           json.writeBooleanField("cut", true);
@@ -32,7 +34,7 @@ public enum LogFormat {
     }
   },
 
-  /** As it is, byte by byte. */
+  /** The original bytes. */
   RAW {
     @Override
     byte[] of(LogFile file, byte[] line, boolean cut, Instant at) {
@@ -50,10 +52,10 @@ public enum LogFormat {
   private static final byte[] MARK = " [cut]".getBytes(StandardCharsets.US_ASCII);
 
   /**
-   * A line with its end.
+   * Formats a line and appends the terminator.
    *
-   * @param line without one
-   * @param cut whether more of it follows, as another line
+   * @param line the line without a terminator
+   * @param cut whether it continues in the next line
    * @param at when it was read
    */
   abstract byte[] of(LogFile file, byte[] line, boolean cut, Instant at) throws IOException;

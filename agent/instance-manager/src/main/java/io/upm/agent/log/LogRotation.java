@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps log files from filling their volume: one that has grown is renamed, in place of the one
- * before it, and the engine begins another. One thread only.
+ * Keeps log files from filling their volume. A large file is renamed, replacing the previous
+ * rotated file, and the engine opens a new one. Not thread-safe.
  */
 public final class LogRotation {
-  /** Of a file; there is a second one of each. */
+  /** Size limit of one file. Each log also has one rotated file. */
   public static final long MOST = 64L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogRotation.class);
@@ -25,28 +25,28 @@ public final class LogRotation {
   private final Set<Path> known = new HashSet<>();
   private boolean due;
 
-  /** The engine that writes them. */
+  /** The engine that writes the logs. */
   public interface Engine {
-    /** Whether it can begin them anew while it runs. */
+    /** Returns whether it can reopen its logs while it runs. */
     boolean rotates();
 
     /**
-     * Has it do so.
+     * Makes it reopen its logs.
      *
-     * @return whether it did; if not, it writes on to the renamed ones
+     * @return whether it did; otherwise it keeps writing to the renamed files
      */
     boolean reopen();
   }
 
   /**
-   * @param most bytes in a file, from which on it is renamed
+   * @param maxBytes the size at which a file is rotated
    */
   public LogRotation(long most, Engine engine) {
     this.most = most;
     this.engine = engine;
   }
 
-  /** Looks at all files. */
+  /** Rotates the files that have reached the limit. */
   void look(List<LogFile> files) {
     for (LogFile file : files) {
       try {
@@ -54,11 +54,11 @@ public final class LogRotation {
           Files.move(file.path(), file.rotated(), StandardCopyOption.ATOMIC_MOVE);
           due = true;
         } else if (known.add(file.path())) {
-          // Renamed by an agent that died before the engine knew?
+          // A previous agent may have renamed the file and died before it notified the engine.
           due |= !Files.exists(file.path()) && isLarge(file.rotated());
         }
       } catch (IOException e) {
-        LOG.warn("{} can't be rotated: {}", file.path(), e.toString());
+        LOG.warn("cannot rotate {}: {}", file.path(), e.toString());
       }
     }
     if (due && engine.rotates()) {

@@ -6,9 +6,11 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 
-/** The agent's own log. */
+/** Configures the agent's own log. */
 public final class Logging {
-  /** Held, because the log manager itself holds loggers weakly and would forget the level. */
+  /**
+   * A strong reference is needed: the log manager holds loggers weakly and would lose the level.
+   */
   private static final Logger TRANSPORT = Logger.getLogger("io.grpc");
 
   private Logging() {}
@@ -17,7 +19,7 @@ public final class Logging {
   public static void toStandardOutput() {
     LogManager.getLogManager().reset();
     Logger.getLogger("").addHandler(new StandardOutput());
-    // A port scan or a probe without TLS is not worth a line.
+    // Port scans and probes without TLS should not be logged.
     TRANSPORT.setLevel(Level.SEVERE);
   }
 

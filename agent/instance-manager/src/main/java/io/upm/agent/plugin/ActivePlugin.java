@@ -8,8 +8,8 @@ import io.upm.spi.instance.EngineLifecycle;
 /**
  * The plugin in use.
  *
- * @param plugin the plugin
- * @param lifecycle its life cycle for this instance
+ * @param plugin the loaded plugin
+ * @param lifecycle its lifecycle object for this instance
  */
 public record ActivePlugin(LoadedPlugin plugin, PluginObject<EngineLifecycle> lifecycle) {
   public PluginKey key() {

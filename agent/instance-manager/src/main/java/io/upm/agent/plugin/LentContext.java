@@ -8,7 +8,7 @@ import io.upm.spi.store.StoreLocation;
 import java.time.Clock;
 import java.util.function.Function;
 
-/** What the agent lends to plugins. */
+/** The services that the agent provides to plugins. */
 public record LentContext(
     ProcessRunner processes,
     Accounts accounts,

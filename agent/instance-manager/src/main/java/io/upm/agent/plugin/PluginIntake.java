@@ -12,7 +12,10 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A zip that is arriving. Kept only if it is what was announced; used by one thread at a time. */
+/**
+ * An upload of a plugin archive. The archive is stored only if it matches the expected key. Not
+ * thread-safe.
+ */
 public final class PluginIntake implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginIntake.class);
   private static final long MAX_BYTES = 256L << 20;
@@ -23,7 +26,7 @@ public final class PluginIntake implements AutoCloseable {
   private final FileChannel channel;
   private long size;
 
-  /** Takes over a complete file. */
+  /** Takes over the complete file. */
   @FunctionalInterface
   interface Keeper {
     void keep(Path arrived, PluginKey key) throws IOException;
@@ -42,9 +45,9 @@ public final class PluginIntake implements AutoCloseable {
   }
 
   /**
-   * Takes the next bytes.
+   * Appends a chunk.
    *
-   * @throws IllegalArgumentException when it becomes too large
+   * @throws IllegalArgumentException if the archive becomes too large
    */
   public void write(ByteBuffer chunk) throws IOException {
     size += chunk.remaining();
@@ -58,9 +61,9 @@ public final class PluginIntake implements AutoCloseable {
   }
 
   /**
-   * Keeps the zip, which is on disk when this returns.
+   * Verifies the archive and stores it durably.
    *
-   * @throws IllegalArgumentException when it is not the plugin that was announced
+   * @throws IllegalArgumentException if it is not the expected plugin
    */
   public void complete() throws IOException {
     channel.force(true);
@@ -70,24 +73,26 @@ public final class PluginIntake implements AutoCloseable {
       arrived = PluginArchive.read(file).key();
     } catch (PluginArchiveException e) {
       throw new IllegalArgumentException(
-          "what arrived as plugin %s is not one: %s".formatted(announced, e.getMessage()), e);
+          "the upload of plugin %s is not a plugin archive: %s"
+              .formatted(announced, e.getMessage()),
+          e);
     }
     if (!arrived.equals(announced)) {
       throw new IllegalArgumentException(
-          "what arrived as plugin %s has digest %s and is %s"
+          "the upload of plugin %s has digest %s and contains %s"
               .formatted(announced, arrived.digest(), arrived));
     }
     keeper.keep(file, announced);
   }
 
-  /** Gives up what was not completed. */
+  /** Discards an incomplete upload. */
   @Override
   public void close() {
     try {
       channel.close();
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      LOG.warn("{} is left behind: {}", file, e.getMessage());
+      LOG.warn("cannot delete {}: {}", file, e.getMessage());
     }
   }
 }

@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The plugin in use. Another one takes its place without the engine noticing; calls that run finish
- * on the old one. Safe for concurrent use.
+ * Holds the active plugin. It can be replaced without affecting the engine, and running calls
+ * finish on the old plugin. Thread-safe.
  */
 public final class PluginSlot {
   private static final Logger LOG = LoggerFactory.getLogger(PluginSlot.class);
 
-  /** An initialisation on the old plugin may take long; it is never cut short. */
+  /** An initialization on the old plugin may take long, and is never aborted. */
   private static final Duration DRAIN = Duration.ofHours(12);
 
   private final PluginStore store;
@@ -41,7 +41,7 @@ public final class PluginSlot {
     this.context = context;
   }
 
-  /** Called after each change, by whoever made it. */
+  /** Sets a listener that runs after each change, on the thread that made it. */
   public void onChange(Runnable listener) {
     onChange = listener;
   }
@@ -50,14 +50,12 @@ public final class PluginSlot {
     return Optional.ofNullable(active);
   }
 
-  /** Why the plugin that was in use last could not be loaded; empty when it could. */
+  /** Returns why the last active plugin could not be loaded, or an empty string. */
   public String problem() {
     return problem;
   }
 
-  /**
-   * Loads the plugin that was in use last or, if that can't be, one of the others that are wanted.
-   */
+  /** Loads the last active plugin or, if that fails, the desired one. */
   public void recover(Optional<PluginKey> wanted) throws IOException {
     var candidates = new ArrayList<PluginKey>();
     store.lastActive().ifPresent(candidates::add);
@@ -82,12 +80,12 @@ public final class PluginSlot {
   }
 
   /**
-   * Makes a kept plugin the one in use.
+   * Activates a stored plugin.
    *
-   * @throws PluginArchiveException when it is not kept, or damaged
-   * @throws PluginLoadException when it can't be loaded into this agent
-   * @throws PluginException or {@link PluginFault} when it makes no life cycle
-   * @throws IllegalArgumentException when the kept one has another id or version
+   * @throws PluginArchiveException if it is not stored, or is corrupt
+   * @throws PluginLoadException if it cannot be loaded into this agent
+   * @throws PluginException or {@link PluginFault} if it fails to create its lifecycle
+   * @throws IllegalArgumentException if the stored archive has another id or version
    */
   public void activate(PluginKey key) throws IOException {
     ActivePlugin before;
@@ -98,7 +96,8 @@ public final class PluginSlot {
       }
       var archive = store.archive(key);
       if (!archive.key().equals(key)) {
-        throw new IllegalArgumentException("plugin %s is %s".formatted(key, archive.key()));
+        throw new IllegalArgumentException(
+            "the archive of plugin %s contains %s".formatted(key, archive.key()));
       }
       active = load(archive);
       if (before != null) {
@@ -114,7 +113,7 @@ public final class PluginSlot {
     }
   }
 
-  /** Whether a plugin is in use. */
+  /** Returns whether the active plugin has this digest. */
   public boolean uses(String digest) {
     ActivePlugin current = active;
     return current != null && current.key().digest().equals(digest);
@@ -130,7 +129,10 @@ public final class PluginSlot {
     }
   }
 
-  /** Before anybody can ask for it again: whoever does, gets a new one. */
+  /**
+   * Closes the plugin before it can be requested again, so that such a request loads a new
+   * instance.
+   */
   private static void shut(LoadedPlugin plugin) {
     try {
       plugin.drain(Duration.ZERO);
@@ -151,7 +153,7 @@ public final class PluginSlot {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      LOG.error("plugin {} can't be unloaded", old.key(), e);
+      LOG.error("cannot unload plugin {}", old.key(), e);
     }
   }
 }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Zips on the data volume, each named after its digest, so that a Pod starts again without the
- * runtime. Safe for concurrent use.
+ * Stores plugin archives on the data volume, named after their digests, so that a Pod can restart
+ * without the runtime. Thread-safe.
  */
 public final class PluginStore {
   private static final Logger LOG = LoggerFactory.getLogger(PluginStore.class);
@@ -30,7 +30,7 @@ public final class PluginStore {
     this.directory = directory;
   }
 
-  /** Makes the directory, and drops what arrived by halves before. */
+  /** Creates the directory and deletes incomplete uploads. */
   public void open() throws IOException {
     Files.createDirectories(directory);
     for (Path file : files(ARRIVING)) {
@@ -38,7 +38,7 @@ public final class PluginStore {
     }
   }
 
-  /** Plugins that are kept, by id, version and digest. */
+  /** Returns the stored plugins, sorted by id, version and digest. */
   public synchronized List<PluginKey> kept() throws IOException {
     var keys = new ArrayList<PluginKey>();
     for (Path file : files(KEY)) {
@@ -51,33 +51,33 @@ public final class PluginStore {
     return keys;
   }
 
-  /** Begins to take a zip. */
+  /** Starts an upload. */
   public PluginIntake receive(PluginKey key) throws IOException {
     return PluginIntake.into(
         Files.createTempFile(directory, key.digest(), ARRIVING), key, this::keep);
   }
 
   /**
-   * Reads and verifies a kept zip.
+   * Reads and verifies a stored archive.
    *
-   * @throws io.upm.host.plugin.PluginArchiveException when it is not there or damaged
+   * @throws io.upm.host.plugin.PluginArchiveException if it is missing or corrupt
    */
   public PluginArchive archive(PluginKey key) {
     return PluginArchive.read(zip(key.digest()));
   }
 
-  /** Forgets a zip; nothing happens when it is not there. */
+  /** Deletes an archive if it exists. */
   public synchronized void drop(String digest) throws IOException {
     Files.deleteIfExists(keyFile(digest));
     Files.deleteIfExists(zip(digest));
   }
 
-  /** Notes which plugin is in use. */
+  /** Records which plugin is active. */
   public synchronized void noteActive(PluginKey key) throws IOException {
     DurableFile.write(active(), line(key));
   }
 
-  /** Plugin that was in use last. */
+  /** Returns the plugin that was active last. */
   public synchronized Optional<PluginKey> lastActive() throws IOException {
     return read(active());
   }
@@ -85,7 +85,7 @@ public final class PluginStore {
   private synchronized void keep(Path arrived, PluginKey key) throws IOException {
     DurableFile.replace(arrived, zip(key.digest()));
     DurableFile.write(keyFile(key.digest()), line(key));
-    LOG.info("plugin {} is kept", key);
+    LOG.info("stored plugin {}", key);
   }
 
   private static String line(PluginKey key) {
@@ -96,13 +96,13 @@ public final class PluginStore {
     try {
       String[] parts = Files.readString(file).strip().split(" ", -1);
       if (parts.length != 3) {
-        throw new IllegalArgumentException("three words are expected");
+        throw new IllegalArgumentException("expected three fields");
       }
       return Optional.of(new PluginKey(parts[0], parts[1], parts[2]));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      LOG.warn("{} is left aside: {}", file, e.getMessage());
+      LOG.warn("ignoring {}: {}", file, e.getMessage());
       return Optional.empty();
     }
   }

@@ -1,3 +1,3 @@
-/** Plugins: those kept on the data volume, and the one in use. */
+/** Stores plugins on the data volume and holds the active one. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.plugin;

@@ -3,18 +3,18 @@ package io.upm.agent.process;
 import java.util.List;
 import java.util.Map;
 
-/** What programs that the agent starts see of the container's environment. */
+/** Prepares the environment of programs that the agent starts. */
 public final class ChildEnvironment {
-  /** Names, separated by commas, of variables that the launcher set for the agent alone. */
+  /** Holds the comma-separated names of variables that the launcher set only for the agent. */
   private static final String AGENT_ONLY = "UPM_AGENT_ONLY";
 
   private ChildEnvironment() {}
 
   /**
-   * Makes an inherited environment that of a child.
+   * Removes the agent's own variables from an inherited environment, and adds the child's.
    *
    * @param environment changed in place
-   * @param added wins over what is inherited
+   * @param added overrides inherited variables
    */
   public static void prepare(Map<String, String> environment, Map<String, String> added) {
     String own = environment.remove(AGENT_ONLY);

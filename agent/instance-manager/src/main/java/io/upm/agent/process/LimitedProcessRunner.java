@@ -15,8 +15,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Runs programs as children of the agent. They die with it: the launcher ends the session of a dead
- * agent, so that its successor never meets a program that is still at work.
+ * Runs programs as children of the agent, with a timeout and bounded output. They die with the
+ * agent: the launcher kills a dead agent's session, so the next agent never finds one still
+ * running.
  */
 public final class LimitedProcessRunner implements ProcessRunner {
   private static final int OUTPUT_KEPT = 64 << 10;
@@ -32,14 +33,14 @@ public final class LimitedProcessRunner implements ProcessRunner {
       Thread.ofVirtual().name("input of " + program).start(() -> feed(process, input));
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         throw PluginException.retryable(
-            "%s did not end within %d s".formatted(program, limit.toSeconds()), null);
+            "%s did not finish within %d s".formatted(program, limit.toSeconds()), null);
       }
       return new Result(process.exitValue(), text(output));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw PluginException.retryable(program + " was interrupted", e);
     } catch (ExecutionException e) {
-      throw PluginException.retryable("the output of %s can't be read".formatted(program), e);
+      throw PluginException.retryable("cannot read the output of %s".formatted(program), e);
     } finally {
       kill(process);
     }
@@ -54,12 +55,11 @@ public final class LimitedProcessRunner implements ProcessRunner {
     try {
       return builder.start();
     } catch (IOException e) {
-      throw PluginException.retryable(
-          "%s can't be started: %s".formatted(program, e.getMessage()), e);
+      throw PluginException.retryable("cannot start %s: %s".formatted(program, e.getMessage()), e);
     }
   }
 
-  /** Children of the program may hold its output open; what they say later is not waited for. */
+  /** The program's children may keep its output open, so the wait is limited. */
   private static String text(FutureTask<String> output)
       throws InterruptedException, ExecutionException {
     try {
@@ -73,7 +73,8 @@ public final class LimitedProcessRunner implements ProcessRunner {
     try (OutputStream stream = process.getOutputStream()) {
       stream.write(input);
     } catch (IOException e) {
-      // The program ended without reading it all; its exit code tells whether that is a failure.
+      // The program exited without reading all input. Its exit code shows whether that is a
+      // failure.
     }
   }
 

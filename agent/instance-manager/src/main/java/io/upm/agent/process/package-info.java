@@ -1,3 +1,3 @@
-/** Short-lived programs beside the engine. */
+/** Runs short-lived programs in the engine's container. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.process;

@@ -7,7 +7,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** A value that changes, and who waits for another one. Safe for concurrent use. */
+/** A value whose changes other threads can wait for. Thread-safe. */
 public final class Board<T> {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -16,24 +16,24 @@ public final class Board<T> {
   private long version = 1;
 
   /**
-   * A value with the number of changes that led to it.
+   * A value with its version.
    *
-   * @param version grows with each change
+   * @param version increases with each significant change
    */
   public record Posted<T>(T value, long version) {}
 
   /**
-   * The first value.
+   * Starts with an initial value.
    *
-   * @param isNews whether what is second differs from what is first in a way that is worth waking
-   *     anybody
+   * @param isSignificant whether a change from its first argument to its second wakes waiting
+   *     threads
    */
   public Board(T value, BiPredicate<T, T> isNews) {
     this.value = value;
     this.isNews = isNews;
   }
 
-  /** Changes the value. The function must be quick. */
+  /** Updates the value. The function runs under the lock and must be fast. */
   public void update(UnaryOperator<T> change) {
     lock.lock();
     try {
@@ -58,12 +58,12 @@ public final class Board<T> {
     }
   }
 
-  /** Waits for a change after the given version, but no longer than the limit. */
+  /** Waits for a version newer than the given one, up to the limit. */
   public void awaitAfter(long seen, Duration limit) throws InterruptedException {
     await(posted -> posted.version() > seen, limit);
   }
 
-  /** Waits for what the predicate accepts, but no longer than the limit. */
+  /** Waits until the condition holds, up to the limit. */
   public void await(Predicate<Posted<T>> wanted, Duration limit) throws InterruptedException {
     long left = limit.toNanos();
     lock.lockInterruptibly();

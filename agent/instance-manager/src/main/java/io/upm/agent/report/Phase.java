@@ -1,6 +1,6 @@
 package io.upm.agent.report;
 
-/** State of the engine's process, as the protocol names it. */
+/** The state of the engine's process, with the names of the gRPC protocol. */
 public enum Phase {
   WAITING,
   INITIALIZING,

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All that is known of the instance at one moment.
+ * A snapshot of the instance's state.
  *
- * @param plugin plugin in use
+ * @param plugin the active plugin
  * @param revision revision of the document; 0 without one
  * @param process the engine's process
  * @param probe last probe of this run of the engine; empty before the first
- * @param config its configuration
- * @param accounts its passwords
- * @param fullVolumes volumes on which there is hardly any room left
+ * @param config state of its configuration
+ * @param accounts state of its passwords
+ * @param fullVolumes volumes that are almost out of space
  */
 public record Status(
     Optional<PluginKey> plugin,
@@ -26,12 +26,12 @@ public record Status(
     Config config,
     Accounts accounts,
     List<FullVolume> fullVolumes) {
-  /** Before anything is known. */
+  /** The initial status. */
   public static final Status NONE =
       new Status(
           Optional.empty(),
           0,
-          new EngineProcess(Phase.WAITING, "the agent starts", 0, 0, 0),
+          new EngineProcess(Phase.WAITING, "the agent is starting", 0, 0, 0),
           Optional.empty(),
           new Config("", false, List.of(), "", 0, List.of()),
           Accounts.NONE,
@@ -45,11 +45,11 @@ public record Status(
    * The engine's process.
    *
    * @param phase its state
-   * @param reason why it is not running; empty when it is
+   * @param reason why it is not running; empty if it is
    * @param starts starts since the container started
    * @param pid process id; 0 without one
    * @param startedMillis its start, in milliseconds since the epoch; 0 without one
-   * @param cause the reason, for programs
+   * @param cause the reason in machine-readable form
    */
   public record EngineProcess(
       Phase phase, String reason, int starts, long pid, long startedMillis, Cause cause) {
@@ -60,7 +60,7 @@ public record Status(
     }
   }
 
-  /** Why the engine doesn't run, for the causes that have their own advice. */
+  /** Why the engine is not running, for the causes that have their own hint. */
   public enum Cause {
     NONE,
     ENGINE_KILLED,
@@ -68,22 +68,22 @@ public record Status(
   }
 
   /**
-   * What a probe found.
+   * The result of a probe.
    *
-   * @param atMillis when it was made, in milliseconds since the epoch
+   * @param atMillis when it ran, in milliseconds since the epoch
    * @param nanos how long it took
    */
   public record Probe(Health health, long atMillis, long nanos) {}
 
   /**
-   * The configuration.
+   * The state of the configuration.
    *
-   * @param digest of the files in force; empty without
-   * @param pendingRestart whether the running engine needs a restart for them
-   * @param restartFor parameters that it needs one for, if the plugin can tell
-   * @param refused why the last one was refused; empty when it was not
-   * @param revision of the document that one was made for last; 0 before the first
-   * @param drift what was changed in the engine beside them, a sentence each
+   * @param digest digest of the active files; empty without any
+   * @param pendingRestart whether the running engine needs a restart to apply them
+   * @param restartFor parameters that need the restart, if the plugin can report them
+   * @param refused why the last configuration was refused; empty if it was not
+   * @param revision revision of the last document that was rendered; 0 before the first
+   * @param drift settings of the engine that differ from the files, one message each
    */
   public record Config(
       String digest,
@@ -99,14 +99,14 @@ public record Status(
   }
 
   /**
-   * Whether the engine takes the passwords of the Secret.
+   * The state of password rotation.
    *
-   * @param refused why it doesn't until the Secret changes; empty when it does
-   * @param awaits what it waits for; empty when it doesn't wait
-   * @param formerUntilMillis until when it takes the former ones as well, in milliseconds since the
-   *     epoch; 0 when it doesn't
-   * @param unchanged users whose passwords in the Secret aren't the first ones, while the plugin
-   *     changes none
+   * @param refused why the Secret's passwords were refused; empty if they were not
+   * @param awaits what the rotation is waiting for; empty if nothing
+   * @param formerUntilMillis until when the previous passwords stay valid, in milliseconds since
+   *     the epoch; 0 if there are none
+   * @param unchanged users whose password changed in the Secret although the plugin cannot rotate
+   *     passwords
    */
   public record Accounts(
       String refused,
@@ -121,22 +121,25 @@ public record Status(
       outdated = Map.copyOf(outdated);
     }
 
-    /** With a plugin that changes passwords. */
+    /** Creates the state for a plugin that can rotate passwords. */
     public Accounts(String refused, String awaits, long formerUntilMillis) {
       this(refused, awaits, formerUntilMillis, List.of(), Map.of());
     }
 
-    /** With the passwords, by user, that the engine still has while the Secret has others. */
+    /**
+     * Returns a copy with the passwords, by user, that the engine still has while the Secret has
+     * others.
+     */
     public Accounts withOutdated(Map<String, Password> passwords) {
       return new Accounts(refused, awaits, formerUntilMillis, unchanged, passwords);
     }
   }
 
   /**
-   * A volume on which the engine soon can't write any more, if it still can.
+   * A volume that is full or almost full.
    *
-   * @param sizeBytes of its file system
-   * @param belowBytes the engine can write less than this there; moves in large steps
+   * @param sizeBytes size of its file system
+   * @param belowBytes upper bound of the available space; changes in large steps
    */
   public record FullVolume(String name, long sizeBytes, long belowBytes) {}
 
@@ -145,7 +148,7 @@ public record Status(
         && probe.map(found -> found.health().ready()).orElse(false);
   }
 
-  /** Why the instance is not ready; empty when it is. */
+  /** Returns why the instance is not ready, or an empty string if it is. */
   public String reason() {
     if (process.phase() != Phase.RUNNING) {
       return process.reason();
@@ -153,12 +156,15 @@ public record Status(
     return probe.map(found -> found.health().reason()).orElse("not probed yet");
   }
 
-  /** As this, with other full volumes. */
+  /** Returns a copy with other full volumes. */
   public Status withFullVolumes(List<FullVolume> others) {
     return new Status(plugin, revision, process, probe, config, accounts, others);
   }
 
-  /** As this, without what always moves: two of them differ when there is something to tell. */
+  /**
+   * Returns a copy without gauges and timestamps. Two such copies differ only if there is a change
+   * to report.
+   */
   Status essence() {
     return new Status(
         plugin, revision, process, probe.map(Status::withoutGauges), config, accounts, fullVolumes);

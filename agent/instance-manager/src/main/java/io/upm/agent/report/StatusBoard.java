@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * The latest status, and who waits for another one; changes of gauges don't count. Safe for
- * concurrent use.
+ * Holds the latest status and lets threads wait for changes. A change of gauges alone wakes no one.
+ * Thread-safe.
  */
 public final class StatusBoard {
   private final Board<Status> status =
@@ -16,7 +16,7 @@ public final class StatusBoard {
 
   private final CountDownLatch settled = new CountDownLatch(1);
 
-  /** Changes the status. The function must be quick. */
+  /** Updates the status. The function runs under a lock and must be fast. */
   public void update(UnaryOperator<Status> change) {
     status.update(change);
   }
@@ -25,23 +25,23 @@ public final class StatusBoard {
     return status.latest();
   }
 
-  /** Waits for a change after the given version, but no longer than the limit. */
+  /** Waits for a version newer than the given one, up to the limit. */
   public void awaitAfter(long seen, Duration limit) throws InterruptedException {
     status.awaitAfter(seen, limit);
   }
 
   /**
-   * From now on the status can be believed: it was looked at the process and, if there is one, at
-   * the engine. A new agent must not tell of an engine that serves that it does not.
+   * Marks the status as reliable: the process has been checked and, if it exists, probed. Without
+   * this, a new agent could report a healthy engine as down.
    */
   public void settle() {
     settled.countDown();
   }
 
   /**
-   * Waits until the status can be believed, but no longer than the limit.
+   * Waits until the status is reliable, up to the limit.
    *
-   * @return whether it can be
+   * @return whether it is
    */
   public boolean awaitSettled(Duration limit) throws InterruptedException {
     return settled.await(limit.toNanos(), TimeUnit.NANOSECONDS);

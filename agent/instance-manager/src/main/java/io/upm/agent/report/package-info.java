@@ -1,3 +1,3 @@
-/** What the agent tells about its instance. */
+/** Holds the status that the agent reports about its instance. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.report;

@@ -18,9 +18,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Operations, as the protocol has them. */
+/** The gRPC service that starts, follows and cancels operations. */
 final class ActionEndpoint extends ActionServiceImplBase {
-  /** Between two states of one that runs; its end is told at once. */
+  /** Minimum interval between progress reports. The result is sent immediately. */
   private static final Duration PACE = Duration.ofMillis(500);
 
   private static final Duration LOOK = Duration.ofMinutes(1);
@@ -86,7 +86,7 @@ final class ActionEndpoint extends ActionServiceImplBase {
       }
       stream.onCompleted();
     } catch (InterruptedException e) {
-      // Who followed has gone.
+      // The client has disconnected.
       Thread.currentThread().interrupt();
     }
   }

@@ -17,7 +17,7 @@ import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Statuses as the protocol has them. Safe for concurrent use. */
+/** Converts the agent's status to protocol messages. Thread-safe. */
 final class AgentReports {
   private final String agentId = UUID.randomUUID().toString();
   private final String agentVersion;
@@ -54,7 +54,7 @@ final class AgentReports {
     return report.build();
   }
 
-  /** A sign of life, for one who has the report before it. */
+  /** Returns a heartbeat for a client that has the previous report. */
   synchronized InstanceReport unchanged() {
     sequence++;
     return InstanceReport.newBuilder().setSequence(sequence).setUnchanged(true).build();
@@ -77,7 +77,7 @@ final class AgentReports {
   }
 
   /**
-   * @throws IllegalArgumentException when the digest is not one
+   * @throws IllegalArgumentException if the digest is invalid
    */
   static PluginKey key(PluginRef ref) {
     return new PluginKey(ref.getId(), ref.getVersion(), ref.getDigest());

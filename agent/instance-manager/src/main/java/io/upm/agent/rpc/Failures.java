@@ -8,7 +8,7 @@ import io.upm.host.plugin.PluginLoadException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Failures as the caller gets them. */
+/** Maps exceptions to gRPC status codes. */
 final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 

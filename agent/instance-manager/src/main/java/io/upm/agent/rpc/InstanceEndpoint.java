@@ -18,7 +18,7 @@ import io.upm.host.plugin.PluginDrainedException;
 import io.upm.spi.PluginException;
 import java.io.IOException;
 
-/** The engine's life, as the protocol has it. */
+/** The gRPC service that configures, restarts, kills and controls the engine. */
 final class InstanceEndpoint extends WatchEndpoint {
   private final DocumentStore documents;
   private final Supervisor supervisor;
@@ -72,7 +72,8 @@ final class InstanceEndpoint extends WatchEndpoint {
               request.getReason());
       if (!gone) {
         throw Status.DEADLINE_EXCEEDED
-            .withDescription("the engine was killed and is still there: it waits for the kernel")
+            .withDescription(
+                "the engine was killed but has not exited: it is blocked in the kernel")
             .asRuntimeException();
       }
       observer.onNext(KillResponse.getDefaultInstance());

@@ -16,7 +16,7 @@ import io.upm.agent.protocol.v1.PushRequest;
 import io.upm.agent.protocol.v1.PushResponse;
 import java.io.IOException;
 
-/** Plugins, as the protocol has them. */
+/** The gRPC service that uploads, activates and deletes plugins. */
 final class PluginEndpoint extends PluginServiceImplBase {
   private final PluginStore store;
   private final PluginSlot slot;
@@ -41,7 +41,7 @@ final class PluginEndpoint extends PluginServiceImplBase {
   @Override
   public StreamObserver<PushRequest> push(StreamObserver<PushResponse> observer) {
     var push = new PushStream(store, observer);
-    // Also when a message can't be read, of which the stream itself isn't told.
+    // This also runs when a message cannot be parsed, which the stream observer is not notified of.
     ((ServerCallStreamObserver<PushResponse>) observer).setOnCloseHandler(push::close);
     return push;
   }
@@ -62,7 +62,7 @@ final class PluginEndpoint extends PluginServiceImplBase {
         observer,
         () -> {
           if (!request.getDigest().matches("[0-9a-f]{64}")) {
-            throw new IllegalArgumentException("not a digest: " + request.getDigest());
+            throw new IllegalArgumentException("invalid digest: " + request.getDigest());
           }
           if (slot.uses(request.getDigest())) {
             throw Status.FAILED_PRECONDITION

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A plugin that is being pushed: its reference, then its bytes.
+ * Receives a plugin upload: first its reference, then its bytes.
  *
- * <p>One that fails is heard to its end before it is refused: what arrives for a stream that the
- * server has closed is never given back to the window of its connection (grpc-okhttp), and with 64
- * KiB of that nothing could be sent on it any more, not even a document.
+ * <p>A failed upload is read to its end before the error is sent. grpc-okhttp never returns data
+ * for a closed stream to the connection's flow-control window, so after 64 KiB nothing more could
+ * be sent on that connection, not even a document.
  */
 final class PushStream implements StreamObserver<PushRequest> {
   private static final Logger LOG = LoggerFactory.getLogger(PushStream.class);
@@ -48,19 +48,20 @@ final class PushStream implements StreamObserver<PushRequest> {
     switch (request.getPartCase()) {
       case REF -> {
         if (current != null) {
-          throw new IllegalArgumentException("a second reference");
+          throw new IllegalArgumentException("received a second plugin reference");
         }
         intake = store.receive(AgentReports.key(request.getRef()));
       }
       case CHUNK -> {
         if (current == null) {
-          throw new IllegalArgumentException("a chunk before the reference");
+          throw new IllegalArgumentException("received a chunk before the plugin reference");
         }
         for (var buffer : request.getChunk().asReadOnlyByteBufferList()) {
           current.write(buffer);
         }
       }
-      case PART_NOT_SET -> throw new IllegalArgumentException("neither reference nor chunk");
+      case PART_NOT_SET ->
+          throw new IllegalArgumentException("the message has neither a reference nor a chunk");
     }
   }
 
@@ -79,7 +80,7 @@ final class PushStream implements StreamObserver<PushRequest> {
 
   @Override
   public void onError(Throwable reason) {
-    LOG.info("a push was given up: {}", reason.getMessage());
+    LOG.info("a plugin upload was aborted: {}", reason.getMessage());
     close();
   }
 
@@ -96,7 +97,7 @@ final class PushStream implements StreamObserver<PushRequest> {
     close();
   }
 
-  /** Gives up what has not been kept. */
+  /** Discards an incomplete upload. */
   void close() {
     if (intake != null) {
       intake.close();

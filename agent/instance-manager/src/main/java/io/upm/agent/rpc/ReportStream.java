@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Reports to one who watches: at once, at each change, and as a heartbeat. */
+/** Streams reports to one client: immediately, after each change, and as heartbeats. */
 final class ReportStream {
   static final Duration HEARTBEAT = Duration.ofSeconds(1);
   static final Duration FASTEST = Duration.ofMillis(50);
 
-  /** A new agent looks at the engine before it speaks of it, but not for ever. */
+  /** A new agent probes the engine before its first report, but waits no longer than this. */
   private static final Duration SETTLE = Duration.ofSeconds(3);
 
   private final ServerCallStreamObserver<InstanceReport> stream;
@@ -24,10 +24,10 @@ final class ReportStream {
   private final Semaphore room = new Semaphore(0);
 
   /**
-   * How one who watches wants to hear that nothing changed.
+   * How a client wants to receive heartbeats.
    *
-   * @param every how often
-   * @param brief whether without the report
+   * @param every their interval
+   * @param brief whether they omit the unchanged report
    */
   record Heartbeats(Duration every, boolean brief) {}
 
@@ -42,7 +42,7 @@ final class ReportStream {
     this.heartbeats = heartbeats;
   }
 
-  /** Returns at once: calls of the stream's handlers come on the caller's thread. */
+  /** Returns immediately, because gRPC calls the stream's handlers on the caller's thread. */
   void start() {
     Thread feeder = Thread.ofVirtual().name("reports").unstarted(this::feed);
     stream.setOnCancelHandler(feeder::interrupt);
@@ -62,13 +62,13 @@ final class ReportStream {
           told = latest.version();
           board.awaitAfter(told, heartbeats.every());
         } else {
-          // Nothing piles up for one who does not read: what comes next is the latest anyway.
+          // Nothing is queued for a slow client. It gets the latest report when it reads again.
           room.drainPermits();
           room.tryAcquire(heartbeats.every().toMillis(), TimeUnit.MILLISECONDS);
         }
       }
     } catch (InterruptedException e) {
-      // The watcher has gone.
+      // The client has disconnected.
       Thread.currentThread().interrupt();
     }
   }

@@ -22,14 +22,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The agent's services on one port, for the runtime only. */
+/** Serves the agent's gRPC services on one port. Only the runtime may call them. */
 public final class RpcServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RpcServer.class);
 
-  /** How soon changed files are used; Kubernetes itself takes about a minute to change them. */
+  /**
+   * How often the certificate files are checked. Kubernetes itself takes about a minute to update
+   * them.
+   */
   private static final Duration RELOAD = Duration.ofSeconds(5);
 
-  /** For what was just said, such as that the engine stopped, to go out to who listens. */
+  /** Time for final reports, such as that the engine has stopped, to reach the clients. */
   private static final Duration LAST_WORDS = Duration.ofMillis(250);
 
   private final TlsFiles tls;
@@ -37,15 +40,15 @@ public final class RpcServer implements AutoCloseable {
   private final Thread reloader;
 
   /**
-   * What is served.
+   * The components behind the services.
    *
-   * @param documents what is wanted
-   * @param supervisor who brings it about
-   * @param board what is
-   * @param store plugins that are kept
-   * @param slot the plugin in use
-   * @param operations what is done beside the engine
-   * @param tree the tree that the agent runs from; empty where that can't change
+   * @param documents the desired state
+   * @param supervisor brings the engine to that state
+   * @param board the observed state
+   * @param store the stored plugins
+   * @param slot the active plugin
+   * @param operations runs actions
+   * @param tree the installation that the agent runs from; empty if it cannot upgrade itself
    */
   public record Services(
       DocumentStore documents,
@@ -62,16 +65,16 @@ public final class RpcServer implements AutoCloseable {
     this.reloader = Thread.ofVirtual().name("certificates").unstarted(this::reload);
   }
 
-  /** When the certificate that it shows expires. */
+  /** Returns when the server's certificate expires. */
   public Instant certificateExpiry() {
     return tls.expiry();
   }
 
   /**
-   * Serves.
+   * Starts the server.
    *
    * @param certificates directory with {@code tls.crt}, {@code tls.key} and {@code ca.crt}
-   * @param port port on all addresses; 0 for any
+   * @param port port on all addresses; 0 for any free port
    * @param version version of the agent
    */
   public static RpcServer start(Services services, Path certificates, int port, String version)
@@ -89,10 +92,7 @@ public final class RpcServer implements AutoCloseable {
         port);
   }
 
-  /**
-   * Serves nothing but reports, for an agent that can do nothing else. Parameters as of the other
-   * one.
-   */
+  /** Starts a server that only streams status reports, for a degraded agent. */
   public static RpcServer tell(StatusBoard board, Path certificates, int port, String version)
       throws IOException, GeneralSecurityException {
     return start(
@@ -118,7 +118,7 @@ public final class RpcServer implements AutoCloseable {
             .start();
     var started = new RpcServer(tls, server);
     started.reloader.start();
-    LOG.info("services on port {}", server.getPort());
+    LOG.info("gRPC server is listening on port {}", server.getPort());
     return started;
   }
 
@@ -145,7 +145,7 @@ public final class RpcServer implements AutoCloseable {
         try {
           tls.load();
         } catch (IOException | GeneralSecurityException e) {
-          LOG.warn("the certificate in use stays: {}", e.getMessage());
+          LOG.warn("cannot reload the certificate, keeping the current one: {}", e.getMessage());
         }
       }
     } catch (InterruptedException e) {

@@ -15,7 +15,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the runtime in, and none of the others whose certificates the same authority issues. */
+/**
+ * Accepts calls only from the runtime, and rejects other clients with certificates from the same
+ * CA.
+ */
 final class RuntimeOnly implements ServerInterceptor {
   static final String RUNTIME = "spiffe://upm/runtime";
 

@@ -17,7 +17,7 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Certificate, key and trusted authority from the mounted Secret, which may change any time. */
+/** Loads the certificate, key and CA from the mounted Secret, which may change at any time. */
 final class TlsFiles {
   private static final Logger LOG = LoggerFactory.getLogger(TlsFiles.class);
 
@@ -31,7 +31,7 @@ final class TlsFiles {
   private record Contents(String certificate, String key, String authority) {
     static final Contents NONE = new Contents("", "", "");
 
-    /** Never the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
       return "Contents";
@@ -40,14 +40,14 @@ final class TlsFiles {
 
   TlsFiles(Path directory) throws GeneralSecurityException {
     this.directory = directory;
-    // Who may call is told by the URI in the certificate, not by its host name.
+    // Clients are authorized by the URI in their certificate, not by host name.
     this.trust =
         AdvancedTlsX509TrustManager.newBuilder()
             .setVerification(Verification.CERTIFICATE_ONLY_VERIFICATION)
             .build();
   }
 
-  /** For a server that asks every client for a certificate; follows later loads. */
+  /** Returns server credentials that require a client certificate and reflect later reloads. */
   ServerCredentials credentials() {
     return TlsServerCredentials.newBuilder()
         .keyManager(identity)
@@ -57,10 +57,11 @@ final class TlsFiles {
   }
 
   /**
-   * Loads the files if they changed. New handshakes use them; connections go on.
+   * Loads the files if they have changed. New handshakes use them, and existing connections
+   * continue.
    *
-   * @throws IOException when a file is missing
-   * @throws GeneralSecurityException when one is not what it should be
+   * @throws IOException if a file is missing
+   * @throws GeneralSecurityException if a file is invalid
    */
   synchronized void load() throws IOException, GeneralSecurityException {
     Contents found = read();
@@ -82,7 +83,10 @@ final class TlsFiles {
     return expiry;
   }
 
-  /** All three through the directory that the mount leads to now: they belong together. */
+  /**
+   * Resolves the mount's symbolic link once, so that all three files come from the same version of
+   * the Secret.
+   */
   private Contents read() throws IOException {
     Path data = directory.resolve("..data");
     Path now = (Files.exists(data) ? data : directory).toRealPath();

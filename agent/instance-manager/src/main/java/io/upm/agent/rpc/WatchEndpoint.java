@@ -9,7 +9,7 @@ import io.upm.agent.protocol.v1.WatchRequest;
 import io.upm.agent.report.StatusBoard;
 import java.time.Duration;
 
-/** What every agent can do: tell how it goes. */
+/** The gRPC service that streams status reports. A degraded agent provides it too. */
 class WatchEndpoint extends InstanceServiceImplBase {
   private final StatusBoard board;
   private final AgentReports reports;

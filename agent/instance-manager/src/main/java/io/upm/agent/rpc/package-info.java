@@ -1,3 +1,3 @@
-/** The agent's services over mutual TLS. */
+/** The agent's gRPC services, over mutual TLS. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.rpc;

@@ -4,11 +4,11 @@ import io.upm.spi.metric.MetricSample;
 import java.util.List;
 
 /**
- * What the engine said when it was asked for its metrics.
+ * The result of collecting the engine's metrics.
  *
- * @param success whether it answered, and as its plugin has promised
- * @param seconds how long that took
- * @param samples what it said; empty without success
+ * @param success whether the engine responded and the samples match the plugin's declarations
+ * @param seconds how long the collection took
+ * @param samples the samples; empty after a failure
  */
 public record EngineScrape(boolean success, double seconds, List<MetricSample> samples) {
   public EngineScrape {

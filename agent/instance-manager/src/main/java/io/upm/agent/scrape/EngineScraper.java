@@ -13,14 +13,17 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the engine through its plugin, when monitoring asks. An engine that hangs hangs nobody. */
+/**
+ * Collects the engine's metrics through its plugin at each scrape. A hung engine does not block the
+ * scrape.
+ */
 public final class EngineScraper {
   private static final Logger LOG = LoggerFactory.getLogger(EngineScraper.class);
 
-  /** What the plugin is told. */
+  /** The timeout that is passed to the plugin. */
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
-  /** Less than the ten seconds that Prometheus waits unless it is told otherwise. */
+  /** Shorter than the default scrape timeout of Prometheus, ten seconds. */
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
   private final Supplier<Optional<EngineTarget>> running;
@@ -29,13 +32,16 @@ public final class EngineScraper {
   private volatile String trouble = "";
 
   /**
-   * @param running the engine, while it runs
+   * @param running supplies the engine while it is running
    */
   public EngineScraper(Supplier<Optional<EngineTarget>> running) {
     this.running = running;
   }
 
-  /** Its metrics, as they are now; empty when its plugin has none, or none is there. */
+  /**
+   * Returns the current metrics, or empty if there is no running engine or its plugin has no
+   * metrics.
+   */
   public Optional<EngineScrape> scrape() {
     long begin = System.nanoTime();
     try {
@@ -45,7 +51,7 @@ public final class EngineScraper {
     } catch (TimeoutException e) {
       note(String.valueOf(e.getMessage()));
     } catch (ExecutionException e) {
-      // A plugin that was just replaced is no trouble; the next scrape asks the new one.
+      // A plugin that was just replaced is not a problem. The next scrape calls the new one.
       if (!(e.getCause() instanceof PluginDrainedException)) {
         note(String.valueOf(e.getCause()));
       }
@@ -71,14 +77,14 @@ public final class EngineScraper {
     return SampleRules.inOrder(metrics.families(), metrics.collect(target.instance(), LIMIT));
   }
 
-  /** Said once, not at every scrape. */
+  /** Logs a problem once, not at every scrape. */
   private void note(String problem) {
     if (!problem.equals(trouble)) {
       trouble = problem;
       if (problem.isEmpty()) {
         LOG.info("the engine's metrics can be read again");
       } else {
-        LOG.warn("the engine's metrics can't be read: {}", problem);
+        LOG.warn("cannot read the engine's metrics: {}", problem);
       }
     }
   }

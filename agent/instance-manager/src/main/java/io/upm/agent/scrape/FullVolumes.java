@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which volumes are full. One that is stays so until it has clearly more room, and how little that
- * is moves in large steps: an engine that writes and removes files is no news each time. Pure.
+ * Decides which volumes are full, with hysteresis. A full volume stays full until it has clearly
+ * more free space, and the reported space changes in large steps. An engine that writes and deletes
+ * files therefore does not cause a report each time.
  */
 public final class FullVolumes {
-  /** Percentage of free room below which a volume is full, as the alert UpmVolumeFull has it. */
+  /** A volume is full below this percentage of free space, as in the alert UpmVolumeFull. */
   private static final int FULL = 3;
 
-  /** From here on it no longer is. */
+  /** A full volume has recovered at this percentage of free space. */
   private static final int ROOM = 5;
 
   private static final long MEBI = 1L << 20;
@@ -20,10 +21,10 @@ public final class FullVolumes {
   private FullVolumes() {}
 
   /**
-   * Those that are full.
+   * Returns the full volumes.
    *
-   * @param uses how full all of them are
-   * @param before those that were full until now
+   * @param uses usage of all volumes
+   * @param before the volumes that were full at the last check
    */
   public static List<FullVolume> among(List<VolumeUse> uses, List<FullVolume> before) {
     return uses.stream().flatMap(use -> full(use, known(use, before)).stream()).toList();
@@ -35,7 +36,7 @@ public final class FullVolumes {
 
   private static Optional<FullVolume> full(VolumeUse use, Optional<FullVolume> before) {
     int limit = before.isPresent() ? ROOM : FULL;
-    // Never so for a file system that doesn't tell its size.
+    // A file system that reports no size is never full.
     if (use.availableBytes() >= use.sizeBytes() / 100.0 * limit) {
       return Optional.empty();
     }
@@ -52,7 +53,7 @@ public final class FullVolumes {
         && (below == MEBI || use.availableBytes() >= below / 4);
   }
 
-  /** The next power of two, in whole MiB. */
+  /** Returns the next power of two, and at least one MiB. */
   private static long above(long bytes) {
     return Math.max(MEBI, 2 * Long.highestOneBit(bytes));
   }

@@ -8,12 +8,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** What a plugin's samples have to keep to, lest they spoil a scrape or a Prometheus. Pure. */
+/** Validates a plugin's samples, so that they cannot break a scrape or overload Prometheus. */
 final class SampleRules {
   static final int MOST_SAMPLES = 2000;
   static final int LONGEST_LABEL = 256;
 
-  /** The agent's own metrics. */
+  /** The prefix of the agent's own metrics. */
   private static final String OWN = "upm_";
 
   private SampleRules() {}
@@ -21,15 +21,15 @@ final class SampleRules {
   private record Series(String family, List<String> labels) {}
 
   /**
-   * The samples, those of a family together, families in the order they were declared.
+   * Returns the samples grouped by family, in the order in which the families were declared.
    *
-   * @throws IllegalArgumentException when one breaks a rule
+   * @throws IllegalArgumentException if a sample is invalid
    */
   static List<MetricSample> inOrder(List<MetricFamily> families, List<MetricSample> samples) {
     Map<String, Integer> places = places(families);
     require(
         samples.size() <= MOST_SAMPLES,
-        "%d samples are more than %d".formatted(samples.size(), MOST_SAMPLES));
+        "%d samples exceed the limit of %d".formatted(samples.size(), MOST_SAMPLES));
     var seen = new HashSet<Series>();
     for (MetricSample sample : samples) {
       String name = sample.family().name();
@@ -52,7 +52,9 @@ final class SampleRules {
   private static Map<String, Integer> places(List<MetricFamily> families) {
     var places = new HashMap<String, Integer>();
     for (MetricFamily family : families) {
-      require(!family.name().startsWith(OWN), "\"%s\" is a name of UPM's".formatted(family.name()));
+      require(
+          !family.name().startsWith(OWN),
+          "\"%s\" has a prefix that is reserved for UPM".formatted(family.name()));
       require(
           places.put(family.name(), places.size()) == null,
           "\"%s\" is declared twice".formatted(family.name()));

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that may hang. However many ask for its result, it runs once at a time, and nobody waits
- * longer than its limit. Nobody gets a result of a call that had ended before they asked.
+ * Shares one execution of a call that may hang among concurrent callers. No caller waits longer
+ * than the limit, and none gets the result of an execution that ended before it asked.
  */
 final class SharedCall<T> {
   private final String name;
@@ -28,9 +28,9 @@ final class SharedCall<T> {
   }
 
   /**
-   * The result of a new call, or of the one that runs.
+   * Returns the result of the running execution, or of a new one.
    *
-   * @throws TimeoutException when it takes too long, or one that took too long still runs
+   * @throws TimeoutException if it times out, or an execution that timed out is still running
    * @throws ExecutionException with what the call threw
    */
   T get() throws ExecutionException, TimeoutException, InterruptedException {

@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks how full the volumes are. One whose storage is gone may never answer. */
+/**
+ * Reads the usage of the volumes with a timeout, because a volume whose storage has failed may
+ * hang.
+ */
 public final class VolumeScraper {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeScraper.class);
   private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -31,7 +34,7 @@ public final class VolumeScraper {
     this.volumes = volumes;
   }
 
-  /** All volumes, by name; empty when one doesn't answer. */
+  /** Returns the usage of all volumes, sorted by name, or an empty list if one does not respond. */
   public List<VolumeUse> scrape() {
     try {
       return call.get();

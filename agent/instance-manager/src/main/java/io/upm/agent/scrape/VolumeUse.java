@@ -1,10 +1,10 @@
 package io.upm.agent.scrape;
 
 /**
- * How full a volume is.
+ * The usage of a volume.
  *
- * @param name of the volume
- * @param sizeBytes of its file system
- * @param availableBytes what the engine can still write there
+ * @param name name of the volume
+ * @param sizeBytes size of its file system
+ * @param availableBytes space that is available to the engine
  */
 public record VolumeUse(String name, long sizeBytes, long availableBytes) {}

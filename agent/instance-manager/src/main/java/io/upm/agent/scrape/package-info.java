@@ -1,3 +1,3 @@
-/** What is read for monitoring at the moment it is asked for. */
+/** Collects metrics on demand. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.scrape;

@@ -15,24 +15,26 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Files that are whole after a crash: the old content or the new one. */
+/**
+ * Writes files atomically and durably. After a crash, a file has either its old or its new content.
+ */
 public final class DurableFile {
-  /** For the engine's user and group. */
+  /** Readable by the engine's user and group. */
   public static final String SHARED = "rw-r-----";
 
-  /** For the engine's user alone. */
+  /** Readable only by the engine's user. */
   public static final String PRIVATE = "rw-------";
 
   private static final String NEW = ".new";
 
   private DurableFile() {}
 
-  /** Writes text that the engine's user and group may read; makes the directory. */
+  /** Writes text that the engine's user and group may read. Creates the directory if necessary. */
   public static void write(Path file, String text) throws IOException {
     write(file, text.getBytes(StandardCharsets.UTF_8), SHARED);
   }
 
-  /** Writes a file with the given permissions; makes the directory. */
+  /** Writes a file with the given permissions. Creates the directory if necessary. */
   public static void write(Path file, byte[] content, String permissions) throws IOException {
     Files.createDirectories(file.getParent());
     Path fresh = file.resolveSibling(file.getFileName() + NEW);
@@ -50,7 +52,7 @@ public final class DurableFile {
     replace(fresh, file);
   }
 
-  /** Puts a complete file, directory or link in the place of another one of its kind. */
+  /** Atomically replaces a file, directory or link with a complete one of the same kind. */
   public static void replace(Path fresh, Path file) throws IOException {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
     try (var directory = FileChannel.open(file.getParent(), READ)) {

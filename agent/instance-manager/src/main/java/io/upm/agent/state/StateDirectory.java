@@ -18,11 +18,11 @@ public record StateDirectory(Path data) {
   private static final String USUAL_NAME = "data";
 
   /**
-   * The data volume of an instance. Which of the volumes that is, is known to the plugin, and the
-   * plugin lies on it: without being told, the agent takes the one that an agent used before, the
-   * one named {@code data}, or the only one.
+   * Finds the data volume of an instance. The plugin knows which volume that is, but is itself
+   * stored on it. So this picks the volume that an agent used before, or else the one named {@code
+   * data}, or else the only one.
    *
-   * @throws IllegalArgumentException when that can't be told
+   * @throws IllegalArgumentException if none of these exists
    */
   public static StateDirectory of(InstanceDocument document) {
     Map<String, String> mounts = document.mounts();
@@ -37,7 +37,7 @@ public record StateDirectory(Path data) {
                 .map(StateDirectory::new))
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "which of the volumes %s is for data? UPM_DATA_DIR tells"
+                "cannot determine the data volume among %s; set UPM_DATA_DIR"
                     .formatted(mounts.keySet())));
   }
 
@@ -46,9 +46,9 @@ public record StateDirectory(Path data) {
   }
 
   /**
-   * Makes the directory.
+   * Creates the directory.
    *
-   * @throws UnusableVolume when this process can't write there
+   * @throws UnusableVolumeException if this process cannot write to it
    */
   public void create() throws UnusableVolume {
     try {
@@ -65,37 +65,37 @@ public record StateDirectory(Path data) {
     return data.resolve(InstanceDocuments.STATE_DIRECTORY);
   }
 
-  /** Last instance document that was accepted. */
+  /** The last accepted instance document. */
   public Path document() {
     return root().resolve("instance.json");
   }
 
-  /** Plugins that are kept. */
+  /** The stored plugin archives. */
   public Path plugins() {
     return root().resolve("plugins");
   }
 
-  /** Plugins that are unpacked, by digest. */
+  /** The unpacked plugins, by digest. */
   public Path expanded() {
     return root().resolve("expanded");
   }
 
-  /** States of operations. */
+  /** The states of operations. */
   public Path operations() {
     return root().resolve("operations");
   }
 
-  /** How far each log file was copied. */
+  /** The read position of each log file. */
   public Path logMarks() {
     return root().resolve("logs");
   }
 
-  /** Passwords that the engine takes. */
+  /** The passwords that the engine accepts. */
   public Path accounts() {
     return root().resolve("accounts");
   }
 
-  /** Passwords that an engine began with, if its plugin changes none. */
+  /** The engine's initial passwords, if its plugin cannot rotate them. */
   public Path firstSecret() {
     return root().resolve("first-secret");
   }
@@ -105,12 +105,12 @@ public record StateDirectory(Path data) {
     return root().resolve("config");
   }
 
-  /** Which of them the engine served the data with. */
+  /** The digest of the last configuration that the engine ran with on this data. */
   public Path servedConfig() {
     return root().resolve("config.served");
   }
 
-  /** Link to the configuration in force. */
+  /** The symbolic link to the active configuration. */
   public Path configInForce() {
     return data.resolve(InstanceDocuments.CONFIG_DIRECTORY);
   }

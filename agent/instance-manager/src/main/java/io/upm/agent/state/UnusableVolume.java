@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The data volume can't be written to; the message says why, and what has to be done. */
+/** Thrown when the data volume is not writable. The message says why, and what to do. */
 public final class UnusableVolume extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Belongs to who runs this process. */
+  /** Owned by the user that runs this process. */
   private static final Path SELF = Path.of("/proc/self");
 
   private final String volume;
@@ -25,30 +25,31 @@ public final class UnusableVolume extends IOException {
     return getCause() instanceof AccessDeniedException;
   }
 
-  /** The agent's directory on it. */
+  /** Returns the agent's directory on the volume. */
   public StateDirectory volume() {
     return new StateDirectory(Path.of(volume));
   }
 
   /**
-   * Why, in one sentence.
+   * Builds the message.
    *
-   * @param owner number of the user that the volume belongs to
-   * @param self number of the user that runs this process
+   * @param owner uid of the volume's owner
+   * @param self uid of this process
    */
   static String sentence(
       Path volume, IOException cause, Optional<Integer> owner, Optional<Integer> self) {
     if (!(cause instanceof AccessDeniedException)) {
-      return "the data volume %s can't be written to: %s".formatted(volume, reason(cause));
+      return "the data volume %s is not writable: %s".formatted(volume, reason(cause));
     }
     String who =
         owner.isPresent() && self.isPresent() && !owner.equals(self)
-            ? ": it belongs to user %d, the engine runs as user %d"
+            ? ": it belongs to user %d, but the engine runs as user %d"
                 .formatted(owner.get(), self.get())
             : "";
-    return "the engine may not write to its data volume %s%s; give the volume to that user, or take"
+    return ("the engine may not write to its data volume %s%s; make the engine's user"
+                + " its owner, or use")
             .formatted(volume, who)
-        + " a storage class whose volumes follow fsGroup";
+        + " a storage class that supports fsGroup";
   }
 
   private static String reason(IOException cause) {

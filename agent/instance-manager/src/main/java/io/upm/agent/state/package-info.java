@@ -1,3 +1,3 @@
-/** What the agent keeps on the data volume. */
+/** The agent's persistent state on the data volume. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.state;

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * The program that carries data between programs and stores: one process for each task, a child of
- * the agent, which ends with it.
+ * Runs the mover, the program that transfers data between local programs and object stores. Each
+ * task is a child process that ends with the agent.
  */
 public final class Mover {
-  /** For it to have a half-made object thrown away. */
+  /** Time for the mover to abort an incomplete upload. */
   private static final long GRACE_SECONDS = 15;
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -32,15 +32,15 @@ public final class Mover {
     this.program = program;
   }
 
-  /** A store that is reached through it. */
+  /** Returns an object store that is accessed through the mover. */
   public ObjectStore at(StoreLocation location) {
     return new MoverStore(this, location);
   }
 
   /**
-   * Does a task.
+   * Runs a task.
    *
-   * @throws PluginException when it failed, or the thread is interrupted: nothing goes on then
+   * @throws PluginException if it fails or the thread is interrupted; the transfer has stopped then
    */
   MoverReport run(MoverTask task, LongConsumer progress) {
     Process process = start();
@@ -48,14 +48,14 @@ public final class Mover {
       OutputStream input = process.getOutputStream();
       var report = new FutureTask<>(() -> follow(process, progress));
       Thread.ofVirtual().name("mover " + process.pid()).start(report);
-      // Stays open: its end is what tells the mover that nobody waits any more.
+      // Standard input stays open, because closing it tells the mover to abort.
       input.write(JSON.writeValueAsBytes(task));
       input.write('\n');
       input.flush();
       return report.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw PluginException.retryable("interrupted while data were moved", e);
+      throw PluginException.retryable("interrupted during the data transfer", e);
     } catch (IOException | ExecutionException e) {
       throw PluginException.retryable("the mover failed: " + e.getMessage(), e);
     } finally {
@@ -69,12 +69,11 @@ public final class Mover {
     try {
       return builder.start();
     } catch (IOException e) {
-      throw PluginException.internal(
-          "%s can't be started: %s".formatted(program, e.getMessage()), e);
+      throw PluginException.internal("cannot start %s: %s".formatted(program, e.getMessage()), e);
     }
   }
 
-  /** Reads what it says; the last line is the result. */
+  /** Reads the mover's progress lines. The last line is the result. */
   private static MoverReport follow(Process process, LongConsumer progress) throws IOException {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -85,7 +84,7 @@ public final class Mover {
         progress.accept(report.bytes());
       }
     }
-    throw new IOException("it ended without a word");
+    throw new IOException("it exited without a result");
   }
 
   private static void end(Process process) {
@@ -96,7 +95,7 @@ public final class Mover {
         process.destroyForcibly();
       }
     } catch (IOException e) {
-      // It ended before it had read all.
+      // The mover exited before it had read all input.
     } catch (InterruptedException e) {
       process.destroyForcibly();
       interrupted = true;

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the mover says, as {@code agent/mover/report.go} writes it: one of the three. */
+/**
+ * A line of the mover's output, as {@code agent/mover/report.go} writes it. Exactly one component
+ * is set.
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record MoverReport(@Nullable Long bytes, @Nullable Done done, @Nullable Failure error) {
   @JsonIgnoreProperties(ignoreUnknown = true)

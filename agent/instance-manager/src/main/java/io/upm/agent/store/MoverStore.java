@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A store that is reached through the mover. */
+/** An object store that is accessed through the mover. */
 public final class MoverStore implements ObjectStore {
   private static final LongConsumer NOBODY = bytes -> {};
 

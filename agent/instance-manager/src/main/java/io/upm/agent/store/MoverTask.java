@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A task of the mover, as {@code agent/mover/task.go} reads it. Holds secrets. */
+/** A task for the mover, as {@code agent/mover/task.go} reads it. It contains secrets. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record MoverTask(
     String verb,

@@ -9,12 +9,12 @@ import io.upm.spi.store.BackupManifest;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Manifests as JSON, for people to read, too. */
+/** Converts backup manifests to and from human-readable JSON. */
 final class StoredManifests {
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(SerializationFeature.INDENT_OUTPUT)
-          // A later one may say more.
+          // A newer version may write more fields.
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
@@ -24,7 +24,7 @@ final class StoredManifests {
     try {
       return JSON.writeValueAsBytes(manifest);
     } catch (JsonProcessingException e) {
-      throw PluginException.internal("the manifest can't be written", e);
+      throw PluginException.internal("cannot serialize the manifest", e);
     }
   }
 
@@ -33,7 +33,7 @@ final class StoredManifests {
     try {
       manifest = JSON.readValue(content == null ? new byte[0] : content, BackupManifest.class);
     } catch (IOException e) {
-      throw PluginException.user("%s is damaged: it is no manifest".formatted(key), e);
+      throw PluginException.user("%s is damaged: it is not a valid manifest".formatted(key), e);
     }
     if (manifest.format() != BackupManifest.FORMAT) {
       throw PluginException.user(

@@ -1,3 +1,6 @@
-/** Object stores, reached by a program that carries the data: they never pass through the agent. */
+/**
+ * Accesses object stores through the mover program, so that the data never passes through the
+ * agent.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.store;

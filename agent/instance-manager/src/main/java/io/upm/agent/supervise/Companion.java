@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process that a plugin wants beside the engine: there from the engine's first start on, also
- * while the engine is away. What becomes of it never touches the engine. One thread only.
+ * Supervises the companion, a second process that a plugin may run next to the engine. It runs from
+ * the engine's first start on, even while the engine is down. Its failures never affect the engine.
+ * Not thread-safe.
  */
 final class Companion {
   private static final Logger LOG = LoggerFactory.getLogger(Companion.class);
@@ -27,7 +28,7 @@ final class Companion {
   private long sinceNanos;
   private boolean stopping;
 
-  /** Revision of the document that the plugin was asked about last. */
+  /** The document revision for which the plugin was last asked for a companion. */
   private long revision;
 
   private RestartBackoff backoff = RestartBackoff.none(System.nanoTime());
@@ -36,7 +37,7 @@ final class Companion {
     this.process = process;
   }
 
-  /** Takes up the one that an earlier agent started. */
+  /** Adopts the process that a previous agent started. */
   void recover(long nowNanos) throws IOException {
     run = process.find().orElse(null);
     sinceNanos = nowNanos;
@@ -48,11 +49,11 @@ final class Companion {
   }
 
   /**
-   * Keeps or stops it, as the engine is to. It stays while the engine stops for the container's
-   * end: others may depend on its word.
+   * Runs or stops the companion to match the engine's desired state. When the container terminates,
+   * it keeps running until the engine has stopped, because others may depend on it.
    *
-   * @param step what was done for the engine
-   * @param target who knows how; empty before the engine's first start
+   * @param step the step that was just performed for the engine
+   * @param target the document and plugin; empty before the engine's first start
    */
   void follow(EngineStep step, Wish wish, Optional<EngineTarget> target, long nowNanos) {
     if (wish == Wish.STOPPED || step == EngineStep.FINISH) {
@@ -62,7 +63,7 @@ final class Companion {
     }
   }
 
-  /** Starts it, and starts it again after it ended; one that isn't wanted any more is stopped. */
+  /** Starts or restarts the companion, or stops it if the plugin no longer wants one. */
   private void keep(EngineTarget target, long nowNanos) {
     look(nowNanos);
     boolean asked = revision == target.document().revision();
@@ -84,17 +85,17 @@ final class Companion {
         EngineRun started = process.start(wanted.get(), "");
         run = started;
         sinceNanos = nowNanos;
-        LOG.info("the process beside the engine is started as {}", started.pid());
+        LOG.info("started the companion process with pid {}", started.pid());
       }
     } catch (PluginDrainedException e) {
       LOG.debug("the plugin was replaced: {}", e.getMessage());
     } catch (PluginException | PluginFault | IOException e) {
-      LOG.warn("the process beside the engine can't be started: {}", e.getMessage());
+      LOG.warn("cannot start the companion process: {}", e.getMessage());
       backoff = backoff.failed(nowNanos);
     }
   }
 
-  /** Asks it to stop, once. */
+  /** Sends SIGTERM, once. */
   private void stop(long nowNanos) {
     look(nowNanos);
     if (run == null || stopping) {
@@ -104,7 +105,7 @@ final class Companion {
       process.signal(StopRequest.Signal.TERM);
       stopping = true;
     } catch (IOException e) {
-      LOG.warn("the process beside the engine can't be stopped: {}", e.getMessage());
+      LOG.warn("cannot stop the companion process: {}", e.getMessage());
     }
   }
 
@@ -115,7 +116,7 @@ final class Companion {
     }
     String how = process.ending(current);
     if (!stopping) {
-      LOG.warn("the process beside the engine {}", how);
+      LOG.warn("the companion process {}", how);
       backoff = backoff.died(nowNanos, Duration.ofNanos(nowNanos - sinceNanos));
     }
     run = null;

@@ -19,14 +19,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which configuration is in force, and what became of the one that is wanted. One thread only. */
+/** Tracks the active configuration and the result of applying the desired one. Not thread-safe. */
 final class ConfigState {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigState.class);
 
-  /** A check that could not be made, while the last good configuration serves, is made again. */
+  /**
+   * Delay before a check that could not run is retried. The last good configuration stays active
+   * meanwhile.
+   */
   private static final Duration AGAIN = Duration.ofSeconds(30);
 
-  /** Between two looks for what somebody changed in the engine itself. */
+  /** Interval between checks for settings that were changed directly in the engine. */
   private static final Duration LOOK = Duration.ofSeconds(60);
 
   private final ConfigApplier applier;
@@ -42,7 +45,7 @@ final class ConfigState {
   private long driftNanos;
   private boolean driftKnown;
 
-  /** What waits for the next start of an engine. */
+  /** The cached pending changes for one run and configuration. */
   private record Compared(
       EngineRun run, String digest, EngineTarget.@Nullable Key key, LiveConfig.Pending pending) {}
 
@@ -52,7 +55,7 @@ final class ConfigState {
     this.served = parts.served();
   }
 
-  /** Takes up what an earlier agent put in force. */
+  /** Loads the configuration that a previous agent activated. */
   void recover() throws IOException {
     digest = applier.inForce().orElse("");
   }
@@ -68,12 +71,13 @@ final class ConfigState {
   }
 
   /**
-   * Puts the configuration of the target in force, or leaves the last good one.
+   * Activates the target's configuration, or keeps the last good one.
    *
-   * @param askable whether the engine can be asked: the volume is initialised
-   * @param run the engine that runs; empty without
-   * @param answers whether it can be told
-   * @throws PluginException when it is refused and there is no other
+   * @param initialized whether the volume is initialized, so that the engine can validate the
+   *     configuration
+   * @param run the running engine, if any
+   * @param responding whether it responds, so that changes can be applied live
+   * @throws PluginException if the configuration is refused and there is no other
    */
   void apply(
       EngineTarget target, boolean askable, Optional<EngineRun> run, boolean answers, long nowNanos)
@@ -94,8 +98,8 @@ final class ConfigState {
       checked = askable ? digest : checked;
       refused = "";
       if (!digest.equals(before)) {
-        LOG.info("configuration {} is in force", digest.substring(0, 12));
-        // It was measured against the former one.
+        LOG.info("configuration {} is active", digest.substring(0, 12));
+        // The drift was measured against the previous configuration.
         drift = List.of();
       }
       forgetOthers(run);
@@ -111,14 +115,14 @@ final class ConfigState {
       if (askable) {
         putBackServed(target);
       }
-      LOG.warn("the last good configuration stays: {}", refused);
+      LOG.warn("keeping the last good configuration: {}", refused);
       if (e.kind() != PluginException.Kind.USER) {
         againNanos = nowNanos + AGAIN.toNanos();
       }
     }
   }
 
-  /** What there is to serve with a configuration that is wanted. */
+  /** The engine and data that a desired configuration is applied to. */
   private final class Present implements ConfigApplier.Served {
     private final EngineTarget target;
     private final boolean data;
@@ -165,8 +169,8 @@ final class ConfigState {
   }
 
   /**
-   * One that an agent put in force which didn't look whether the data can be served with it: the
-   * engine would not start again.
+   * Reverts a configuration that an older agent activated without checking it against the data. The
+   * engine could not restart with it.
    */
   private void putBackServed(EngineTarget target) throws IOException {
     Optional<String> proven = served.digest();
@@ -176,18 +180,18 @@ final class ConfigState {
     }
   }
 
-  /** The data may be others than those that were served. */
+  /** Forgets the verified configuration, because the data may have been replaced. */
   void dataChanged() {
     try {
       served.forget();
     } catch (IOException e) {
-      LOG.warn("can't forget what the data were served with", e);
+      LOG.warn("cannot delete the record of the verified configuration", e);
     }
   }
 
   /**
-   * The running engine began to answer: its configuration fits its data, and it can be told what
-   * changed while it started, if anything did.
+   * Handles the first answer of a run. Its configuration is compatible with the data, and changes
+   * made during its start can now be applied.
    */
   void engineAnswers(EngineRun by) throws IOException {
     if (!by.start().configDigest().equals(digest)) {
@@ -196,7 +200,10 @@ final class ConfigState {
     served.note(by.start().configDigest());
   }
 
-  /** One that was put in force while the engine started, and that it then refused to take. */
+  /**
+   * Reverts a configuration that was activated while the engine was starting, and that it then
+   * refused.
+   */
   private void putBack(EngineRun run) throws IOException {
     Set<String> has = live.digests(run);
     if (has.size() == 1 && !has.contains(digest)) {
@@ -215,7 +222,7 @@ final class ConfigState {
     applier.forgetOthers(used);
   }
 
-  /** What waits for the next start of the running engine. */
+  /** Returns the changes that need a restart of the running engine. */
   LiveConfig.Pending pending(Optional<EngineTarget> target, EngineRun run) {
     Compared last = compared;
     EngineTarget.Key key = target.map(EngineTarget::key).orElse(null);
@@ -235,13 +242,13 @@ final class ConfigState {
       try {
         return live.pending(target.get().plugin(), target.get().instance(), run, digest);
       } catch (PluginException | PluginFault e) {
-        LOG.warn("the plugin can't compare configurations: {}", e.getMessage());
+        LOG.warn("the plugin cannot compare configurations: {}", e.getMessage());
       }
     }
     return new LiveConfig.Pending(!run.start().configDigest().equals(digest), List.of());
   }
 
-  /** Looks now and then what was changed in the engine beside its configuration. */
+  /** Checks periodically for engine settings that differ from the configuration. */
   void lookForDrift(EngineTarget target, long nowNanos) {
     if (driftKnown && nowNanos - driftNanos < LOOK.toNanos()) {
       return;
@@ -251,11 +258,11 @@ final class ConfigState {
     try {
       drift = live.drift(target.plugin(), target.instance(), digest);
     } catch (PluginException | PluginFault e) {
-      LOG.debug("the engine can't be asked for drift: {}", e.getMessage());
+      LOG.debug("cannot check the engine for drift: {}", e.getMessage());
     }
   }
 
-  /** What was changed in the engine beside its configuration, a sentence each. */
+  /** Returns the engine settings that differ from the configuration, one message each. */
   List<String> drift() {
     return drift;
   }
@@ -269,7 +276,7 @@ final class ConfigState {
     return digest;
   }
 
-  /** Of the document that a configuration was made for last; 0 before the first. */
+  /** Returns the revision of the last document that was rendered, or 0 before the first. */
   long revision() {
     EngineTarget.Key last = tried;
     return last == null ? 0 : last.revision();

@@ -5,18 +5,17 @@ import io.upm.agent.supervise.EngineSituation.Given;
 import io.upm.agent.supervise.EngineSituation.Wish;
 
 /**
- * Decides the next step; pure.
+ * Decides the supervisor's next step, as a pure function.
  *
  * <ol>
- *   <li>Without a document nothing is known of what is wanted, and nothing is touched, except that
- *       the engine is stopped in order when the container ends.
- *   <li>A running engine is stopped only when that is wished, and ended only when it was asked to
- *       stop and its patience has run out. One that is to be started again is stopped only when
- *       there is all that it takes to start it.
- *   <li>An engine is started only on an initialised volume, with a configuration in force that the
+ *   <li>Without a document, the desired state is unknown and nothing is changed, except that the
+ *       engine is stopped gracefully when the container terminates.
+ *   <li>A running engine is stopped only on request, and killed only after its grace period has
+ *       expired. For a restart, it is stopped only if everything needed to start it is available.
+ *   <li>The engine is started only on an initialized volume, with an active configuration that the
  *       engine accepted or that was good before.
- *   <li>A volume is initialised only after a configuration could be rendered for it, and never when
- *       an action is to restore an instance there.
+ *   <li>A volume is initialized only after a configuration has been rendered for it, and never
+ *       while it awaits a restore.
  * </ol>
  */
 final class EngineDecision {

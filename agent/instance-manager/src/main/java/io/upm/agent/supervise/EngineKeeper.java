@@ -25,11 +25,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One turn of supervision: look, decide, tell, do. One thread only, but for {@link #watched}. */
+/**
+ * Performs one pass of supervision: observes the engine, lets {@link EngineDecision} choose a step,
+ * publishes the status, and performs the step. A failed step is reported and retried with backoff.
+ * Only {@link #watched} is thread-safe.
+ */
 final class EngineKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(EngineKeeper.class);
 
-  /** For a stop that no Pod's end presses: killing an engine costs more than waiting for it. */
+  /**
+   * The stop timeout while the Pod is not terminating. Killing an engine costs more than waiting
+   * for it.
+   */
   private static final Duration UNHURRIED = Duration.ofHours(1);
 
   private final Parts parts;
@@ -54,7 +61,7 @@ final class EngineKeeper {
     static final Trouble NONE = new Trouble(Phase.WAITING, "");
   }
 
-  /** What is at hand; {@code lacking} says why there is no target. */
+  /** The current document and target. {@code missingReason} says why there is no target. */
   private record Hand(
       Optional<InstanceDocument> document, Optional<EngineTarget> target, String lacking) {}
 
@@ -68,14 +75,14 @@ final class EngineKeeper {
     this.config = new ConfigState(parts);
   }
 
-  /** Takes up what an earlier agent left. */
+  /** Adopts the processes and configuration of a previous agent. */
   void recover() throws IOException {
     engine.recover(System.nanoTime());
     companion.recover(System.nanoTime());
     config.recover();
   }
 
-  /** Something to work with has changed: worth trying at once. */
+  /** Ends the backoff, because an input has changed. */
   void hurry() {
     backoff = backoff.hurried(System.nanoTime());
   }
@@ -90,7 +97,10 @@ final class EngineKeeper {
     hurry();
   }
 
-  /** Keeps the engine stopped until it is released: if it is, or also if it has to be stopped. */
+  /**
+   * Keeps the engine stopped until {@link #release}. Fails if it is not stopped already, unless the
+   * caller asks to stop it.
+   */
   void hold(boolean stops, CompletableFuture<@Nullable Void> done) {
     boolean rests = awaitsRestore || wish(parts.documents().current()) == Wish.STOPPED;
     if (stops || engine.run().isEmpty() && rests) {
@@ -99,8 +109,7 @@ final class EngineKeeper {
     } else {
       done.completeExceptionally(
           new IllegalStateException(
-              "the engine is not stopped, which the action needs: set spec.startup of the Unit to"
-                  + " false"));
+              "the action needs a stopped engine: set spec.startup of the Unit to false"));
     }
   }
 
@@ -119,7 +128,7 @@ final class EngineKeeper {
         config.engineAnswers(by);
       }
     } catch (IOException e) {
-      LOG.warn("can't note that the engine answered", e);
+      LOG.warn("cannot record that the engine answered", e);
     }
   }
 
@@ -127,7 +136,7 @@ final class EngineKeeper {
     return Optional.ofNullable(watched);
   }
 
-  /** Whether a turn would find more than the last one: cheap, for between two turns. */
+  /** Returns whether another pass is needed. It is cheap enough to poll between passes. */
   boolean isDue() {
     long now = System.nanoTime();
     return engine.hasEnded()
@@ -136,7 +145,7 @@ final class EngineKeeper {
         || paused && !backoff.pausing(now);
   }
 
-  /** Does what is to be done next; failures are told and tried again after a pause. */
+  /** Performs the next step. A failure is reported and retried after a delay. */
   EngineStep turn() {
     try {
       engine.look(System.nanoTime()).ifPresent(this::ended);
@@ -175,7 +184,7 @@ final class EngineKeeper {
       LOG.info("the engine {}", ended.how());
       return;
     }
-    LOG.warn("the engine {} without being asked", ended.how());
+    LOG.warn("the engine {} unexpectedly", ended.how());
     backoff = backoff.died(System.nanoTime(), ended.recoveredFor());
     trouble = new Trouble(Phase.CRASHED, "the engine " + ended.how());
   }
@@ -260,7 +269,7 @@ final class EngineKeeper {
       case KILL -> engine.kill();
       case WATCH -> watch(target);
       case AWAIT_DOCUMENT, AWAIT_PLUGIN, AWAIT_RESTORE, PAUSE, AWAIT_STOP, REST, FINISH -> {
-        // Nothing to do: whoever waits is told by the status.
+        // There is nothing to do. The status says what is awaited.
       }
     }
     if (engine.run().isEmpty()) {
@@ -282,14 +291,14 @@ final class EngineKeeper {
   }
 
   private void initialize(EngineTarget target) throws IOException {
-    LOG.info("the data volume is made an instance");
+    LOG.info("initializing the data volume");
     config.dataChanged();
     makeDirectories(target);
     target
         .plugin()
         .lifecycle()
         .run("initialize", lifecycle -> lifecycle.initialize(target.instance()));
-    LOG.info("the instance is initialised");
+    LOG.info("the data volume is initialized");
     backoff = RestartBackoff.none(System.nanoTime());
   }
 
@@ -348,9 +357,11 @@ final class EngineKeeper {
                 before.fullVolumes()));
   }
 
-  /** So that a reason is not hidden by an attempt that takes longer than the pause before it. */
+  /**
+   * Keeps the last error visible during a retry, which may take longer than the delay before it.
+   */
   private String lastTrouble() {
-    return trouble.reason().isEmpty() ? "" : ", once more after: " + trouble.reason();
+    return trouble.reason().isEmpty() ? "" : ", retrying after: " + trouble.reason();
   }
 
   private Status.EngineProcess process(EngineStep step, String lacking) {
@@ -378,14 +389,16 @@ final class EngineKeeper {
                   .map(Health::reason)
                   .orElse(lacking.isEmpty() ? trouble.reason() : lacking);
           case CRASHED -> trouble.reason();
-          case INITIALIZING -> "the data volume is made an instance" + lastTrouble();
-          case AWAITING_RESTORE -> "the data volume is empty, and is to be restored to";
-          case STARTING -> "the engine starts" + failedStart;
-          case STOPPING -> "the engine stops";
+          case INITIALIZING -> "the data volume is being initialized" + lastTrouble();
+          case AWAITING_RESTORE -> "the data volume is empty and awaits a restore";
+          case STARTING -> "the engine is starting" + failedStart;
+          case STOPPING -> "the engine is stopping";
           case STOPPED ->
               terminating
-                  ? "the container ends"
-                  : held ? "an action keeps it stopped" : "the instance is to be stopped";
+                  ? "the container is terminating"
+                  : held
+                      ? "an action keeps the engine stopped"
+                      : "the instance is stopped on request";
           case RUNNING -> "";
         };
     Optional<EngineRun> by = engine.run();

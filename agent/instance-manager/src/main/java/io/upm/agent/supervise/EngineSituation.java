@@ -1,67 +1,67 @@
 package io.upm.agent.supervise;
 
 /**
- * All that the next step depends on.
+ * The inputs from which the next step is decided.
  *
- * @param wish what is wanted
- * @param given what there is to work with
- * @param engine the engine's process
- * @param config the configuration
- * @param data what the data volume holds; only known with plugin and document
- * @param pausing whether something failed a short while ago
+ * @param desired the desired state
+ * @param availability whether the document and the plugin are available
+ * @param engine state of the engine's process
+ * @param config state of the configuration
+ * @param data content of the data volume; only known with a plugin and a document
+ * @param backingOff whether the next attempt is delayed, for example after a failure
  */
 record EngineSituation(
     Wish wish, Given given, Engine engine, Config config, Data data, boolean pausing) {
-  /** What is wanted. */
+  /** The desired state of the engine. */
   enum Wish {
-    /** The engine runs. */
+    /** The engine should run. */
     RUN,
-    /** The engine runs, in another process than the one that runs now. */
+    /** The engine should run in a new process. */
     RESTART,
-    /** The engine is stopped. */
+    /** The engine should be stopped. */
     STOPPED,
-    /** The container ends. */
+    /** The container is terminating. */
     END
   }
 
-  /** What the data volume holds. */
+  /** The content of the data volume. */
   enum Data {
-    /** Nothing, and it is to be made an instance. */
+    /** It is empty and must be initialized. */
     EMPTY,
-    /** Nothing, and an action is to restore an instance there. */
+    /** It is empty and awaits a restore by an action. */
     TO_BE_RESTORED,
-    /** An instance. */
+    /** It contains a database. */
     INITIALIZED
   }
 
-  /** What there is to work with. */
+  /** Whether the document and the plugin are available. */
   enum Given {
     NO_DOCUMENT,
     NO_PLUGIN,
     ALL
   }
 
-  /** The engine's process. */
+  /** The state of the engine's process. */
   enum Engine {
     ABSENT,
     PRESENT,
-    /** Asked to stop. */
+    /** It was signalled to stop. */
     STOPPING,
-    /** Asked to stop, and its patience has run out. */
+    /** It was signalled to stop, and its grace period has expired. */
     OVERDUE
   }
 
-  /** The configuration, for the document and plugin at hand. */
+  /** The state of the configuration for the current document and plugin. */
   enum Config {
-    /** To be rendered. */
+    /** It must be rendered. */
     DUE,
-    /** In force, but the engine was not asked. */
+    /** It is active, but the engine has not validated it. */
     UNCHECKED,
-    /** In force. */
+    /** It is active and validated. */
     GOOD,
-    /** Refused, and the last good one is in force. */
+    /** It was refused, and the last good one is active. */
     LAST_GOOD,
-    /** Refused, and there is no other. */
+    /** It was refused, and there is no other. */
     REFUSED
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The run of the engine that there is, and whether it was asked to stop. One thread only. */
+/** Tracks the current run of the engine, and whether it was signalled to stop. Not thread-safe. */
 final class EngineState {
   private static final Logger LOG = LoggerFactory.getLogger(EngineState.class);
 
@@ -29,18 +29,21 @@ final class EngineState {
   /**
    * A run that has ended.
    *
-   * @param how half a sentence
-   * @param asked whether it was asked to
-   * @param ranFor how long it ran, as far as this agent saw it
+   * @param how how it ended, as a predicate for "the engine"
+   * @param asked whether the stop was requested
+   * @param ranFor how long this agent saw it run
    * @param answered whether it ever answered a probe
    */
   record Ended(String how, boolean asked, Duration ranFor, boolean answered) {
-    /** A start that fails is no recovery, however long it took. */
+    /** A failed start does not count as a recovery, however long it took. */
     Duration recoveredFor() {
       return answered ? ranFor : Duration.ZERO;
     }
 
-    /** What status adds during the next start, which may take longer than the pause before it. */
+    /**
+     * Returns the text that the status shows during the next start, which may take longer than the
+     * delay before it.
+     */
     String noteForNextStart() {
       return asked || answered
           ? ""
@@ -52,18 +55,18 @@ final class EngineState {
     this.engine = engine;
   }
 
-  /** Takes up the engine that an earlier agent started. */
+  /** Adopts the engine that a previous agent started. */
   void recover(long nowNanos) throws IOException {
     Optional<EngineRun> found = engine.find();
     if (found.isPresent()) {
       run = found.get();
       sinceNanos = nowNanos;
       answered = engine.hasAnswered(found.get());
-      LOG.info("the engine runs as process {}", found.get().pid());
+      LOG.info("found the running engine with pid {}", found.get().pid());
     }
   }
 
-  /** Looks whether the engine is still there. */
+  /** Returns how the engine exited, if it has since the last call. */
   Optional<Ended> look(long nowNanos) {
     EngineRun current = run;
     if (current == null || engine.exists(current)) {
@@ -105,7 +108,7 @@ final class EngineState {
     EngineRun started = engine.start(spec, configDigest);
     run = started;
     sinceNanos = nowNanos;
-    LOG.info("the engine is started as process {}", started.pid());
+    LOG.info("started the engine with pid {}", started.pid());
   }
 
   void stop(StopRequest request, long nowNanos) throws IOException {
@@ -113,12 +116,12 @@ final class EngineState {
     stopping = true;
     deadlineNanos = nowNanos + request.patience().toNanos();
     LOG.info(
-        "the engine is asked to stop: {}, {} s of patience",
+        "stopping the engine with signal {} and a grace period of {} s",
         request.signal(),
         request.patience().toSeconds());
   }
 
-  /** The container ends: whatever was promised before, there is no more time than that. */
+  /** Shortens a running grace period to the budget, because the container is terminating. */
   void hurry(Duration budget, long nowNanos) {
     if (stopping) {
       deadlineNanos = Math.min(deadlineNanos, nowNanos + budget.toNanos());
@@ -127,16 +130,16 @@ final class EngineState {
 
   void kill() throws IOException {
     if (!killed) {
-      LOG.warn("the engine did not stop in time and is killed");
+      LOG.warn("killing the engine, because it did not stop in time");
       engine.kill();
       killed = true;
     }
   }
 
   /**
-   * Notes that a run has answered a probe.
+   * Records that a run has answered a probe.
    *
-   * @return whether it is its first answer
+   * @return whether this is its first answer
    */
   boolean answered(EngineRun by) throws IOException {
     boolean first = by.equals(run) && !answered;

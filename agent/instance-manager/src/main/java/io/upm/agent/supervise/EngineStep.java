@@ -1,30 +1,30 @@
 package io.upm.agent.supervise;
 
-/** What to do next about the engine. */
+/** The supervisor's next step. */
 enum EngineStep {
-  /** Nothing: there is no instance document. */
+  /** Wait for an instance document. */
   AWAIT_DOCUMENT,
-  /** Nothing: there is no plugin that could say how. */
+  /** Wait for a plugin that matches the instance. */
   AWAIT_PLUGIN,
-  /** Nothing: it failed, and is tried again after a pause. */
+  /** Wait for the backoff after a failure to expire. */
   PAUSE,
-  /** Render the configuration, check it as far as that can be done, put it in force. */
+  /** Render the configuration, validate it as far as possible, and activate it. */
   CONFIGURE,
-  /** Make the empty data volume an instance. */
+  /** Initialize the empty data volume. */
   INITIALIZE,
-  /** Nothing: an action is to fill the empty data volume. */
+  /** Wait for an action to restore data to the empty volume. */
   AWAIT_RESTORE,
   /** Start the engine. */
   START,
-  /** Nothing: the engine runs. */
+  /** Monitor the running engine. */
   WATCH,
-  /** Ask the engine to stop. */
+  /** Signal the engine to stop. */
   STOP,
-  /** Nothing: the engine was asked to stop and has time left. */
+  /** Wait for the engine to stop within its grace period. */
   AWAIT_STOP,
-  /** End the engine: it was asked to stop, and its patience has run out. */
+  /** Kill the engine, because its grace period has expired. */
   KILL,
-  /** Nothing: the engine is to be stopped, and is. */
+  /** Leave the engine stopped, as requested. */
   REST,
   /** End the agent. */
   FINISH

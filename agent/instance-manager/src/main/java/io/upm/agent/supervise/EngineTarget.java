@@ -10,29 +10,29 @@ import io.upm.spi.instance.Instance;
 import java.nio.file.Path;
 
 /**
- * What the engine is to be: a document, and the plugin that knows how.
+ * The desired state of the engine, together with the plugin that implements it.
  *
  * @param document the instance document
- * @param plugin the plugin in use
+ * @param plugin the active plugin
  * @param instance the instance as the plugin sees it
  */
 public record EngineTarget(InstanceDocument document, ActivePlugin plugin, Instance instance) {
   /**
-   * Brings both together.
+   * Combines a document and a plugin.
    *
    * @param run directory for sockets and pid files
-   * @throws PluginException of kind USER when they don't fit
+   * @throws PluginException of kind USER if they do not match
    */
   public static EngineTarget of(InstanceDocument document, ActivePlugin plugin, Path run) {
     EngineDescriptor descriptor = plugin.plugin().descriptor();
     if (!descriptor.engine().equals(document.engine())) {
       throw PluginException.user(
-          "plugin %s is for %s, the instance is %s"
+          "plugin %s is for %s, but the instance is %s"
               .formatted(plugin.key(), descriptor.engine(), document.engine()));
     }
     if (EngineVersion.tryParse(document.version()).filter(descriptor::serves).isEmpty()) {
       throw PluginException.user(
-          "plugin %s does not serve version %s of %s"
+          "plugin %s does not support version %s of %s"
               .formatted(plugin.key(), document.version(), document.engine()));
     }
     try {
@@ -45,7 +45,7 @@ public record EngineTarget(InstanceDocument document, ActivePlugin plugin, Insta
     }
   }
 
-  /** What a configuration depends on; another key means that it must be rendered again. */
+  /** Returns the inputs of the configuration. If the key changes, it must be rendered again. */
   public Key key() {
     return new Key(document.revision(), plugin.key().digest());
   }

@@ -3,7 +3,7 @@ package io.upm.agent.supervise;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Lets long work give way when the container ends. */
+/** Interrupts long-running work when the container terminates. */
 final class Interrupts {
   private @Nullable Thread worker;
   private boolean ended;
@@ -14,7 +14,7 @@ final class Interrupts {
     void run() throws IOException;
   }
 
-  /** Does the work on this thread, or nothing when the end has come already. */
+  /** Runs the task on this thread, unless the shutdown has already begun. */
   void during(Work work) throws IOException {
     synchronized (this) {
       if (ended) {
@@ -27,7 +27,7 @@ final class Interrupts {
     } finally {
       synchronized (this) {
         worker = null;
-        // Was for the work, which is over.
+        // Clear the interrupt, which was meant for the finished task.
         Thread.interrupted();
       }
     }

@@ -10,17 +10,17 @@ import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.report.StatusBoard;
 
 /**
- * What supervision works with.
+ * The components that the supervisor uses.
  *
- * @param documents what is wanted
- * @param plugins who knows how
- * @param engine the process
- * @param companion the one that a plugin may want beside it
- * @param configs its configuration
- * @param live what of it a running engine takes
- * @param served what of it the data are known to be served with
- * @param accounts its passwords
- * @param board where it is told
+ * @param documents the desired state
+ * @param plugins the active plugin
+ * @param engine the engine's process
+ * @param companion the plugin's optional second process
+ * @param configs renders and activates configurations
+ * @param live applies them to a running engine
+ * @param verified the last configuration that is known to match the data
+ * @param accounts rotates passwords
+ * @param board receives the status
  */
 public record Parts(
     DocumentStore documents,

@@ -17,18 +17,18 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Probes the engine every second, whatever else goes on. */
+/** Probes the engine every second on its own thread, independently of the supervisor. */
 final class Prober {
   private static final Logger LOG = LoggerFactory.getLogger(Prober.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** While the engine starts, so that it serves as soon as it can. */
+  /** The interval while the engine starts, so that it becomes ready as early as possible. */
   private static final Duration EAGER = Duration.ofMillis(200);
 
-  /** An engine that has much to tell is not probed more often than that. */
+  /** The minimum interval, even if the engine reports changes more often. */
   private static final Duration BREATH = Duration.ofMillis(50);
 
-  /** A probe is bounded to 3 seconds by itself; one that is not is given up. */
+  /** A probe limits itself to 3 seconds. One that does not is cancelled after this time. */
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private final Supplier<Optional<Watched>> watched;
@@ -36,7 +36,7 @@ final class Prober {
   private final Consumer<Watched> onAnswer;
 
   /**
-   * @param onAnswer told of each probe that the engine answered
+   * @param onAnswer called for each probe that the engine answered
    */
   Prober(Supplier<Optional<Watched>> watched, StatusBoard board, Consumer<Watched> onAnswer) {
     this.watched = watched;
@@ -64,7 +64,7 @@ final class Prober {
     }
   }
 
-  /** Until the next probe is due, or the engine says that something changed. */
+  /** Waits until the next probe is due, or the engine reports a change. */
   private static void awaitNews(Watched current) throws InterruptedException {
     long began = System.nanoTime();
     boolean told;
@@ -78,7 +78,7 @@ final class Prober {
                   "awaitNews",
                   lifecycle -> lifecycle.awaitNews(current.target().instance(), INTERVAL));
     } catch (PluginDrainedException | PluginException | PluginFault e) {
-      LOG.debug("no news from the engine: {}", e.getMessage());
+      LOG.debug("cannot wait for changes in the engine: {}", e.getMessage());
       told = false;
     }
     Duration left = (told ? BREATH : INTERVAL).minusNanos(System.nanoTime() - began);
@@ -96,8 +96,8 @@ final class Prober {
       found = call.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       call.cancel(true);
-      tell(current, Health.down("the probe does not come back"), begin);
-      // One that ignores the interrupt is not joined by others.
+      tell(current, Health.down("the probe timed out"), begin);
+      // Do not start more probes while one ignores the interrupt.
       thread.join();
       return true;
     } catch (ExecutionException e) {
@@ -117,7 +117,7 @@ final class Prober {
               .lifecycle()
               .call("probe", lifecycle -> lifecycle.probe(target.instance())));
     } catch (PluginDrainedException e) {
-      // The next one asks the new plugin.
+      // The next probe calls the new plugin.
       return Optional.empty();
     } catch (PluginException | PluginFault e) {
       return Optional.of(Health.down(String.valueOf(e.getMessage())));

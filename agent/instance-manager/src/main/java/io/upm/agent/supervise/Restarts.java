@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits for the engine to be started again. One thread only. */
+/** The pending requests to restart the engine. Not thread-safe. */
 final class Restarts {
   private final List<CompletableFuture<@Nullable Void>> waiting = new ArrayList<>();
 
@@ -28,18 +28,18 @@ final class Restarts {
   }
 
   /**
-   * A restart that the next step does not lead to fails, rather than coming by surprise at some
-   * later time.
+   * Fails the requests if the next step does not lead to a restart, so that none happens
+   * unexpectedly later.
    *
-   * @param lacking what is missing, if something is
+   * @param blocker what is missing, if anything
    */
   void failUnlessLedTo(EngineStep next, String lacking) {
     switch (next) {
-      case REST, FINISH -> fail("the instance is to be stopped");
+      case REST, FINISH -> fail("the instance is meant to be stopped");
       case AWAIT_DOCUMENT, AWAIT_PLUGIN, WATCH -> fail(lacking);
-      case AWAIT_RESTORE -> fail("the instance has no data yet: they are to be restored first");
+      case AWAIT_RESTORE -> fail("the instance has no data yet and awaits a restore");
       case PAUSE, CONFIGURE, INITIALIZE, START, STOP, AWAIT_STOP, KILL -> {
-        // On the way.
+        // The restart is in progress.
       }
     }
   }

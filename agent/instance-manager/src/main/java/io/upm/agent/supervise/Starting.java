@@ -12,16 +12,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What an engine that is to be started waits for, as its plugin says.
+ * What the engine's start is waiting for, according to its plugin.
  *
- * @param awaited empty when it waits for nothing
+ * @param awaited empty if nothing blocks the start
  */
 record Starting(Optional<Health> awaited) {
   private static final Logger LOG = LoggerFactory.getLogger(Starting.class);
 
   static final Starting FREE = new Starting(Optional.empty());
 
-  /** Asks; a plugin that can't say doesn't keep the engine from starting. */
+  /** Queries the plugin. If the plugin fails, the start is not blocked. */
   static Starting ask(Optional<EngineTarget> target, Wish wish, Engine present) {
     boolean starts = present == Engine.ABSENT && (wish == Wish.RUN || wish == Wish.RESTART);
     if (!starts || target.isEmpty()) {
@@ -32,7 +32,8 @@ record Starting(Optional<Health> awaited) {
       return new Starting(
           to.plugin().lifecycle().call("awaits", lifecycle -> lifecycle.awaits(to.instance())));
     } catch (PluginException | PluginFault e) {
-      LOG.warn("the plugin can't tell what the engine's start waits for: {}", e.getMessage());
+      LOG.warn(
+          "the plugin failed to report what the engine's start is waiting for: {}", e.getMessage());
       return FREE;
     }
   }
@@ -41,7 +42,9 @@ record Starting(Optional<Health> awaited) {
     return awaited.isPresent();
   }
 
-  /** What is told as the last probe: the engine's own, if it is still the same run. */
+  /**
+   * Returns the probe to report: the blocker, or else the last probe if the same run still exists.
+   */
   Optional<Status.Probe> probe(Status before, Optional<EngineRun> run) {
     boolean same = run.filter(by -> by.pid() == before.process().pid()).isPresent();
     return awaited

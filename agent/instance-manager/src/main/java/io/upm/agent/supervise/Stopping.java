@@ -8,15 +8,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How an engine is asked to stop. */
+/** Chooses the signal and grace period for stopping the engine. */
 final class Stopping {
   private static final Logger LOG = LoggerFactory.getLogger(Stopping.class);
 
   private Stopping() {}
 
-  /**
-   * The plugin's wish, within the budget; without a plugin what nearly every engine understands.
-   */
+  /** Returns the plugin's request, limited to the budget. Without a plugin, uses SIGTERM. */
   static StopRequest request(Optional<EngineTarget> target, Duration budget) {
     StopRequest request = new StopRequest(StopRequest.Signal.TERM, budget);
     if (target.isPresent()) {
@@ -27,7 +25,7 @@ final class Stopping {
                 .lifecycle()
                 .call("stop", lifecycle -> lifecycle.stop(to.instance(), budget));
       } catch (PluginException | PluginFault e) {
-        LOG.warn("the plugin can't tell how to stop the engine: {}", e.getMessage());
+        LOG.warn("the plugin failed to report how to stop the engine: {}", e.getMessage());
       }
     }
     return request.patience().compareTo(budget) > 0

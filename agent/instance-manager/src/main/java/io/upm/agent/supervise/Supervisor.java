@@ -21,23 +21,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the engine as the document says: looks, decides the next step, does it, and looks again.
- * One thread does all of that; others leave orders in its mailbox.
+ * Runs the loop that keeps the engine in the state that the document describes. One thread calls
+ * {@link EngineReconciler} repeatedly. Other threads submit tasks to its mailbox.
  */
 public final class Supervisor implements EngineGate {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  /** How soon the end of an engine, or of a pause, is noticed: it is nobody's child here. */
+  /**
+   * How often the loop polls for the engine's exit or the end of a backoff. The engine is not the
+   * agent's child, so there is no notification.
+   */
   private static final Duration TICK = Duration.ofMillis(200);
 
-  /** For the kernel to take back what a killed engine held; one that waits for a disk stays. */
+  /**
+   * Time for the kernel to release a killed engine's resources. A process that is blocked on disk
+   * I/O takes longer.
+   */
   private static final Duration GOING = Duration.ofSeconds(10);
 
   private static final Duration GLANCE = Duration.ofMillis(5);
 
   private static final Duration LOOK = Duration.ofMinutes(1);
 
-  /** How often it is looked at everything when nothing seems to have changed. */
+  /** A full pass runs after this many ticks even if nothing seems to have changed. */
   private static final int TICKS = 10;
 
   private final Parts parts;
@@ -48,14 +54,14 @@ public final class Supervisor implements EngineGate {
 
   /**
    * @param run directory for sockets and pid files
-   * @param stopBudget how long the engine may take to stop when the container ends
+   * @param stopBudget how long the engine may take to stop when the container terminates
    */
   public Supervisor(Parts parts, Path run, Duration stopBudget) {
     this.parts = parts;
     this.keeper = new EngineKeeper(parts, run, stopBudget, interrupts);
   }
 
-  /** Takes up what an earlier agent left, and begins. */
+  /** Recovers the state of a previous agent, and starts the loop. */
   public void start() throws IOException {
     keeper.recover();
     parts.documents().onChange(() -> mailbox.add(keeper::hurry));
@@ -64,17 +70,17 @@ public final class Supervisor implements EngineGate {
     new Prober(this::watched, parts.board(), this::answered).start();
   }
 
-  /** Stops the engine, then ends. */
+  /** Stops the engine, and then the loop. */
   public void terminate() {
     mailbox.add(keeper::terminate);
     interrupts.end();
   }
 
   /**
-   * Stops the engine and starts it again.
+   * Restarts the engine.
    *
-   * @return completes when the new process is there; fails with {@link IllegalStateException} when
-   *     it can't be
+   * @return completes when the new process exists; fails with {@link IllegalStateException} if a
+   *     restart is impossible
    */
   public CompletableFuture<@Nullable Void> restart() {
     var done = new CompletableFuture<@Nullable Void>();
@@ -83,10 +89,10 @@ public final class Supervisor implements EngineGate {
   }
 
   /**
-   * Ends the run of the engine that fits at once, whatever the supervisor is busy with: it may wait
-   * for that very engine. It is started again if it is to run.
+   * Kills the matching run on the caller's thread, because the supervisor may be blocked on that
+   * very engine. The engine is restarted if it should run.
    *
-   * @return whether no such run is there any more
+   * @return whether no matching run exists any more
    */
   public boolean kill(Predicate<EngineRun> meant, String reason)
       throws IOException, InterruptedException {
@@ -94,7 +100,7 @@ public final class Supervisor implements EngineGate {
     if (run.isEmpty()) {
       return true;
     }
-    LOG.warn("the engine, process {}, is killed: {}", run.get().pid(), reason);
+    LOG.warn("killing the engine with pid {}: {}", run.get().pid(), reason);
     long began = System.nanoTime();
     while (parts.engine().exists(run.get())) {
       if (System.nanoTime() - began > GOING.toNanos()) {
@@ -112,8 +118,7 @@ public final class Supervisor implements EngineGate {
       case RUNNING -> {
         Status.EngineProcess process = parts.board().latest().value().process();
         if (process.phase() != Phase.RUNNING) {
-          throw new IllegalStateException(
-              "the engine does not run, which the action needs: " + process.reason());
+          throw new IllegalStateException("the action needs a running engine: " + process.reason());
         }
       }
       case STOPPED -> {
@@ -122,7 +127,7 @@ public final class Supervisor implements EngineGate {
         join(held);
       }
       case ANY -> {
-        // Whatever it does.
+        // The action accepts any state.
       }
     }
   }
@@ -132,7 +137,7 @@ public final class Supervisor implements EngineGate {
     var held = new CompletableFuture<@Nullable Void>();
     mailbox.add(() -> keeper.hold(true, held));
     join(held);
-    // From here on no turn starts it, and each one tells what it found before it does anything.
+    // From now on no pass starts the engine, and each pass publishes the status before it acts.
     while (true) {
       var posted = parts.board().latest();
       Phase phase = posted.value().process().phase();
@@ -202,7 +207,7 @@ public final class Supervisor implements EngineGate {
     };
   }
 
-  /** Waits for an order, or for something to do. */
+  /** Waits until a task arrives or another pass is due. */
   private void await() {
     for (int tick = 0; tick < TICKS; tick++) {
       if (takeOrders(TICK) || keeper.isDue()) {
@@ -220,7 +225,7 @@ public final class Supervisor implements EngineGate {
       }
       return any;
     } catch (InterruptedException e) {
-      // Meant for a step that is over by now; the order that came with it is in the mailbox.
+      // The interrupt was meant for a finished step. The task that came with it is in the mailbox.
       LOG.debug("interrupted between two steps");
       return true;
     }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Targets, made anew only for another document or another plugin: they are asked for several times
- * in a second, and change a few times in a year. Safe for concurrent use.
+ * Caches the target until the document or the plugin changes. It is requested several times a
+ * second and rarely changes. Thread-safe.
  */
 public final class Targets {
   private final Path run;
@@ -22,9 +22,9 @@ public final class Targets {
   }
 
   /**
-   * Brings both together.
+   * Combines a document and a plugin.
    *
-   * @throws PluginException of kind USER when they don't fit
+   * @throws PluginException of kind USER if they do not match
    */
   public EngineTarget of(InstanceDocument document, ActivePlugin plugin) {
     EngineTarget known = last;

@@ -3,9 +3,9 @@ package io.upm.agent.supervise;
 import io.upm.agent.engine.EngineRun;
 
 /**
- * A running engine and how to probe it.
+ * A running engine and what is needed to probe it.
  *
- * @param target who knows how
- * @param run which run it is
+ * @param target its document and plugin
+ * @param run the current run
  */
 record Watched(EngineTarget target, EngineRun run) {}

@@ -1,3 +1,3 @@
-/** Decides and does the next step with the engine. */
+/** Supervises the engine: configures, initializes, starts, probes and stops it. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.supervise;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the agent with all that it does in its life, as far as that can be had without an engine, on
- * loopback and in a temporary directory, and ends by itself.
+ * The AOT training run. It exercises everything that the agent can do without an engine, on the
+ * loopback interface and in a temporary directory, and then exits.
  */
 public final class AgentTraining {
   private static final Logger LOG = LoggerFactory.getLogger(AgentTraining.class);
@@ -40,9 +40,9 @@ public final class AgentTraining {
   }
 
   /**
-   * Trains.
+   * Runs the training.
    *
-   * @param plugin zip of a plugin that is loaded too
+   * @param plugin a plugin archive to load too
    * @param version version of the agent
    */
   public static void run(Optional<Path> plugin, String version) throws Exception {
@@ -92,7 +92,10 @@ public final class AgentTraining {
     }
   }
 
-  /** Another process, of the same classes; it is over before a better compiler would pay. */
+  /**
+   * Runs a class in another JVM. That JVM is too short-lived to benefit from the optimizing
+   * compiler.
+   */
   private void run(Class<?> main, List<String> arguments, Optional<String> zip) {
     var command =
         new ArrayList<>(
@@ -111,7 +114,7 @@ public final class AgentTraining {
     }
   }
 
-  /** A start of the engine, if there is a launcher; any program does. */
+  /** Exercises the start of an engine if there is a launcher. Any program will do. */
   private void detach(Path launcher, Path run) throws IOException {
     if (!Files.isExecutable(launcher)) {
       LOG.info("trained without the launcher");
@@ -128,7 +131,7 @@ public final class AgentTraining {
             "");
     LOG.info("detached as process {}: {}", started.pid(), engine.exists(started));
     engine.kill();
-    LOG.info("it {}", engine.ending(started));
+    LOG.info("the process {}", engine.ending(started));
   }
 
   private static void get(int port, String path) throws IOException {

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A certificate that signs itself and stands for agent, runtime and authority alike. Lives for as
- * long as a training run; made by the JDK's own tool, since this needs nothing else.
+ * A self-signed certificate that serves as the agent's, the runtime's and the CA's during a
+ * training run. It is generated with keytool, which needs no further dependency.
  */
 record TrainingCertificate(String certificate, String key) {
   private static final String ALIAS = "training";
@@ -61,7 +61,7 @@ record TrainingCertificate(String certificate, String key) {
         pem("PRIVATE KEY", keys.getKey(ALIAS, password.toCharArray()).getEncoded()));
   }
 
-  /** As the mounted Secret. */
+  /** Writes the files in the layout of the mounted Secret. */
   void writeTo(Path directory) throws IOException {
     Files.createDirectories(directory);
     Files.writeString(directory.resolve("tls.crt"), certificate);

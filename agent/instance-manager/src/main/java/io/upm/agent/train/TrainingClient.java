@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runtime's part in a training run. A process of its own: what only a caller needs must not get
- * into the agent's cache, all of which is in the agent's memory later.
+ * Plays the runtime in a training run. It is a separate process, so that client classes stay out of
+ * the agent's AOT cache, all of which is later resident in the agent's memory.
  */
 public final class TrainingClient implements AutoCloseable {
   private static final int CALLS = 200;
@@ -76,7 +76,7 @@ public final class TrainingClient implements AutoCloseable {
   private void configure(String document) {
     var answer = instance().configure(ConfigureRequest.newBuilder().setDocument(document).build());
     if (answer.getRevision() == 0) {
-      throw new IllegalStateException("the document was not kept");
+      throw new IllegalStateException("the agent did not store the document");
     }
   }
 
@@ -91,7 +91,7 @@ public final class TrainingClient implements AutoCloseable {
     }
   }
 
-  /** Makes as many calls as it takes to have seen what every call does. */
+  /** Makes enough calls to exercise the whole call path. */
   private void list(int calls) {
     for (int i = 0; i < calls; i++) {
       var inventory =
@@ -99,7 +99,7 @@ public final class TrainingClient implements AutoCloseable {
               .withDeadlineAfter(20, TimeUnit.SECONDS)
               .inventory(InventoryRequest.getDefaultInstance());
       if (inventory.getKeptCount() > 1) {
-        throw new IllegalStateException("more plugins than were pushed");
+        throw new IllegalStateException("the agent has more plugins than were pushed");
       }
     }
   }

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Lays out what a Pod mounts: certificates, passwords, instance documents. A process of its own:
- * what only others need must not get into the agent's cache, all of which is in the agent's memory
- * later.
+ * Creates the files that a Pod mounts: certificates, passwords and instance documents. It is a
+ * separate process, so that its classes stay out of the agent's AOT cache, all of which is later
+ * resident in the agent's memory.
  */
 public final class TrainingSetup {
-  /** The mounted document, for an engine that no plugin serves. */
+  /** The mounted document, for an engine that no plugin supports. */
   static final String MOUNTED = "instance.json";
 
   /** The next document, for the plugin's engine. */
@@ -37,9 +37,9 @@ public final class TrainingSetup {
   }
 
   /**
-   * Lays it out.
+   * Creates the files.
    *
-   * @param arguments directory, and the zip of a plugin, if there is one
+   * @param arguments the directory, and optionally a plugin archive
    */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[0]);

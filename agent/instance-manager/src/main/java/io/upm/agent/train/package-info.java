@@ -1,3 +1,3 @@
-/** A run of everything in an image's build, so that the AOT cache knows the classes. */
+/** The training run during the image build, which fills the AOT cache with the agent's classes. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.train;

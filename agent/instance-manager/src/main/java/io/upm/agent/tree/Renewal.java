@@ -14,13 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the agent end when another tree was put beside its own, so that the launcher runs the next
- * one from there. What is being done for the engine ends first; the engine itself doesn't notice.
+ * Exits the agent when a new installation has been placed next to its own, so that the launcher
+ * starts the new agent. It waits for running operations and transitions to finish. The engine keeps
+ * running.
  */
 public final class Renewal {
   private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
 
-  /** The agent is in the middle of something then. */
+  /** The agent must not exit during these phases. */
   private static final Set<Phase> BUSY =
       EnumSet.of(Phase.INITIALIZING, Phase.STARTING, Phase.STOPPING);
 
@@ -29,17 +30,17 @@ public final class Renewal {
   private final Surroundings around;
 
   /**
-   * What it needs of the rest of the agent.
+   * What the upgrade needs from the rest of the agent.
    *
-   * @param phase of the engine
-   * @param noMoreOperations to be told that none may begin any more; false while one runs
-   * @param makeWay ends the agent
+   * @param phase the engine's phase
+   * @param closeOperations refuses further operations; returns false while one is running
+   * @param exitForUpgrade exits the agent
    */
   public record Surroundings(
       Supplier<Phase> phase, BooleanSupplier noMoreOperations, Runnable makeWay) {}
 
   /**
-   * @param run where the launcher looks whether the agent serves
+   * @param run the directory in which the launcher checks that the agent is serving
    */
   public Renewal(Tree tree, Path run, Surroundings around) {
     this.tree = tree;
@@ -47,19 +48,19 @@ public final class Renewal {
     this.around = around;
   }
 
-  /** The tree that it runs from. */
+  /** Returns the installation that this agent runs from. */
   public Tree tree() {
     return tree;
   }
 
-  /** Tells the launcher that this agent serves. */
+  /** Signals to the launcher that this agent is serving. */
   public void serves() throws IOException {
     Path proof = run.resolve("serves-" + tree.id());
     Files.deleteIfExists(proof);
     Files.createFile(proof);
   }
 
-  /** Ends the agent if another tree is there and nothing stands in the way. */
+  /** Exits the agent if a new installation exists and the agent is idle. */
   public void look() {
     Optional<String> next = next();
     if (next.isEmpty()
@@ -67,11 +68,11 @@ public final class Renewal {
         || !around.noMoreOperations().getAsBoolean()) {
       return;
     }
-    LOG.info("ends, for the next agent to run from tree {}", next.get());
+    LOG.info("exiting so that the next agent can start from installation {}", next.get());
     around.makeWay().run();
   }
 
-  /** What the launcher will choose, if that is another one. */
+  /** Returns the installation that the launcher will choose, unless it is the current one. */
   private Optional<String> next() {
     try {
       return Optional.of(Files.readString(tree.root().resolve("tree")).strip())
@@ -82,7 +83,7 @@ public final class Renewal {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      LOG.warn("whether there is another tree can't be read: {}", e.toString());
+      LOG.warn("cannot check for a new agent installation: {}", e.toString());
       return Optional.empty();
     }
   }

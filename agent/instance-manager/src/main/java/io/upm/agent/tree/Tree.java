@@ -7,19 +7,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The tree that an agent runs from, as its launcher told it.
+ * The installed copy of the agent that this process runs from. The launcher and the protocol call
+ * it a tree.
  *
- * @param home where it is
- * @param root of the first tree, beside which others come
+ * @param home its directory
+ * @param root directory of the first installation, under which later ones are placed
  * @param id its id; empty for the first one
- * @param refused ids of those whose agents failed to serve
+ * @param refused ids of installations whose agent failed to start serving
  */
 public record Tree(Path home, Path root, String id, List<String> refused) {
   public Tree {
     refused = List.copyOf(refused);
   }
 
-  /** Empty when the launcher can't run an agent from another one. */
+  /** Reads the launcher's variables. Returns empty if the launcher does not support upgrades. */
   public static Optional<Tree> from(Map<String, String> environment) {
     String home = environment.get("UPM_HOME");
     String root = environment.get("UPM_TREES");

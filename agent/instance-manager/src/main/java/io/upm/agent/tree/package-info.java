@@ -1,3 +1,3 @@
-/** The tree that the agent runs from, and its change for another one. */
+/** The agent's installation, and its upgrade without a restart of the engine. */
 @org.jspecify.annotations.NullMarked
 package io.upm.agent.tree;

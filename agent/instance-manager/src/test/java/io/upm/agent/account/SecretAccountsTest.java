@@ -64,7 +64,7 @@ class SecretAccountsTest {
 
     assertThatThrownBy(() -> accounts(key.toString()).password("root"))
         .isInstanceOf(PluginException.class)
-        .hasMessage("the Secret with the AES key lacks key");
+        .hasMessage("the Secret with the AES key has no entry key");
     Files.writeString(key, KEY);
     assertThat(accounts(key.toString()).password("root")).map(Password::reveal).contains("hidden");
   }
@@ -74,7 +74,7 @@ class SecretAccountsTest {
     for (String user : new String[] {"", "..", "../root", "a/b", ".hidden"}) {
       assertThatThrownBy(() -> accounts("").password(user))
           .isInstanceOf(PluginException.class)
-          .hasMessageContaining("can't be a key of a Secret");
+          .hasMessageContaining("is not a valid Secret key");
     }
     assertThat(new SecretAccounts(Optional::empty, book()).password("root")).isEmpty();
   }

@@ -76,7 +76,7 @@ class ConfigFilesTest {
     files.stage(ConfigFiles.digest(ONE), ONE);
     assertThatThrownBy(() -> files.putInForce(ConfigFiles.digest(ONE)))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("is not the agent's");
+        .hasMessageContaining("was not created by the agent");
     assertThat(data.resolve("conf/theirs")).exists();
   }
 

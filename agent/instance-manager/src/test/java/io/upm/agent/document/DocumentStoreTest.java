@@ -58,7 +58,7 @@ class DocumentStoreTest {
     assertThat(store.current()).map(InstanceDocument::revision).contains(1L);
     assertThatThrownBy(() -> store.accept(written(9, "other-0")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("the document is for unit space/other-0, this is space/demo-0");
+        .hasMessage("the document is for unit space/other-0, but this unit is space/demo-0");
   }
 
   @Test

@@ -55,7 +55,7 @@ class LimitedProcessRunnerTest {
     assertThatThrownBy(() ->
             runner.run(shell("sleep 100 & echo $! >pid; wait"), new byte[0], Duration.ofSeconds(1)))
         .isInstanceOf(PluginException.class)
-        .hasMessage("sh did not end within 1 s");
+        .hasMessage("sh did not finish within 1 s");
     long child = Long.parseLong(Files.readString(pid).strip());
     await()
         .until(

@@ -58,7 +58,7 @@ class StatusBoardTest {
   void readyTakesBothProcessAndProbe() {
     board.update(status -> probed(status, "1", "a"));
     assertThat(board.latest().value().ready()).isFalse();
-    assertThat(board.latest().value().reason()).isEqualTo("the agent starts");
+    assertThat(board.latest().value().reason()).isEqualTo("the agent is starting");
     board.update(StatusBoardTest::running);
     assertThat(board.latest().value().ready()).isTrue();
     assertThat(board.latest().value().reason()).isEmpty();

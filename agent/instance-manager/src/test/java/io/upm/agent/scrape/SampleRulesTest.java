@@ -32,7 +32,9 @@ class SampleRulesTest {
     refused("same labels", List.of(TWO), TWO.sample(1, "a"), TWO.sample(2, "a"));
     refused("more than 256 characters", List.of(TWO), TWO.sample(1, "x".repeat(257)));
     refused("declared twice", List.of(ONE, ONE));
-    refused("is a name of UPM's", List.of(MetricFamily.gauge("upm_engine_up", "", "Mine.")));
+    refused(
+        "has a prefix that is reserved for UPM",
+        List.of(MetricFamily.gauge("upm_engine_up", "", "Mine.")));
     refused(
         "2001 samples",
         List.of(ONE),

@@ -23,7 +23,7 @@ class StateDirectoryTest {
     assertThat(of(Map.of("pgdata", "/a"))).isEqualTo(Path.of("/a"));
     assertThatThrownBy(() -> of(Map.of("one", "/a", "other", "/b")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("UPM_DATA_DIR tells");
+        .hasMessageContaining("set UPM_DATA_DIR");
     Files.createDirectories(directory.resolve(".upm"));
     assertThat(of(Map.of("data", "/a", "other", directory.toString()))).isEqualTo(directory);
   }
@@ -46,16 +46,14 @@ class StateDirectoryTest {
             UnusableVolume.sentence(
                 Path.of("/DATA_MOUNT"), denied, Optional.of(0), Optional.of(999)))
         .isEqualTo(
-            "the engine may not write to its data volume /DATA_MOUNT: it belongs to user 0, the"
-                + " engine runs as user 999; give the volume to that user, or take a storage class"
-                + " whose volumes follow fsGroup");
+            "the engine may not write to its data volume /DATA_MOUNT: it belongs to user 0, but the engine runs as user 999; make the engine's user its owner, or use a storage class that supports fsGroup");
     assertThat(
             UnusableVolume.sentence(
                 Path.of("/a"),
                 new IOException("Read-only file system"),
                 Optional.of(0),
                 Optional.of(0)))
-        .isEqualTo("the data volume /a can't be written to: IOException, Read-only file system");
+        .isEqualTo("the data volume /a is not writable: IOException, Read-only file system");
   }
 
   private static Path of(Map<String, String> mounts) {

@@ -214,7 +214,7 @@ class MoverStoreIT {
 
     worker.interrupt();
 
-    assertThat(ended.join()).hasMessage("interrupted while data were moved");
+    assertThat(ended.join()).hasMessage("interrupted during the data transfer");
     assertThat(ProcessHandle.current().children())
         .noneMatch(child -> child.info().command().orElse("").endsWith("/mover"));
     assertThat(store.list("endless")).isEmpty();
