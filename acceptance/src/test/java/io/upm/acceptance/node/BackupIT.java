@@ -337,7 +337,7 @@ class BackupIT {
   void whatIsMissingOrWrongIsSaidInOneSentence() {
     Map.of(
             "destination: \"ftp://x\"",
-            "spec.parameters.destination: \"ftp://x\" is not allowed: text, a place such as"
+            "spec.parameters.destination: \"ftp://x\" is not allowed: text, a location such as"
                 + " s3://bucket/folder/",
             "destination: \"s3://backups/x\", compression: bzip2",
             "spec.parameters.compression: \"bzip2\" is not allowed: text, zstd, gzip or none")

@@ -22,7 +22,7 @@ class EtcdClusterTest {
     member("a", false, 100);
     assertThat(decide(null, "a", "b", "c")).isEqualTo("add-member {URL=http://b:2380}");
     member("b", true, 89);
-    assertThat(decide(null, "a", "b", "c")).isEqualTo("http://b:2380 has the data");
+    assertThat(decide(null, "a", "b", "c")).isEqualTo("http://b:2380 has caught up");
     member("b", true, 90);
     assertThat(decide(null, "a", "b", "c")).isEqualTo("promote-member {ID=id-b}");
   }
@@ -32,7 +32,7 @@ class EtcdClusterTest {
     Stream.of("a", "b", "c").forEach(name -> member(name, false, 100));
     assertThat(decide(null, "a", "b")).isEqualTo("remove-member {ID=id-c}");
     answering.remove("b");
-    assertThat(decide(null, "a", "b")).isEqualTo("enough members can go on without http://c:2380");
+    assertThat(decide(null, "a", "b")).isEqualTo("a majority is in sync without http://c:2380");
   }
 
   @Test

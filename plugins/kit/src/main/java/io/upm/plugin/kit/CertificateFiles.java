@@ -8,18 +8,20 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 
 /**
- * The certificate that a UnitSet gives its servers: files of a Secret as cert-manager makes it,
- * which are other ones after it was renewed.
- *
- * @param chain certificate, and those that it is signed with
- * @param key its private key
- * @param authority certificate of the authority; empty when the Secret has none
+ * The TLS certificate files that a UnitSet mounts for its servers, from a Secret in cert-manager's format. The files are replaced when the certificate is renewed.
+ * @param chain the certificate, followed by its issuers
+ * @param key the private key
+ * @param authority the CA certificate; empty if the Secret has none
  */
 public record CertificateFiles(Path chain, Path key, Optional<Path> authority) {
-  /** Name of their volume. */
+  /**
+   * The name of the volume that holds the files.
+   */
   private static final String VOLUME = "certificate";
 
-  /** Empty for an instance without one. */
+  /**
+   * Returns the instance's certificate files, or empty if it has no certificate.
+   */
   public static Optional<CertificateFiles> of(Instance instance) {
     return Optional.ofNullable(instance.layout().volumes().get(VOLUME))
         .map(directory ->
@@ -30,7 +32,9 @@ public record CertificateFiles(Path chain, Path key, Optional<Path> authority) {
         .filter(files -> Files.exists(files.chain) && Files.exists(files.key));
   }
 
-  /** When they were written; empty while they are being replaced. */
+  /**
+   * Returns the modification time, or empty while the files are being replaced.
+   */
   public Optional<FileTime> written() {
     try {
       return Optional.of(Files.getLastModifiedTime(chain));

@@ -9,9 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a running server load its {@link CertificateFiles} when they are others than it was given
- * last. Made to be called with each probe: as a rule it only looks at the time of a file. Safe for
- * concurrent use.
+ * Makes a running server reload its {@link CertificateFiles} after they change. Call it with each probe: it usually only checks one file's modification time. Thread-safe.
  */
 public final class CertificateRenewal {
   private final InstantSource clock;
@@ -22,19 +20,20 @@ public final class CertificateRenewal {
   private Instant again = Instant.MIN;
   private Optional<String> why = Optional.empty();
 
-  /** How an engine is given the files. */
+  /**
+   * Loads certificate files into an engine.
+   */
   @FunctionalInterface
   public interface Loader {
     /**
-     * Has the running server use them.
-     *
-     * @return empty when the server uses them now; otherwise why not, in one sentence
+     * Makes the running server use the files.
+     * @return empty on success; otherwise the reason, in one sentence
      */
     Optional<String> load(Instance instance, CertificateFiles files);
   }
 
   /**
-   * @param pause until files that were not loaded are offered again; other ones are at once
+   * @param pause the delay before rejected files are tried again; changed files are tried at once
    */
   public CertificateRenewal(InstantSource clock, Duration pause, Loader loader) {
     this.clock = clock;
@@ -43,9 +42,8 @@ public final class CertificateRenewal {
   }
 
   /**
-   * Loads the files if that is due.
-   *
-   * @return why the server doesn't use the present ones; empty when it does, or there are none
+   * Loads the files if they have changed or a retry is due.
+   * @return why the server doesn't use the current files; empty if it does, or if there are none
    */
   public synchronized Optional<String> refresh(Instance instance) {
     Optional<CertificateFiles> files = CertificateFiles.of(instance);
@@ -67,7 +65,9 @@ public final class CertificateRenewal {
     return why;
   }
 
-  /** For a server that starts without them: the next {@link #refresh} loads the files. */
+  /**
+   * Makes the next {@link #refresh} load the files. Call it when a server starts without them.
+   */
   public synchronized void forget() {
     loaded = null;
     refused = null;

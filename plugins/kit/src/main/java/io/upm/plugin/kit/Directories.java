@@ -15,11 +15,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Directories that must survive a power failure, or go. */
+/**
+ * Flushes, writes and deletes files and directories so that the result survives a power failure.
+ */
 public final class Directories {
   private Directories() {}
 
-  /** The server has flushed its files; here their names in the directories are. */
+  /**
+   * Flushes every directory under the root. Use it when the server has already flushed the files.
+   */
   public static void flushAll(Path root) throws IOException {
     try (Stream<Path> all = Files.walk(root)) {
       for (Path directory : all.filter(Files::isDirectory).toList()) {
@@ -28,7 +32,9 @@ public final class Directories {
     }
   }
 
-  /** All files below it, where nobody else has flushed them. */
+  /**
+   * Flushes every regular file under the root.
+   */
   public static void flushFiles(Path root) throws IOException {
     try (Stream<Path> all = Files.walk(root)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -37,7 +43,9 @@ public final class Directories {
     }
   }
 
-  /** A file's content, or the names in a directory. */
+  /**
+   * Flushes a file's content or a directory's entries (fsync).
+   */
   public static void flush(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
@@ -45,8 +53,7 @@ public final class Directories {
   }
 
   /**
-   * Writes a small file such that a crash leaves the former content or the new one, and a power
-   * failure after it the new one. Not for secrets: it has the default mode.
+   * Writes a small file atomically and durably. Don't use it for secrets: the file gets the default permissions.
    */
   public static void write(Path file, String content) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
@@ -57,9 +64,8 @@ public final class Directories {
   }
 
   /**
-   * Deletes what is directly in a directory and has a name that begins so.
-   *
-   * @return those names, sorted
+   * Deletes the entries of a directory whose names start with a prefix.
+   * @return the deleted names, sorted
    */
   public static List<String> deleteAll(Path parent, String beginning) throws IOException {
     var gone = new TreeSet<String>();
@@ -72,7 +78,9 @@ public final class Directories {
     return List.copyOf(gone);
   }
 
-  /** Deletes a file, or a directory with all that is in it, if it is there. Follows no links. */
+  /**
+   * Deletes a file or a directory tree if it exists. Symbolic links are not followed.
+   */
   public static void delete(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;

@@ -5,27 +5,29 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Work with files whose failure is told to the user in one sentence, and tried again: a volume may
- * be full, or away for a while.
+ * Runs file operations and turns an I/O error into a retryable failure with a one-sentence message. A volume may be full or unavailable for a while.
  */
 public final class FileWork {
   private FileWork() {}
 
-  /** Work with a result. */
+  /**
+   * A file operation that returns a result.
+   */
   public interface Answer<T> {
     T get() throws IOException;
   }
 
-  /** Work without one. */
+  /**
+   * A file operation without a result.
+   */
   public interface Chore {
     void run() throws IOException;
   }
 
   /**
-   * Does it.
-   *
-   * @param failure how the sentence begins, such as "the data directory can't be made"
-   * @throws PluginException of kind TRANSIENT in place of an {@link IOException}
+   * Runs the operation and returns its result.
+   * @param failure the start of the error message, such as "the data directory can't be created"
+   * @throws PluginException of kind TRANSIENT instead of an {@link IOException}
    */
   public static <T> T get(String failure, Answer<T> work) {
     try {
@@ -37,7 +39,9 @@ public final class FileWork {
     }
   }
 
-  /** The same without a result. */
+  /**
+   * Like {@link #get}, for an operation without a result.
+   */
   public static void run(String failure, Chore work) {
     get(
         failure,
@@ -47,7 +51,9 @@ public final class FileWork {
         });
   }
 
-  /** Many of these exceptions have only a path as their message, and the reason as their name. */
+  /**
+   * Includes the exception's class name, because many I/O exceptions have only a path as message.
+   */
   private static PluginException failed(String failure, Exception cause) {
     String detail = cause.getMessage() == null ? "" : " " + cause.getMessage();
     return PluginException.retryable(

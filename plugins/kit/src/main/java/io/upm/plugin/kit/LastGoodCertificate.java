@@ -51,7 +51,9 @@ public final class LastGoodCertificate {
         .orElse(health);
   }
 
-  /** After a renewal, for engines that keep a copy. */
+  /**
+   * Updates the copy after a renewal, if the engine keeps one.
+   */
   static void update(Instance instance) {
     if (Files.exists(folder(instance))) {
       of(instance);

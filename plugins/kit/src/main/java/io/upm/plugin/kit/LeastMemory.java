@@ -4,11 +4,15 @@ import io.upm.spi.Problem;
 import io.upm.spi.engine.Limits;
 import java.util.Optional;
 
-/** The memory below which an engine with its agent doesn't run. */
+/**
+ * Checks the minimum memory that an engine and its agent need.
+ */
 public final class LeastMemory {
   private LeastMemory() {}
 
-  /** What is wrong with a unit's limits; none at all are fine, and few processors only slow it. */
+  /**
+   * Returns a problem if the memory limit is below the minimum. No limit is fine, and CPU is not checked, because a low CPU limit only slows the engine.
+   */
   public static Optional<Problem> check(Limits limits, Limits minimum) {
     return limits.covers(new Limits(minimum.memoryBytes(), 0))
         ? Optional.empty()

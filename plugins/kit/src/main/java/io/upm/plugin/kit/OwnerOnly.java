@@ -9,17 +9,23 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Files and directories that nobody but the engine's user reads: they hold passwords. */
+/**
+ * Writes files and directories that only the engine's user can read, because they hold passwords.
+ */
 public final class OwnerOnly {
   private OwnerOnly() {}
 
-  /** Replaces a file as a whole, with lines in UTF-8. */
+  /**
+   * Replaces a file atomically with lines in UTF-8.
+   */
   public static void write(Path file, List<String> lines) throws IOException {
     String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Replaces a file as a whole; at no moment can anybody else read what is written. */
+  /**
+   * Replaces a file atomically. No other user can read the content at any time.
+   */
   public static void write(Path file, byte[] content) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
@@ -30,7 +36,9 @@ public final class OwnerOnly {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** The same, and a file that has the text is left alone: a server may be watching it. */
+  /**
+   * Replaces a file only if its text differs, because a server may be watching it.
+   */
   public static Path update(Path file, String text) throws IOException {
     if (!Files.exists(file) || !Files.readString(file).equals(text)) {
       write(file, text.getBytes(StandardCharsets.UTF_8));
@@ -38,7 +46,9 @@ public final class OwnerOnly {
     return file;
   }
 
-  /** For files that a server writes itself, with rights of its own choice. */
+  /**
+   * Creates a private directory for files whose permissions the server chooses itself.
+   */
   public static void directory(Path directory) throws IOException {
     Files.createDirectories(
         directory,

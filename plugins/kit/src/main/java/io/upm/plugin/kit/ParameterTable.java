@@ -14,7 +14,9 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code parameters.table}; the file itself says how its lines are written. */
+/**
+ * Reads {@code parameters.table}. The file's header describes its format.
+ */
 public final class ParameterTable {
   private static final String FILE = "parameters.table";
   private static final Pattern COLUMN = Pattern.compile("\\|");
@@ -25,7 +27,7 @@ public final class ParameterTable {
   private ParameterTable() {}
 
   /**
-   * @param beside a class in whose package the table is
+   * @param beside a class in the same package as the table
    */
   public static List<Parameter> read(Class<?> beside) {
     try (InputStream file = beside.getResourceAsStream(FILE)) {
@@ -43,7 +45,7 @@ public final class ParameterTable {
   private static Parameter parse(String line) {
     String[] columns = COLUMN.split(line, -1);
     if (columns.length != 8) {
-      throw new IllegalStateException("parameter table, not 8 columns: " + line);
+      throw new IllegalStateException("a line of the parameter table doesn't have 8 columns: " + line);
     }
     ParameterType type = ParameterType.valueOf(columns[1].strip());
     return Parameter.named(columns[0].strip(), type)

@@ -26,8 +26,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A certificate as servers in Java read it: chain and key in one file, and the key in PKCS #8,
- * which cert-manager's isn't as a rule. The files are in the instance's run directory.
+ * Converts a certificate to the PEM key store that Java servers read: one file with the chain and a PKCS #8 key. cert-manager's keys usually have another format. The files are written to the instance's run directory.
  */
 public final class PemStore {
   public static final String KEYS = "keys.pem";
@@ -42,7 +41,10 @@ public final class PemStore {
 
   private PemStore() {}
 
-  /** Why they can't be used; the former files stay then. */
+  /**
+   * Writes the key store and the trust store.
+   * @return why the certificate can't be used, in which case the previous files stay; empty on success
+   */
   public static Optional<String> write(Instance instance, CertificateFiles files) {
     try {
       String chain = Files.readString(files.chain());
@@ -60,11 +62,13 @@ public final class PemStore {
       return Optional.empty();
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       return Optional.of(
-          "the certificate can't be used: tls.crt and tls.key have to be a pair, of RSA or ECDSA, in PEM without a password");
+          "the certificate can't be used: tls.crt and tls.key must be a matching RSA" + " or ECDSA pair in PEM, without a passphrase");
     }
   }
 
-  /** When the certificate ends that was written last; empty when there is none. */
+  /**
+   * Returns the expiry time of the certificate that was written last, or empty if there is none.
+   */
   public static Optional<Instant> ends(Instance instance) {
     try {
       String chain =
@@ -75,7 +79,9 @@ public final class PemStore {
     }
   }
 
-  /** Whether a server can load them. Keys of rare algorithms are assumed to match. */
+  /**
+   * Whether a server can load this chain and key. Keys of rare algorithms are assumed to match.
+   */
   public static boolean isUsablePair(String chain, String key) {
     try {
       var certificates = new ArrayList<X509Certificate>();
@@ -111,12 +117,12 @@ public final class PemStore {
     byte[] signed = signature.sign();
     signature.initVerify(shown);
     if (!signature.verify(signed)) {
-      throw new GeneralSecurityException("the key is another certificate's");
+      throw new GeneralSecurityException("the key doesn't match the certificate");
     }
   }
 
   /**
-   * A key of PKCS #1 or SEC 1 is wrapped, with the algorithm that its public key names (RFC 5208).
+   * Wraps a PKCS #1 or SEC 1 key in PKCS #8, with the algorithm of its public key (RFC 5208).
    */
   private static byte[] pkcs8(String pem, PublicKey shown) {
     byte[] key =

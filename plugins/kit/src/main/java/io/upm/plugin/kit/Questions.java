@@ -4,11 +4,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Questions that are asked one after the other, until one has an answer. */
+/**
+ * Finds the first present value among several lazily computed {@link Optional}s.
+ */
 public final class Questions {
   private Questions() {}
 
-  /** The first answer that there is. */
+  /**
+   * Calls the suppliers in order and returns the first result that is present.
+   */
   @SafeVarargs
   public static <T> Optional<T> first(Supplier<Optional<T>>... questions) {
     for (var question : questions) {

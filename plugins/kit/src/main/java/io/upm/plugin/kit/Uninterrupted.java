@@ -5,23 +5,21 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Changes of files that come to their end once they have begun. Whoever cancels an action in their
- * midst is too late: an interrupt would end the writing half-way, and have told as failed what the
- * next start then goes on with.
+ * Runs file changes that must finish once they have started. An interrupt from a cancelled action would stop the writing halfway, and report a failure for a change that the next start completes.
  */
 public final class Uninterrupted {
   private Uninterrupted() {}
 
-  /** What is done. */
+  /**
+   * The file changes to run.
+   */
   public interface Work<T> {
     T run() throws IOException;
   }
 
   /**
-   * Does it on a thread that nobody interrupts, and waits for that. What it throws is thrown here,
-   * and an interrupt is kept for the caller.
-   *
-   * @param name of the thread
+   * Runs the work on a separate thread that is never interrupted, and waits for it. Its exception is rethrown here, and the caller's interrupt status is preserved.
+   * @param name the name of the thread
    */
   public static <T> T run(String name, Work<T> work) throws IOException {
     var task = new FutureTask<T>(work::run);

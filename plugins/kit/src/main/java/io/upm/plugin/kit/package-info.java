@@ -1,3 +1,5 @@
-/** What several plugins need and no host: certificates, tables of parameters, directories. */
+/**
+ * Utilities that plugins share: certificates, parameter tables and files. The hosts don't use them.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit;

@@ -6,15 +6,15 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.instance.Instance;
 
-/** What the actions that apply and drop a declared user look at before they ask the server. */
+/**
+ * Checks that the actions for declared users make before they contact the server.
+ */
 public final class DeclaredUsers {
   private DeclaredUsers() {}
 
   /**
-   * The users that UPM made for itself are nobody else's to change.
-   *
-   * @throws PluginException of kind USER when the instance has one of the engine's accounts under
-   *     that name
+   * Refuses changes to UPM's system accounts.
+   * @throws PluginException of kind USER if the name belongs to one of the engine's accounts
    */
   public static void refuseOwn(String name, EngineDescriptor engine, Instance instance) {
     if (engine.accounts().stream().map(instance::user).anyMatch(name::equals)) {
@@ -22,18 +22,19 @@ public final class DeclaredUsers {
     }
   }
 
-  /** What to throw for another user that the plugin keeps for itself. */
+  /**
+   * Returns the exception for a user name that the plugin reserves.
+   */
   public static PluginException own(String name) {
     return PluginException.user(
-        "user \"%s\" is one of the UnitSet's own, whose passwords its Secret has: take another name"
+        ("user \"%s\" is a system account of the UnitSet, with its password in the" + " UnitSet's Secret: choose another name")
             .formatted(name));
   }
 
   /**
-   * The password that a user is to have.
-   *
-   * @param key in the action's Secret
-   * @throws PluginException of kind USER when there is none, or it is empty
+   * Returns the desired password of a user.
+   * @param key the key in the action's Secret
+   * @throws PluginException of kind USER if the password is missing or empty
    */
   public static Password password(String key, ActionContext context) {
     return context

@@ -7,30 +7,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters of the action {@code set-variable}, which changes a server that runs until its next
- * start.
- *
- * @param variables by name; text, numbers or booleans
- * @param key one name, for callers who know no {@code variables}
- * @param value its value
- * @param username taken from such callers, and not needed: the administrator's account does it
+ * Parameters of the action {@code set-variable}, which changes a running server until its next restart.
+ * @param variables values by name; text, numbers or booleans
+ * @param key a single name, for callers that don't use {@code variables}
+ * @param value the value for {@code key}
+ * @param username accepted from such callers and ignored, because the administrator account is used
  */
 public record VariableParameters(
-    @JsonPropertyDescription("Variables and the values that they are to have.")
+    @JsonPropertyDescription("The variables to set, with their values.")
         Map<String, Object> variables,
     @JsonPropertyDescription("Name of a single variable, instead of variables.")
         @Nullable String key,
     @JsonPropertyDescription("Value of that variable.") @Nullable Object value,
-    @JsonPropertyDescription("Not used: the administrator's account changes variables.")
+    @JsonPropertyDescription("Ignored. Variables are always set with the administrator account.")
         @Nullable String username) {
   /**
-   * Every variable with its value as text, sorted by name. To many a reader of YAML, words such as
-   * on and yes are no words but booleans; here they get the engine's words back.
-   *
+   * Returns all values as text, sorted by name. Many YAML parsers read {@code on} and {@code yes} as booleans, so booleans are converted back to the engine's words.
    * @param yes the engine's word for true
-   * @param no that for false
-   * @throws io.upm.spi.PluginException of kind USER when there is none, or a value is a list or an
-   *     object
+   * @param no the engine's word for false
+   * @throws io.upm.spi.PluginException of kind USER if there is no variable, or a value is a list or an object
    */
   public Map<String, String> texts(String yes, String no) {
     var all = new TreeMap<String, Object>(variables);

@@ -11,12 +11,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * An action that makes backups of a server that runs. They can be scheduled, and are removed by
- * {@link DiscardBackup}, which the plugin has to offer, too. All that is left to write:
- *
+ * Base class for an action that backs up a running server. Such backups can be scheduled. They are deleted by {@link DiscardBackup}, which the plugin must offer too. A subclass only implements {@code run}:
+ * 
  * <pre>{@code
- * public ActionResult run(BackupParameters wanted, ActionContext context) {
- *   try (NewBackup backup = begin(wanted, context)) {
+ * public ActionResult run(BackupParameters parameters, ActionContext context) {
+ *   try (NewBackup backup = begin(parameters, context)) {
  *     Snapshot snapshot = takeSnapshot(context);
  *     backup.putFile("snapshot", snapshot.file());
  *     Map<String, String> position = Map.of("revision", snapshot.revision());
@@ -25,8 +24,8 @@ import java.util.function.UnaryOperator;
  *   }
  * }
  * }</pre>
- *
- * @param <P> its parameters: {@link BackupParameters}, or a record that has more
+ * 
+ * @param <P> the parameters: {@link BackupParameters}, or a record with more components
  */
 public abstract class BackupAction<P extends Record> implements AgentAction<P> {
   private final EngineDescriptor engine;
@@ -34,9 +33,8 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
   private final InstantSource clock;
 
   /**
-   * Says what it is.
-   *
-   * @param name of the action, and of the method in its manifests
+   * Creates the action.
+   * @param name the action's name, which is also the method in its manifests
    */
   protected BackupAction(
       EngineDescriptor engine, String name, Class<P> parameters, InstantSource clock) {
@@ -52,7 +50,7 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
 
   @Override
   public String description() {
-    return "Stores a backup in an object store, while the server serves.";
+    return "Stores a backup of the running server in an object store.";
   }
 
   @Override
@@ -65,20 +63,17 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
   }
 
   /**
-   * Finds a free place among the backups of the unit's set, and removes what the unit's earlier
-   * ones left unfinished there.
-   *
-   * @throws io.upm.spi.PluginException of kind USER when parameters or Secret are wrong
+   * Starts a backup at an unused location in the set's folder, and removes the unit's incomplete earlier uploads there.
+   * @throws io.upm.spi.PluginException of kind USER if the parameters or the Secret are invalid
    */
   protected final NewBackup begin(BackupParameters wanted, ActionContext context) {
     return begin(descriptor.name(), set -> set, wanted, context);
   }
 
   /**
-   * The same for backups of another kind, which are kept apart.
-   *
-   * @param method for the manifest
-   * @param folder where they go, given the place of the set's backups
+   * Starts a backup of another kind, which is stored in a separate folder.
+   * @param method the method to record in the manifest
+   * @param folder maps the set's backup folder to the folder for this kind
    */
   protected final NewBackup begin(
       String method, UnaryOperator<Place> folder, BackupParameters wanted, ActionContext context) {

@@ -6,12 +6,10 @@ import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters of an action that makes backups. One that takes more declares a record of its own,
- * with these names and the descriptions here, and makes one of these from it.
- *
- * @param destination place of the backups; those of a set go below it, by namespace and set
- * @param endpoint URL of the store
- * @param region its region
+ * Parameters of a backup action. An action that needs more declares its own record with the same names and descriptions, and converts it to this one.
+ * @param destination the root location; a set's backups go below it, by namespace and set
+ * @param endpoint the URL of the object store
+ * @param region the region of the bucket
  * @param compression zstd, gzip or none
  * @param encryption AES256 or none
  */
@@ -29,9 +27,9 @@ public record BackupParameters(
     @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
         @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
         @Nullable String encryption) {
-  public static final String DESTINATION = "Where backups go: s3://bucket/folder/.";
-  public static final String ENDPOINT = "URL of the S3 store; that of AWS without it.";
+  public static final String DESTINATION = "Where to store backups: s3://bucket/folder/.";
+  public static final String ENDPOINT = "URL of the S3 object store. Defaults to Amazon S3.";
   public static final String REGION =
-      "Region of the bucket; found out for Amazon S3, else us-east-1 without it.";
-  public static final String COMPRESSION = "zstd (without it), gzip or none.";
+      "Region of the bucket. Detected for Amazon S3; otherwise defaults to us-east-1.";
+  public static final String COMPRESSION = "zstd (the default), gzip or none.";
 }

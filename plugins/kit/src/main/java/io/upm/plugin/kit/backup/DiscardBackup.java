@@ -13,30 +13,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The action {@code discard-backup}: removes a backup from its store, and nothing that is none. */
+/**
+ * The action {@code discard-backup}, which deletes one backup from the object store and refuses to delete anything else.
+ */
 public final class DiscardBackup implements AgentAction<SourceParameters> {
   static final String NAME = "discard-backup";
 
   private final Predicate<String> part;
   private final Dependents dependents;
 
-  /** Knows which backups go on from others. */
+  /**
+   * Finds backups that depend on another one, such as incremental backups.
+   */
   public interface Dependents {
-    /** One that can't be restored without the backup at that place. */
+    /**
+     * Returns a backup that can't be restored without the given one.
+     */
     Optional<Place> of(Place backup, ObjectStore store);
   }
 
   /**
-   * For backups that stand by themselves.
-   *
-   * @param part whether the plugin puts objects of a name. A place with any other is refused: a
-   *     bucket must not be emptied by mistake.
+   * Creates the action for backups that don't depend on each other.
+   * @param part whether the plugin's backups have objects of a given name. A location with any other object is refused, so that a bucket isn't emptied by mistake.
    */
   public DiscardBackup(Predicate<String> part) {
     this(part, (backup, store) -> Optional.empty());
   }
 
-  /** For backups that others may go on from; those are refused until the others are gone. */
+  /**
+   * Creates the action for backups that may have dependents, which must be discarded first.
+   */
   public DiscardBackup(Predicate<String> part, Dependents dependents) {
     this.part = part.or(BackupManifest.NAME::equals);
     this.dependents = dependents;
@@ -49,7 +55,7 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
 
   @Override
   public String description() {
-    return "Removes a backup from its store.";
+    return "Deletes a backup from the object store.";
   }
 
   @Override
@@ -58,25 +64,27 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
     Place place = Place.ofBackup("source", wanted.source(), store);
     List<String> keys = store.list(place.prefix());
     if (keys.isEmpty()) {
-      return new ActionResult("there is no backup %s any more".formatted(place), Map.of());
+      return new ActionResult("backup %s no longer exists".formatted(place), Map.of());
     }
     for (String key : keys) {
       if (!part.test(key.substring(place.prefix().length()))) {
         throw Place.wrong(
-            "source", wanted.source(), "the place of one backup; there is also an object " + key);
+            "source", wanted.source(), "the location of a single backup, but it also contains the object " + key);
       }
     }
     Optional<Place> dependent = dependents.of(place, store);
     if (dependent.isPresent()) {
       throw PluginException.user(
-          "%s goes on from it and can't be restored without: discard that first"
+          ("%s depends on this backup and can't be restored without it: discard that" + " backup first")
               .formatted(dependent.get()));
     }
     remove(place, store);
-    return new ActionResult("backup %s is removed".formatted(place), Map.of());
+    return new ActionResult("backup %s was deleted".formatted(place), Map.of());
   }
 
-  /** The manifest first: what is left if the rest fails is no backup, and isn't taken for one. */
+  /**
+   * Deletes the manifest first, so that a partly deleted backup is not mistaken for a complete one.
+   */
   static void remove(Place place, ObjectStore store) {
     store.remove(place.prefix() + BackupManifest.NAME);
     store.remove(place.prefix());

@@ -18,22 +18,17 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * A complete backup that can be read with what the action's Secret holds. Objects are called by the
- * names that they were put under. Reading one fails unless it is still what was stored; each {@code
- * progress} is told of the bytes that were read so far.
- *
- * @param place where it is
- * @param manifest what it is
- * @param store the store
- * @param key what it is encrypted with, if it is
+ * A stored, complete backup that the action's Secret can read. Objects are addressed by the names that they were stored under. Reading an object fails if it has changed since then. Each {@code progress} callback receives the number of bytes read so far.
+ * @param place the location of the backup
+ * @param manifest its manifest
+ * @param store the object store
+ * @param key the encryption key, if it is encrypted
  */
 public record FoundBackup(
     Place place, BackupManifest manifest, ObjectStore store, Optional<EncryptionKey> key) {
   /**
-   * Finds the one that a user names.
-   *
-   * @throws PluginException of kind USER when there is none, it is of another engine, or the Secret
-   *     lacks its key
+   * Finds the backup that the parameters name.
+   * @throws PluginException of kind USER if it doesn't exist, belongs to another engine, or the Secret lacks its key
    */
   public static FoundBackup find(
       SourceParameters wanted, EngineDescriptor engine, ActionContext context) {
@@ -54,9 +49,8 @@ public record FoundBackup(
   }
 
   /**
-   * One whose manifest was read already.
-   *
-   * @throws PluginException of kind USER when the Secret lacks its key
+   * Opens a backup whose manifest was already read.
+   * @throws PluginException of kind USER if the Secret lacks its key
    */
   public static FoundBackup of(
       Place place, BackupManifest manifest, ObjectStore store, ActionContext context) {
@@ -73,9 +67,8 @@ public record FoundBackup(
   }
 
   /**
-   * What to throw when it isn't of the kind that an action takes.
-   *
-   * @param allowed such as "a full backup"
+   * Returns the exception for a backup of a kind that the action doesn't accept.
+   * @param allowed what the action accepts, such as "a full backup"
    */
   public PluginException refusal(String allowed) {
     return refusal(place, manifest, allowed);
@@ -88,12 +81,16 @@ public record FoundBackup(
         "%s; that is a %s of %s".formatted(allowed, manifest.method(), manifest.engine()));
   }
 
-  /** Of the engine that wrote it. Whether this one can read that is for the plugin to say. */
+  /**
+   * Returns the engine version that wrote the backup. The plugin decides whether it is compatible.
+   */
   public EngineVersion version() {
     return EngineVersion.parse(manifest.version());
   }
 
-  /** Size of all its objects as they are read. */
+  /**
+   * Returns the total uncompressed size of the objects.
+   */
   public long bytes() {
     return manifest.objects().stream().mapToLong(StoredObject::bytes).sum();
   }
@@ -104,9 +101,8 @@ public record FoundBackup(
   }
 
   /**
-   * Writes an object to a file, which isn't flushed. The engine's image needs {@code dd}.
-   *
-   * @param file in a directory that is there
+   * Writes an object to a file without flushing it. The engine's image must have {@code dd}.
+   * @param file a file in an existing directory
    */
   public void getFile(String name, Path file, LongConsumer progress) {
     List<String> command = List.of("dd", "of=" + file, "bs=1M", "iflag=fullblock", "status=none");
@@ -114,15 +110,16 @@ public record FoundBackup(
   }
 
   /**
-   * Brings back a directory that was packed.
-   *
-   * @param directory is there, and is empty
+   * Extracts a packed directory.
+   * @param directory an existing, empty directory
    */
   public void unpack(String name, Path directory, LongConsumer progress) {
     store.unpack(object(name), encoding(name), directory, progress);
   }
 
-  /** Reads all its objects, and keeps nothing. */
+  /**
+   * Reads and verifies all objects without keeping them.
+   */
   public void check(LongConsumer progress) {
     long before = 0;
     for (StoredObject each : manifest.objects()) {

@@ -14,20 +14,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What backups of a unit left in the store that did not come to their end, as when agent or network
- * were gone just then. Nobody uses it, and somebody pays for it, so the unit's next backup removes
- * it.
+ * Removes incomplete uploads of a unit's earlier backups, which remain after an agent or network failure. They are useless and cost storage, so the unit's next backup removes them.
  */
 final class Leftovers {
-  /** A unit makes one backup at a time; this is for another one of its name, of another cluster. */
+  /**
+   * A unit runs one backup at a time, but a unit of the same name in another cluster may still be uploading.
+   */
   private static final Duration AGE = Duration.ofDays(1);
 
   private Leftovers() {}
 
   /**
-   * Removes them. Who may only add to a store leaves them there, and is told.
-   *
-   * @param folder that new backups go to
+   * Removes the incomplete uploads. If the credentials don't allow deletion, this only logs it.
+   * @param folder the folder for new backups
    */
   static void remove(Place folder, Instant now, ObjectStore store, ActionContext context) {
     try {
@@ -35,14 +34,16 @@ final class Leftovers {
       keys.addAll(store.unfinished(folder.prefix()));
       for (String each : find(folder, keys, context.instance().identity(), now)) {
         store.remove(each);
-        context.log("removed %s, which an earlier backup left unfinished".formatted(each));
+        context.log("removed %s, the incomplete upload of an earlier backup".formatted(each));
       }
     } catch (PluginException e) {
-      context.log("what earlier backups left unfinished can't be removed: " + e.getMessage());
+      context.log("incomplete uploads of earlier backups can't be removed: " + e.getMessage());
     }
   }
 
-  /** Beginnings of their keys. Pure. */
+  /**
+   * Returns the key prefixes of the incomplete uploads.
+   */
   static List<String> find(
       Place folder, Collection<String> keys, Instance.Identity who, Instant now) {
     String latest = folder.at(now.minus(AGE), who).prefix();

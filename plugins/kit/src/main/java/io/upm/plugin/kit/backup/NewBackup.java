@@ -27,12 +27,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A backup that is being made; a {@link BackupAction} begins it. Put its objects, then publish it.
- * When it is closed unpublished its objects are removed; what can't be then, the unit's next backup
- * removes a day later. For one thread.
+ * A backup in progress, started by a {@link BackupAction}. Put its objects, then publish it. Closing it unpublished deletes its objects. If that fails, a backup of the same unit deletes them a day later. Not thread-safe.
  */
 public final class NewBackup implements AutoCloseable {
-  /** Places for as many backups of a unit that begin in the same second. */
+  /**
+   * The maximum number of backups of one unit that can start in the same second.
+   */
   private static final int SECONDS = 60;
 
   private final Maker maker;
@@ -60,7 +60,9 @@ public final class NewBackup implements AutoCloseable {
     Leftovers.remove(folder, began, store, context);
   }
 
-  /** Names tell the second, so one that begins in the same as the one before gets the next. */
+  /**
+   * Names contain the start time in seconds, so a backup takes the next second if its own is in use.
+   */
   private static Place free(Place folder, Instant began, Instance.Identity who, ObjectStore store) {
     return IntStream.range(0, SECONDS)
         .mapToObj(later -> folder.at(began.plusSeconds(later), who))
@@ -68,25 +70,28 @@ public final class NewBackup implements AutoCloseable {
         .findFirst()
         .orElseThrow(() ->
             PluginException.retryable(
-                "%s and those after it are taken already".formatted(folder.at(began, who)), null));
+                "the backup location %s and the following ones are already in use".formatted(folder.at(began, who)), null));
   }
 
-  /** Where it goes; the set's other backups are beside it. */
+  /**
+   * Returns the backup's location. The set's other backups are in the same parent folder.
+   */
   public Place place() {
     return place;
   }
 
-  /** To look at other backups. */
+  /**
+   * Returns the object store, for reading other backups.
+   */
   public ObjectStore store() {
     return store;
   }
 
   /**
-   * Stores what a program writes to its standard output.
-   *
-   * @param name of the object within the backup
-   * @param progress told of the bytes that it has written so far
-   * @return how that begins, at most 64 KiB
+   * Stores a program's standard output.
+   * @param name the object's name within the backup
+   * @param progress receives the number of bytes written so far
+   * @return the start of the output, at most 64 KiB
    */
   public String put(String name, Feed writer, LongConsumer progress) {
     ObjectStore.Stored stored =
@@ -95,16 +100,17 @@ public final class NewBackup implements AutoCloseable {
     return stored.head();
   }
 
-  /** Stores a file that doesn't change meanwhile, and tells the user how far that is. */
+  /**
+   * Stores a file and reports the progress. The file must not change meanwhile.
+   */
   public void putFile(String name, Path file) {
     long size = size(file);
     putFile(name, file, bytes -> context.progress(new Progress(bytes, size, "stores")));
   }
 
   /**
-   * Stores a file that doesn't change meanwhile. The engine's image needs {@code cat}.
-   *
-   * @param progress told of the bytes that were read so far
+   * Stores a file, which must not change meanwhile. The engine's image must have {@code cat}.
+   * @param progress receives the number of bytes read so far
    */
   public void putFile(String name, Path file, LongConsumer progress) {
     var reader =
@@ -118,9 +124,8 @@ public final class NewBackup implements AutoCloseable {
   }
 
   /**
-   * Stores a directory that doesn't change meanwhile, as one tar stream.
-   *
-   * @param progress told of the bytes that were read so far
+   * Stores a directory as one tar stream. The directory must not change meanwhile.
+   * @param progress receives the number of bytes read so far
    */
   public void pack(String name, Path directory, LongConsumer progress) {
     add(store.pack(place.prefix() + name, encoding.of(name), directory, progress).at(name));
@@ -132,23 +137,21 @@ public final class NewBackup implements AutoCloseable {
   }
 
   /**
-   * Writes the manifest, which makes a backup of what was put.
-   *
-   * @param position where it lies in the history of changes, in the engine's terms; no secrets
+   * Writes the manifest, which completes the backup.
+   * @param position the backup's log position in the engine's terms, without secrets
    */
   public void publish(Map<String, String> position) {
     publish(position, maker.clock().instant());
   }
 
   /**
-   * The same for one whose data are of an earlier moment.
-   *
-   * @param ended that moment; fractions of a second are cut off
+   * Writes the manifest of a backup whose data is from an earlier time.
+   * @param ended that time; it is truncated to seconds
    */
   public void publish(Map<String, String> position, Instant ended) {
     Instance instance = context.instance();
     Instance.Identity who = instance.identity();
-    // A manifest may arrive though the answer doesn't.
+    // The manifest may be stored even if the response is lost.
     unfinished = true;
     store.publish(
         place.prefix(),
@@ -169,16 +172,17 @@ public final class NewBackup implements AutoCloseable {
     unfinished = false;
   }
 
-  /** The action's result, which says that it is complete. */
+  /**
+   * Returns the action's result with the standard message for a complete backup.
+   */
   public ActionResult result(Map<String, String> values) {
     return result("backup %s is complete".formatted(place), values);
   }
 
   /**
-   * The action's result, with place and sizes as {@link BackupDescriptor} wants them.
-   *
-   * @param values what else users are to see of it
-   * @throws IllegalStateException when objects were put that aren't published
+   * Returns the action's result, with the location and sizes that {@link BackupDescriptor} requires.
+   * @param values other values to show to users
+   * @throws IllegalStateException if objects were put but not published
    */
   public ActionResult result(String sentence, Map<String, String> values) {
     if (unfinished) {
@@ -195,7 +199,9 @@ public final class NewBackup implements AutoCloseable {
     return String.valueOf(objects.stream().mapToLong(size).sum());
   }
 
-  /** Without its manifest it is nothing that anybody would find, or want to pay for. */
+  /**
+   * Deletes the objects of an unpublished backup, which nobody could find without a manifest.
+   */
   @Override
   public void close() {
     if (unfinished) {

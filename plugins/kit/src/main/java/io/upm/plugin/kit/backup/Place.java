@@ -19,18 +19,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where in which store something is, as users write it.
- *
+ * A location in an object store, written as {@code s3://bucket/folder/}.
  * @param bucket the bucket
- * @param prefix beginning of keys; empty, or with a slash at its end
+ * @param prefix the key prefix; empty, or ending with a slash
  */
 public record Place(String bucket, String prefix) {
-  /** Of the Secret that {@code secretRef} names. */
+  /**
+   * A key in the Secret that {@code secretRef} names, like the following constants.
+   */
   public static final String ACCESS_KEY = "accessKey";
 
   public static final String SECRET_KEY = "secretKey";
 
-  /** Of a key that ends. */
+  /**
+   * The Secret key for the session token of temporary credentials.
+   */
   public static final String SESSION_TOKEN = "sessionToken";
 
   public static final String AUTHORITY = "ca.crt";
@@ -47,21 +50,23 @@ public record Place(String bucket, String prefix) {
   private static final String REGION = "us-east-1";
 
   /**
-   * How one is written, for the parameter of an action: what can't be a place is refused before the
-   * action is begun. Bucket names: Amazon S3 user guide, "Bucket naming rules"; Google has
-   * underscores, too.
+   * The pattern of a location, so that an invalid parameter is refused before the action starts. Bucket names follow "Bucket naming rules" in the Amazon S3 user guide, plus the underscores that Google allows.
    */
   public static final String FORM =
       "s3://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])(?:/([\\w!.*'()/=+@:, -]{0,800}))?";
 
-  public static final String WORDS = "a place such as s3://bucket/folder/";
+  public static final String WORDS = "a location such as s3://bucket/folder/";
 
-  /** The same for the parameter with the store's URL, which may be left empty. */
+  /**
+   * The pattern of the object store's URL, which may be empty.
+   */
   public static final String URL = "(?i)\\s*(https?://[^\\s/]\\S*)?\\s*";
 
   public static final String URL_WORDS = "a URL such as https://s3.example.com";
 
-  /** For a parameter that is text and says yes or no: it may be written without quotes. */
+  /**
+   * The pattern of a boolean parameter that is declared as text, so that quotes are optional.
+   */
   public static final String TRUTH = "(true|false)?";
 
   public static final String TRUTH_WORDS = "true or false";
@@ -69,10 +74,9 @@ public record Place(String bucket, String prefix) {
   private static final Pattern PLACE = Pattern.compile(FORM);
 
   /**
-   * Reads a place. Doubled slashes count as single ones.
-   *
-   * @param field name of the parameter
-   * @throws PluginException of kind USER when it is none
+   * Parses a location and collapses repeated slashes.
+   * @param field the name of the parameter
+   * @throws PluginException of kind USER if the text is not a location
    */
   public static Place of(String field, @Nullable String text) {
     Place written = asWritten(field, text);
@@ -80,20 +84,16 @@ public record Place(String bucket, String prefix) {
   }
 
   /**
-   * Reads the place of a stored backup. Earlier versions kept doubled slashes in keys, so the text
-   * is taken literally if the store has objects there.
-   *
-   * @throws PluginException of kind USER when it is no place
+   * Parses the location of a stored backup. Version 0.1.0 kept repeated slashes in keys, so the text is taken literally if the store has objects there.
+   * @throws PluginException of kind USER if the text is not a location
    */
   public static Place ofBackup(String field, @Nullable String text, ObjectStore store) {
     return literalIfUsed(asWritten(field, text), of(field, text), store);
   }
 
   /**
-   * Reads a destination, and returns where the backups of a unit's set are. A set that has backups
-   * below doubled slashes stays there, because its logs and incremental backups continue from them.
-   *
-   * @throws PluginException of kind USER when it is no place
+   * Parses a destination and returns the backup folder of a unit's set. A set that has backups below repeated slashes stays there, because its logs and incremental backups continue from them.
+   * @throws PluginException of kind USER if the text is not a location
    */
   public static Place ofSet(
       String field, @Nullable String text, Instance.Identity who, ObjectStore store) {
@@ -113,7 +113,7 @@ public record Place(String bucket, String prefix) {
       if (e.kind() != PluginException.Kind.USER) {
         throw e;
       }
-      // Some stores refuse such keys, and so have none.
+      // Some stores refuse such keys, so they can't have any.
       return normal;
     }
   }
@@ -127,23 +127,31 @@ public record Place(String bucket, String prefix) {
     return new Place(form.group(1), path.isEmpty() || path.endsWith("/") ? path : path + "/");
   }
 
-  /** A place below this one. */
+  /**
+   * Returns a subfolder.
+   */
   public Place below(String folder) {
     return new Place(bucket, prefix + folder + "/");
   }
 
-  /** What this one is below of. */
+  /**
+   * Returns the parent folder.
+   */
   public Place parent() {
     int end = prefix.lastIndexOf('/', prefix.length() - 2);
     return new Place(bucket, prefix.substring(0, end + 1));
   }
 
-  /** Where the backups of a unit's set are, below this one. */
+  /**
+   * Returns the backup folder of a unit's set, below this location.
+   */
   public Place of(Instance.Identity who) {
     return below(who.namespace()).below(who.set());
   }
 
-  /** A new backup of a unit, below where those of its set are; later ones sort after it. */
+  /**
+   * Returns the location for a new backup of a unit in this folder. Names sort by start time.
+   */
   public Place at(Instant began, Instance.Identity who) {
     return below(FOLDER.format(began) + "-" + who.unit());
   }
@@ -153,7 +161,9 @@ public record Place(String bucket, String prefix) {
     return "s3://" + bucket + "/" + prefix;
   }
 
-  /** The store, with what the user's Secret holds for it; without a key the Pod's role counts. */
+  /**
+   * Returns the object store's address with the credentials from the Secret. Without an access key, the Pod's role is used.
+   */
   public StoreLocation location(
       @Nullable String endpoint, @Nullable String region, ActionContext context) {
     String where = endpoint(endpoint);
@@ -172,7 +182,7 @@ public record Place(String bucket, String prefix) {
       return new StoreLocation(where, in, bucket, authority, accessKey, secretKey, token.get());
     } catch (NoSuchMethodError older) {
       throw PluginException.user(
-          "the Secret has a %s, which this unit's agent is too old for: see its condition"
+          ("the Secret has a %s, but this unit's agent is too old to use it: see the" + " unit's condition")
                   .formatted(SESSION_TOKEN)
               + " AgentCurrent");
     }
@@ -191,7 +201,7 @@ public record Place(String bucket, String prefix) {
 
   private static String scheme(String text) {
     try {
-      // The mover puts the bucket there, for stores that want it in the host's name.
+      // The mover replaces {bucket}, for stores that expect the bucket in the host name.
       URI uri = URI.create(text.replace("{bucket}", "bucket"));
       return uri.getHost() == null || uri.getScheme() == null ? "" : uri.getScheme();
     } catch (IllegalArgumentException e) {
@@ -211,12 +221,16 @@ public record Place(String bucket, String prefix) {
                     .formatted(ACCESS_KEY, SECRET_KEY, key)));
   }
 
-  /** The user's key, if the Secret has one. */
+  /**
+   * Returns the current encryption key, if the Secret has one.
+   */
   public static Optional<EncryptionKey> encryptionKey(ActionContext context) {
     return key(ENCRYPTION_KEY, context);
   }
 
-  /** The key with an id: the Secret's current one, or {@link #PREVIOUS_KEYS}. */
+  /**
+   * Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}.
+   */
   public static Optional<EncryptionKey> decryptionKey(String id, ActionContext context) {
     for (int number = 0; number <= MAX_PREVIOUS_KEYS; number++) {
       Optional<EncryptionKey> key =

@@ -7,12 +7,11 @@ import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters of an action that restores a backup in place of a unit's data.
- *
- * @param source place of the backup
- * @param endpoint URL of the store
- * @param region its region
- * @param overwrite whether the unit's data, if it has any, may be replaced
+ * Parameters of an action that replaces a unit's data with a backup.
+ * @param source the location of the backup
+ * @param endpoint the URL of the object store
+ * @param region the region of the bucket
+ * @param overwrite whether existing data may be replaced
  */
 public record RestoreParameters(
     @JsonPropertyDescription(SourceParameters.SOURCE)
@@ -26,7 +25,9 @@ public record RestoreParameters(
     @JsonPropertyDescription(DataExchange.OVERWRITE)
         @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
         @Nullable String overwrite) {
-  /** Those that name the backup. */
+  /**
+   * Returns the parameters that identify the backup.
+   */
   public SourceParameters from() {
     return new SourceParameters(source, endpoint, region);
   }

@@ -8,11 +8,10 @@ import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters that name a backup which is stored.
- *
- * @param source place of the backup
- * @param endpoint URL of the store
- * @param region its region
+ * Parameters that identify a stored backup.
+ * @param source the location of the backup
+ * @param endpoint the URL of the object store
+ * @param region the region of the bucket
  */
 public record SourceParameters(
     @JsonPropertyDescription(SOURCE) @NotNull @Pattern(regexp = Place.FORM, message = Place.WORDS)
@@ -21,9 +20,11 @@ public record SourceParameters(
         @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
         @Nullable String endpoint,
     @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region) {
-  public static final String SOURCE = "Place of the backup, as its action told it.";
+  public static final String SOURCE = "Location of the backup, as reported by the backup action.";
 
-  /** The store that holds the backup. */
+  /**
+   * Returns the object store that holds the backup.
+   */
   public ObjectStore store(ActionContext context) {
     return context.store(Place.of("source", source).location(endpoint, region, context));
   }

@@ -11,13 +11,14 @@ import io.upm.spi.engine.EngineDescriptor;
 import java.util.Map;
 
 /**
- * The action {@code verify}: reads a whole backup and looks whether it is still what was stored,
- * and can be decrypted.
+ * The action {@code verify}, which reads a whole backup and checks that it is intact and can be decrypted.
  */
 public final class VerifyBackup implements AgentAction<SourceParameters> {
   private final EngineDescriptor engine;
 
-  /** For the backups of an engine. */
+  /**
+   * Creates the action for an engine's backups.
+   */
   public VerifyBackup(EngineDescriptor engine) {
     this.engine = engine;
   }
@@ -29,7 +30,7 @@ public final class VerifyBackup implements AgentAction<SourceParameters> {
 
   @Override
   public String description() {
-    return "Reads a whole backup, and checks that it is still what was stored.";
+    return "Reads a whole backup and checks that it is intact.";
   }
 
   @Override
@@ -38,7 +39,7 @@ public final class VerifyBackup implements AgentAction<SourceParameters> {
     long total = backup.bytes();
     backup.check(bytes -> context.progress(new Progress(bytes, total, "reads")));
     return new ActionResult(
-        "backup %s is as it was stored".formatted(backup.place()),
+        "backup %s is intact".formatted(backup.place()),
         Map.of(BackupDescriptor.BYTES, String.valueOf(total)));
   }
 }

@@ -9,17 +9,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How users want a backup to be stored.
- *
- * @param compression how it is compressed
- * @param key what it is encrypted with, if it is
+ * The compression and encryption that the user requested for a backup.
+ * @param compression the compression algorithm
+ * @param key the encryption key, if encryption is requested
  */
 public record WantedEncoding(Compression compression, Optional<EncryptionKey> key) {
   public static final String DESCRIPTION =
-      "AES256: encrypted before it leaves the Pod, with encryptionKey of the Secret; or none, which"
-          + " it is without it.";
+      "AES256 or none (the default). AES256 encrypts the backup before it leaves" + " the Pod, with the Secret's encryptionKey.";
 
-  /** How the parameters are written; either may be left empty. */
+  /**
+   * The pattern of the parameter. Like {@link #ENCRYPTION}, it allows an empty value.
+   */
   public static final String COMPRESSION = "\\s*(zstd|gzip|none)?\\s*";
 
   public static final String COMPRESSION_WORDS = "zstd, gzip or none";
@@ -29,16 +29,17 @@ public record WantedEncoding(Compression compression, Optional<EncryptionKey> ke
   private static final String AES = "AES256";
 
   /**
-   * Reads what the parameters say.
-   *
-   * @throws PluginException of kind USER when that can't be done
+   * Parses the parameters.
+   * @throws PluginException of kind USER if a value is invalid or the Secret lacks the key
    */
   public static WantedEncoding of(
       @Nullable String compression, @Nullable String encryption, ActionContext context) {
     return new WantedEncoding(compression(compression), key(encryption, context));
   }
 
-  /** That of an object. */
+  /**
+   * Returns the encoding of one object.
+   */
   public Encoding of(String object) {
     return new Encoding(compression, key, object);
   }
@@ -71,7 +72,7 @@ public record WantedEncoding(Compression compression, Optional<EncryptionKey> ke
         Place.encryptionKey(context)
             .orElseThrow(() ->
                 PluginException.user(
-                    "spec.secretRef: encryption %s needs key %s in the Secret, of: openssl rand"
+                    ("spec.secretRef: encryption %s needs key %s in the Secret. Generate it" + " with: openssl rand")
                             .formatted(AES, Place.ENCRYPTION_KEY)
                         + " -base64 32")));
   }

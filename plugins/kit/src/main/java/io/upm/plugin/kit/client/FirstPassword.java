@@ -6,31 +6,32 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Logs in at servers that may not have been given the Secret's present password yet: with the first
- * one that a server takes, the present one before former ones.
- *
- * @param <E> what the engine's client throws
+ * Password fallback during a rotation: logs in with the Secret's current password, and then with the previous ones, because a server may not have the new password yet.
+ * @param <E> the exception type of the engine's client
  */
 public final class FirstPassword<E extends Exception> {
-  /** To many clients a limit of 0 is none at all. */
+  /**
+   * Many clients treat a timeout of 0 as unlimited.
+   */
   private static final long LEAST_NANOS = Duration.ofMillis(1).toNanos();
 
   private final Class<E> failures;
   private final Predicate<E> wrong;
 
-  /** One login. */
+  /**
+   * One login attempt.
+   */
   @FunctionalInterface
   public interface Attempt<T, E extends Exception> {
     /**
-     * Logs in with that password.
-     *
-     * @param left of the time for all attempts together; at least a millisecond
+     * Logs in with the password.
+     * @param left the time that remains for all attempts; at least a millisecond
      */
     T with(Password password, Duration left) throws E;
   }
 
   /**
-   * @param wrong whether a failure says that the password is wrong; any other ends the attempts
+   * @param wrong whether a failure means a wrong password; any other failure ends the attempts
    */
   public FirstPassword(Class<E> failures, Predicate<E> wrong) {
     this.failures = failures;
@@ -38,9 +39,8 @@ public final class FirstPassword<E extends Exception> {
   }
 
   /**
-   * What the first attempt that is let in returns, such as a session.
-   *
-   * @throws E the last refusal when the server takes none of the passwords
+   * Returns the result of the first successful attempt, such as a session.
+   * @throws E the last failure, if the server accepts none of the passwords
    */
   public <T> T open(Credential credential, Duration limit, Attempt<T, E> attempt) throws E {
     long end = System.nanoTime() + limit.toNanos();

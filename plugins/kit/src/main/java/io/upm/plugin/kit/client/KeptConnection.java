@@ -11,12 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to the server beside, for probes and metrics: one that is kept gets its answer also
- * when the server takes no more connections. A plugin extends it and says how its client connects
- * and fails. Safe for concurrent use; uses take turns.
- *
- * @param <S> the client's connection
- * @param <E> what the client throws
+ * A persistent connection to the local server for probes and metrics. It keeps working when the server accepts no new connections. A plugin extends it to define how its client connects and fails. Thread-safe; uses are serialized.
+ * @param <S> the client's connection type
+ * @param <E> the client's exception type
  */
 public abstract class KeptConnection<S extends AutoCloseable, E extends Exception>
     implements AutoCloseable {
@@ -27,9 +24,8 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   private @Nullable S kept;
 
   /**
-   * Exchanges on a connection. They may be begun twice, so they should only read.
-   *
-   * @param <X> what they throw beside the client's failures
+   * Requests on a connection. They may be run twice, so they should only read.
+   * @param <X> an exception type other than the client's
    */
   @FunctionalInterface
   public interface Use<S, T, E extends Exception, X extends Exception> {
@@ -37,7 +33,7 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   }
 
   /**
-   * @param users by how little they may do; the first that has a password and is let in is used
+   * @param users the accounts to try, least privileged first; the first that has a password and can log in is used
    */
   protected KeptConnection(Class<E> failures, Accounts accounts, List<Account> users) {
     this.failures = failures;
@@ -45,28 +41,36 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
     this.users = List.copyOf(users);
   }
 
-  /** Connects and logs in, within the limit. */
+  /**
+   * Connects and logs in within the timeout.
+   */
   protected abstract S open(Instance instance, String user, Password password, Duration limit)
       throws E;
 
-  /** Bounds the exchanges that follow. */
+  /**
+   * Sets the timeout for the following requests.
+   */
   protected abstract void bound(S session, Duration limit) throws E;
 
-  /** Whether {@link #open} failed for that user alone, so that the next one may be let in. */
+  /**
+   * Whether {@link #open} failed only for this user, so that the next one may succeed.
+   */
   protected abstract boolean keepsOut(E failure);
 
-  /** Whether the time is used up, so that there is none for a second attempt. */
+  /**
+   * Whether the failure is a timeout, which leaves no time for a second attempt.
+   */
   protected abstract boolean isLate(E failure);
 
-  /** What to throw when there is no password to try. */
+  /**
+   * Returns the exception to throw when there is no password to try.
+   */
   protected abstract E refusal(String sentence);
 
   /**
-   * Uses the kept connection, and a new one if there is none or it turns out to be broken. After
-   * any failure none is kept.
-   *
-   * @param connecting how long {@link #open} may take
-   * @param exchanges what {@link #bound} is given
+   * Runs requests on the persistent connection, and reconnects if it is missing or broken. Any failure closes the connection.
+   * @param connecting the timeout for {@link #open}
+   * @param exchanges the timeout passed to {@link #bound}
    */
   public final <T, X extends Exception> T use(
       Instance instance, Duration connecting, Duration exchanges, Use<S, T, E, X> use) throws E, X {
@@ -95,7 +99,8 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
         if (!failures.isInstance(e) || isLate(failures.cast(e))) {
           throw e;
         }
-        // Closed after idling, or by a restart: that says nothing about the server as it is now.
+        // An idle timeout or a restart closed it, which says nothing about the server's current
+        // state.
         close();
       }
     }
@@ -106,7 +111,7 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   }
 
   private S connect(Instance instance, Duration limit) throws E {
-    E refused = refusal("the Secret holds no password of an account that may read the state");
+    E refused = refusal("the Secret has no password for an account that may read the server's state");
     for (Account account : users) {
       String user = instance.user(account);
       Optional<Password> password = accounts.password(user);
@@ -124,14 +129,16 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
     throw refused;
   }
 
-  /** Ends the connection; the next use makes a new one. */
+  /**
+   * Closes the connection. The next use reconnects.
+   */
   @Override
   public final void close() {
     lock.lock();
     try (S _ = kept) {
       kept = null;
     } catch (Exception e) {
-      // It is gone either way.
+      // The connection is unusable either way.
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }

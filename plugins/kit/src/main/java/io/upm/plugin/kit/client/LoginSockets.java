@@ -9,12 +9,12 @@ import java.util.Properties;
 import javax.net.SocketFactory;
 
 /**
- * Bounds a login of PostgreSQL's JDBC driver. The driver's own limits count in seconds, or take a
- * thread, and it tries once more without TLS when the first attempt was late. The driver makes this
- * class by its name.
+ * A socket factory that enforces a login deadline for PostgreSQL's JDBC driver. The driver's own timeouts count in seconds or need a thread, and it retries without TLS after a timeout. The driver instantiates this class by name.
  */
 public final class LoginSockets extends SocketFactory {
-  /** Property with the end, by {@link System#nanoTime}. */
+  /**
+   * The connection property that holds the deadline, as a {@link System#nanoTime} value.
+   */
   public static final String DEADLINE = "upmDeadline";
 
   private final long deadline;

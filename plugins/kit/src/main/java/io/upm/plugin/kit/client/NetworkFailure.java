@@ -8,21 +8,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the network did, however deep a client has wrapped it in exceptions of its own. */
+/**
+ * Recognizes network failures, however deeply a client has wrapped them in its own exceptions.
+ */
 public final class NetworkFailure {
-  /** Causes may go round in a circle. */
+  /**
+   * A chain of causes may be circular.
+   */
   private static final int DEEPEST = 50;
 
   private NetworkFailure() {}
 
-  /** The failure and what caused it, the outermost first. */
+  /**
+   * Returns the failure and its causes, outermost first.
+   */
   public static Stream<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEEPEST);
   }
 
   /**
-   * For users, about a server: "it does not answer in time". Holds nothing of the client's message,
-   * so no secret. Empty when it wasn't the network.
+   * Returns a message about the server, such as "it does not answer in time", or empty if this is not a network failure. It quotes nothing from the client's message, so it can't leak a secret.
    */
   public static Optional<String> sentence(Throwable failure) {
     return causes(failure)
@@ -38,12 +43,16 @@ public final class NetworkFailure {
         .findFirst();
   }
 
-  /** Whether the server was too slow, or did not answer at all. It may well be running. */
+  /**
+   * Whether the request timed out. The server may still be running.
+   */
   public static boolean isTimeout(Throwable failure) {
     return causes(failure).anyMatch(SocketTimeoutException.class::isInstance);
   }
 
-  /** Whether its host answered that nobody listens there. */
+  /**
+   * Whether the connection was refused: the host answered that nothing listens on the port.
+   */
   public static boolean isRefused(Throwable failure) {
     return causes(failure)
         .anyMatch(cause ->

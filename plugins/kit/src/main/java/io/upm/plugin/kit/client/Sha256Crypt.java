@@ -4,15 +4,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * The digest of a password that <a
- * href="https://www.akkadia.org/drepper/SHA-crypt.txt">SHA-crypt</a> describes, with SHA-256, and
- * without that document's bound on the salt: the server's have 20 bytes. Pure.
+ * Computes the <a href="https://www.akkadia.org/drepper/SHA-crypt.txt">SHA-crypt</a> password digest with SHA-256. It ignores the specification's limit on the salt length, because MySQL's salts have 20 bytes.
  */
 public final class Sha256Crypt {
   private static final String ALPHABET =
       "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-  /** Of the 30 bytes that go three at a time; two are left. */
+  /**
+   * A third of the 30 bytes that are encoded in groups of three. Two more bytes remain.
+   */
   private static final int THIRD = 10;
 
   private Sha256Crypt() {}
@@ -60,7 +60,9 @@ public final class Sha256Crypt {
     return sha256.digest();
   }
 
-  /** So many bytes of it, from its begin again and again. */
+  /**
+   * Repeats the bytes up to the given length.
+   */
   private static byte[] repeated(byte[] bytes, int length) {
     byte[] all = new byte[length];
     for (int place = 0; place < length; place++) {
@@ -69,7 +71,9 @@ public final class Sha256Crypt {
     return all;
   }
 
-  /** Three bytes at a time, one of each third, the thirds taking turns at being the first. */
+  /**
+   * Encodes groups of three bytes, one from each third of the digest, in rotating order.
+   */
   private static String text(byte[] sum) {
     var text = new StringBuilder();
     for (int step = 0; step < THIRD; step++) {
@@ -86,7 +90,7 @@ public final class Sha256Crypt {
           sum[(step + turn + 2 * THIRD) % (3 * THIRD)] & 0xff);
     }
     append(text, 0, sum[3 * THIRD + 1] & 0xff, sum[3 * THIRD] & 0xff);
-    // The last two bytes need a character less than three do.
+    // The last two bytes need only three characters.
     text.setLength(text.length() - 1);
     return text.toString();
   }
@@ -103,7 +107,7 @@ public final class Sha256Crypt {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM provides SHA-256", e);
     }
   }
 }

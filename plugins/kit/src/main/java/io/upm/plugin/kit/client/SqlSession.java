@@ -20,31 +20,30 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One JDBC connection, every exchange on it bounded, every value as text. An exchange that is too
- * late fails with what {@link NetworkFailure#isTimeout} knows. For one thread at a time.
- *
- * <p>A plugin extends it with a method that connects. Let that use its driver's {@code DataSource}:
- * {@code DriverManager} would hold the plugin's class loader for ever. The driver has to support
- * {@link Connection#setNetworkTimeout}.
+ * A JDBC connection with a deadline for all statements, which returns every value as text. A statement that misses the deadline fails with an exception that {@link NetworkFailure#isTimeout} recognizes. Not thread-safe. <p>A plugin extends it with a method that connects. That method should use the driver's {@code DataSource}, because {@code DriverManager} would leak the plugin's class loader. The driver must support {@link Connection#setNetworkTimeout}.
  */
 public class SqlSession implements AutoCloseable {
   private final Connection connection;
   private long deadline;
 
-  /** From the beginning of an exchange until it has succeeded. */
+  /**
+   * True from the start of a statement until it has succeeded.
+   */
   private boolean doubtful;
 
   private @Nullable Predicate<SqlSession> keeper;
 
-  /** Logs in. */
+  /**
+   * Connects and logs in.
+   */
   @FunctionalInterface
   public interface Opening<S> {
     S open(Duration limit) throws SQLException;
   }
 
   /**
-   * @param connection is closed with the session
-   * @param limit how long all exchanges may take together, until {@link #within} says otherwise
+   * @param connection the connection, which is closed with the session
+   * @param limit the timeout for all statements together, until {@link #within} sets another
    */
   public SqlSession(Connection connection, Duration limit) {
     this.connection = connection;
@@ -52,10 +51,8 @@ public class SqlSession implements AutoCloseable {
   }
 
   /**
-   * A session with a node of a topology: the one that the look or step before has left, if that
-   * still answers. Closing leaves it for the next one, unless its last exchange failed.
-   *
-   * @param limit for logging in and all exchanges together
+   * Returns the cached session with a topology's node if it is still alive, and otherwise a new one. Closing the session returns it to the cache, unless its last statement failed.
+   * @param limit the timeout for the login and all statements together
    */
   public static <S extends SqlSession> S shared(
       Nodes nodes, Node node, Class<S> type, Duration limit, Opening<S> opening)
@@ -70,7 +67,9 @@ public class SqlSession implements AutoCloseable {
     return session;
   }
 
-  /** False for one that was cut off; a server that hangs is not waited for a second time. */
+  /**
+   * Returns false for a broken connection. A timeout is rethrown, to avoid waiting twice for a hung server.
+   */
   private static boolean answers(SqlSession session, Duration limit) throws SQLException {
     try {
       session.within(limit);
@@ -86,19 +85,22 @@ public class SqlSession implements AutoCloseable {
   }
 
   /**
-   * One exchange that gives up the locks and the settings that a look or step may have left in a
-   * {@linkplain #shared shared} session.
+   * Releases, in one round trip, the locks and settings that an observation or a step may have left in a {@linkplain #shared shared} session.
    */
   protected void reset() throws SQLException {
     run("SELECT 1");
   }
 
-  /** Bounds all exchanges from now on together. */
+  /**
+   * Sets a new timeout for all following statements together.
+   */
   public final void within(Duration limit) {
     deadline = System.nanoTime() + limit.toNanos();
   }
 
-  /** Rows by column name in lower case; SQL's NULL is the empty text. */
+  /**
+   * Returns rows as maps with lower-case column names. NULL becomes the empty string.
+   */
   public final List<Map<String, String>> rows(String sql) throws SQLException {
     bound();
     try (Statement statement = connection.createStatement();
@@ -107,7 +109,9 @@ public class SqlSession implements AutoCloseable {
     }
   }
 
-  /** As {@link #rows(String)}; question marks in it are bound. */
+  /**
+   * Like {@link #rows(String)}, with values for the placeholders.
+   */
   public final List<Map<String, String>> rows(String sql, Object first, Object... others)
       throws SQLException {
     bound();
@@ -136,17 +140,23 @@ public class SqlSession implements AutoCloseable {
     return rows;
   }
 
-  /** First row, if there is any. */
+  /**
+   * Returns the first row, if there is one.
+   */
   public final Optional<Map<String, String>> row(String sql) throws SQLException {
     return rows(sql).stream().findFirst();
   }
 
-  /** First column of the first row; the empty text for NULL, and when there is no row. */
+  /**
+   * Returns the first column of the first row, or the empty string for NULL or no row.
+   */
   public final String value(String sql) throws SQLException {
     return row(sql).map(row -> row.values().iterator().next()).orElse("");
   }
 
-  /** Two columns as a map, such as variables with their values; names in lower case. */
+  /**
+   * Returns two columns as a map with lower-case keys, such as variables and their values.
+   */
   public final Map<String, String> pairs(String sql) throws SQLException {
     var pairs = new LinkedHashMap<String, String>();
     for (Map<String, String> row : rows(sql)) {
@@ -156,7 +166,9 @@ public class SqlSession implements AutoCloseable {
     return pairs;
   }
 
-  /** Runs a statement; question marks in it are bound. */
+  /**
+   * Runs a statement with values for its placeholders.
+   */
   public final void run(String sql, Object... values) throws SQLException {
     bound();
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -174,9 +186,8 @@ public class SqlSession implements AutoCloseable {
   }
 
   /**
-   * Waits between two looks at the server. The time counts towards the limit.
-   *
-   * @throws SQLException when the thread is interrupted, which it stays
+   * Sleeps between two polls of the server. The time counts towards the timeout.
+   * @throws SQLException if the thread is interrupted; its interrupt status is preserved
    */
   public final void pause(Duration time) throws SQLException {
     try {
@@ -195,7 +206,7 @@ public class SqlSession implements AutoCloseable {
     try {
       connection.close();
     } catch (SQLException e) {
-      // It is gone already, which is all that was wanted.
+      // The connection is already closed.
       return;
     }
   }

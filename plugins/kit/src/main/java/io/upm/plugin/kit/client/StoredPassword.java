@@ -10,29 +10,30 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What MySQL keeps of a password, compared with one in clear. A login would say as much only of a
- * user that may come from here. Pure.
- *
- * @param plugin what the server checks logins with
- * @param kept what it keeps for that, as bytes
+ * A MySQL password hash that can be compared with a cleartext password. A test login would only work for a user that may connect from this host.
+ * @param plugin the authentication plugin
+ * @param kept the stored authentication string
  */
 public record StoredPassword(String plugin, byte[] kept) {
   private static final String CACHING = "caching_sha2_password";
   private static final String SHA256 = "sha256_password";
   private static final String NATIVE = "mysql_native_password";
 
-  /** {@code $A$}, three digits of thousands of rounds in hexadecimal, and {@code $}. */
+  /**
+   * The prefix length: {@code $A$}, three hexadecimal digits for thousands of rounds, and {@code $}.
+   */
   private static final int CACHING_HEAD = 7;
 
-  /** {@code $5$}. */
+  /**
+   * The length of the prefix {@code $5$}.
+   */
   private static final int SHA256_HEAD = 3;
 
   private static final int SALT = 20;
   private static final int ROUNDS = 5000;
 
   /**
-   * Whether it is of this password; empty when that can't be told, as the server checks logins of
-   * this user in another way than by a password.
+   * Whether the hash matches the password. Returns empty for an authentication plugin that stores no known hash.
    */
   public Optional<Boolean> isOf(Password password) {
     return switch (plugin) {
@@ -53,7 +54,7 @@ public record StoredPassword(String plugin, byte[] kept) {
   }
 
   /**
-   * @param gap bytes between salt and digest
+   * @param gap the number of bytes between the salt and the digest
    */
   private boolean matches(byte[] password, int head, int gap, int rounds) {
     int digest = head + SALT + gap;
@@ -71,18 +72,22 @@ public record StoredPassword(String plugin, byte[] kept) {
         .equals(new String(kept, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT));
   }
 
-  /** Returns the hash that {@code mysql_native_password} keeps. */
+  /**
+   * Returns the hash that {@code mysql_native_password} stores.
+   */
   public static String nativeHash(byte[] password) {
     try {
       var sha1 = MessageDigest.getInstance("SHA-1");
       return "*" + HexFormat.of().withUpperCase().formatHex(sha1.digest(sha1.digest(password)));
 
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-1", e);
+      throw new IllegalStateException("every JVM provides SHA-1", e);
     }
   }
 
-  /** An array is compared by what is in it, and never shown. */
+  /**
+   * Compares the hash by content. {@link #toString} never shows it.
+   */
   @Override
   public boolean equals(Object other) {
     return other instanceof StoredPassword that

@@ -1,3 +1,5 @@
-/** Connections to an engine's servers: logging in, keeping one, plain JDBC. */
+/**
+ * Connections to an engine's servers: logins, persistent connections and plain JDBC.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.client;

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Collects the answer of {@link ConfigRenderer#check}, beginning with the unit's memory. What would
- * only follow from a problem that was found before it is not told.
+ * Collects the problems for {@link ConfigRenderer#check}, starting with the unit's memory limit.
+ * Checks that depend on an earlier one are skipped if it fails.
  *
  * {@snippet :
  * return new ConfigCheck(input, MINIMUM)
@@ -28,14 +28,16 @@ import java.util.function.Supplier;
  * }
  */
 public final class ConfigCheck {
-  /** Longest path that a Unix socket can have. */
+  /**
+   * The maximum length of a Unix socket's path.
+   */
   private static final int LONGEST_SOCKET = 107;
 
   private final ConfigInput input;
   private final List<Problem> problems = new ArrayList<>();
 
   /**
-   * @param minimum below whose memory the engine with its agent doesn't run
+   * @param minimum the minimum memory that the engine and its agent need
    */
   public ConfigCheck(ConfigInput input, Limits minimum) {
     this.input = input;
@@ -43,9 +45,8 @@ public final class ConfigCheck {
   }
 
   /**
-   * Checks the user's parameters, if nothing is wrong so far.
-   *
-   * @param rules what a catalogue can't say; they get the values also when it refuses some
+   * Checks the user's parameters, if no problem was found so far.
+   * @param rules checks that a catalog can't express; they also run if the catalog rejects values
    */
   public ConfigCheck parameters(
       ParameterCatalog catalog, Function<Map<String, String>, List<Problem>> rules) {
@@ -56,7 +57,9 @@ public final class ConfigCheck {
     return this;
   }
 
-  /** Runs a check that relies on all before it, such as the sizing, if nothing is wrong so far. */
+  /**
+   * Runs a check that relies on the earlier ones, such as sizing, if no problem was found so far.
+   */
   public ConfigCheck then(Supplier<List<Problem>> check) {
     if (problems.isEmpty()) {
       problems.addAll(check.get());
@@ -64,7 +67,9 @@ public final class ConfigCheck {
     return this;
   }
 
-  /** Tells a problem unless a condition holds, whatever else is wrong. */
+  /**
+   * Adds a problem unless the condition holds, regardless of earlier problems.
+   */
   public ConfigCheck require(boolean holds, String field, Object value, String allowed) {
     if (!holds) {
       problems.add(new Problem(field, value.toString(), allowed));
@@ -72,7 +77,9 @@ public final class ConfigCheck {
     return this;
   }
 
-  /** Requires that a Unix socket can have this path. */
+  /**
+   * Requires that the path is short enough for a Unix socket.
+   */
   public ConfigCheck socket(Path path) {
     return require(
         path.toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_SOCKET,
@@ -81,7 +88,9 @@ public final class ConfigCheck {
         "a path of at most %d bytes".formatted(LONGEST_SOCKET));
   }
 
-  /** All that was found, in that order. */
+  /**
+   * Returns the problems in the order in which they were found.
+   */
   public List<Problem> problems() {
     return List.copyOf(problems);
   }

@@ -9,18 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The <a href="https://pebbletemplates.io">Pebble</a> templates of an engine's configuration files.
- * One may extend another of the same package. Safe for concurrent use.
- *
- * <p>Nothing is escaped: quote values as the engine reads them before handing them over. A value
- * that a template names and isn't given is an error. The same values give the same text on every
- * machine. A plugin that doesn't use this class may exclude Pebble from its zip.
+ * Renders the <a href="https://pebbletemplates.io">Pebble</a> templates of an engine's configuration files. A template may extend another in the same package. Thread-safe. <p>Nothing is escaped, so quote values for the engine before you pass them. A missing value is an error. The same values give the same text on every machine. A plugin that doesn't use this class may exclude Pebble from its zip.
  */
 public final class ConfigTemplates {
   private final PebbleEngine engine;
 
   /**
-   * @param beside a class in whose package the templates are
+   * @param beside a class in the same package as the templates
    */
   public ConfigTemplates(Class<?> beside) {
     var loader = new ClasspathLoader(beside.getClassLoader());
@@ -36,9 +31,8 @@ public final class ConfigTemplates {
   }
 
   /**
-   * The text of a file.
-   *
-   * @param template name of its template, such as {@code redis.conf.peb}
+   * Renders a file.
+   * @param template the template's name, such as {@code redis.conf.peb}
    */
   public String render(String template, Map<String, Object> values) {
     var text = new StringWriter();

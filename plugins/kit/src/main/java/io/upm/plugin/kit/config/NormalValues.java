@@ -11,15 +11,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * {@code normalize} and {@code same} of the SPI, also in an agent of SPI 0.1.0, which has neither.
- * Such an agent allows values only as the engine writes them, so there is little to do there.
+ * Calls the SPI's {@code normalize} and {@code same}, with a fallback for agents of SPI 0.1.0, which has neither. Those agents accept values only in the engine's own notation, so the fallback is simple.
  */
 public final class NormalValues {
   private static final Set<String> TRUE = Set.of("on", "1", "true");
 
   private NormalValues() {}
 
-  /** The values as they are written for the engine, by the names that it has. */
+  /**
+   * Returns the names and values in the engine's notation.
+   */
   public static Map<String, String> normalize(
       ParameterCatalog catalog, Map<String, String> values) {
     try {
@@ -29,7 +30,9 @@ public final class NormalValues {
     }
   }
 
-  /** A value as it is written for the engine. */
+  /**
+   * Returns a value in the engine's notation.
+   */
   public static String normalize(Parameter parameter, String value) {
     try {
       return parameter.normalize(value);

@@ -23,7 +23,9 @@ public final class PlainSettings {
             .collect(Collectors.joining());
   }
 
-  /** Reads a file that {@link #render} made, into a map that the caller may change. */
+  /**
+   * Reads a file in the format of {@link #render} into a mutable map.
+   */
   public static Map<String, String> read(Path file) {
     var settings = new TreeMap<String, String>();
     for (String line :

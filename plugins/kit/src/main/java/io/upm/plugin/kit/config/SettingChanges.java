@@ -12,31 +12,34 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The answer of {@link LiveParameters#changes}, from the settings of two configuration files. What
- * differs and isn't in the catalogue takes a restart. Pure.
+ * Computes the result of {@link LiveParameters#changes} from the settings of two configuration files. A changed setting that isn't in the catalog requires a restart.
  */
 public final class SettingChanges {
   private SettingChanges() {}
 
-  /** What two values of a parameter are to an engine. */
+  /**
+   * Compares two values of a parameter the way the engine does.
+   */
   @FunctionalInterface
   public interface Meaning {
     /**
-     * What it takes to go from one to the other, as a rule {@link Parameter#impact()}. Asked only
-     * where the files differ; a value is empty where its file doesn't have the setting.
-     *
-     * @return empty when both mean the same
+     * Returns the impact of a change, usually {@link Parameter#impact()}. It is called only for settings that differ. A value is empty if its file lacks the setting.
+     * @return empty if both values are equivalent
      */
     Optional<Impact> of(Parameter parameter, Optional<String> before, Optional<String> after);
   }
 
-  /** For files that spell each value in one way: every difference is a change. */
+  /**
+   * Treats every difference as a change. Use it for files whose values are normalized.
+   */
   public static List<ParameterChange> between(
       ParameterCatalog catalog, Map<String, String> before, Map<String, String> after) {
     return between(catalog, before, after, (known, one, other) -> Optional.of(known.impact()));
   }
 
-  /** The changes by name; a setting that a file doesn't have is the empty text in them. */
+  /**
+   * Returns the changes, sorted by name. A missing setting is given as the empty string.
+   */
   public static List<ParameterChange> between(
       ParameterCatalog catalog,
       Map<String, String> before,

@@ -1,3 +1,5 @@
-/** Configuration files: their templates, the check before them, and how two of them differ. */
+/**
+ * Templates, validation and comparison of configuration files.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.config;

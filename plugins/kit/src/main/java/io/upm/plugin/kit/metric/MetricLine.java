@@ -8,14 +8,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One line of a {@link MetricTable}, which says how it is written. */
+/**
+ * One line of a {@link MetricTable}, which documents the format.
+ */
 record MetricLine(MetricFamily family, String source, List<Figure> figures) {
   private static final Pattern FIGURE =
       Pattern.compile(
           "(?:(?:(?<label>[^={}*]+)=)?(?<name>[^={}*]+)|(?<prefix>[^={}*]*)\\{(?<each>[^={}*]+)})"
               + "(?:\\*(?<factor>\\d+(?:\\.\\d+)?))?");
 
-  /** A number that the server keeps under a name, with the value of the family's last label. */
+  /**
+   * A value that the server reports under a name, with the value for the family's last label.
+   */
   record Figure(String name, Optional<String> label, double factor) {}
 
   static MetricLine parse(String line) {
@@ -25,7 +29,7 @@ record MetricLine(MetricFamily family, String source, List<Figure> figures) {
             .map(column -> column.equals("-") ? "" : column)
             .toList();
     if (columns.size() != 6) {
-      throw new IllegalArgumentException("metric table, not 6 columns: " + line);
+      throw new IllegalArgumentException("a line of the metric table doesn't have 6 columns: " + line);
     }
     String name = columns.get(0);
     MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
@@ -35,7 +39,7 @@ record MetricLine(MetricFamily family, String source, List<Figure> figures) {
     boolean labelled = figures.stream().anyMatch(figure -> figure.label().isPresent());
     if (figures.stream().map(Figure::label).distinct().count() < figures.size()
         || (labelled && family.labels().isEmpty())) {
-      throw new IllegalArgumentException("metric table, no label tells the figures apart: " + line);
+      throw new IllegalArgumentException("no label distinguishes the figures in this line of the metric table: " + line);
     }
     return new MetricLine(family, columns.get(3), figures);
   }
@@ -44,7 +48,7 @@ record MetricLine(MetricFamily family, String source, List<Figure> figures) {
     Matcher figure = FIGURE.matcher(word);
     if (!figure.matches()) {
       throw new IllegalArgumentException(
-          "metric table, not name, value=name or prefix{a,b}, with or without *factor: " + word);
+          "a figure in the metric table must be name, value=name or prefix{a,b}, with" + " an optional *factor: " + word);
     }
     double factor = figure.group("factor") == null ? 1 : Double.parseDouble(figure.group("factor"));
     return figure.group("each") == null

@@ -18,29 +18,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An engine's metrics, read from a table beside a class. The plugin asks its server and hands over
- * names with values; the table says what they are to monitoring. Immutable.
- *
+ * Defines an engine's metrics in a table on the class path. The plugin queries its server and passes names with values, and the table maps them to metric families. Immutable.
+ * 
  * <pre>
  * # family | unit | labels | source | figures | help
- * shop_uptime_seconds     | seconds | -       | status | uptime_ms*0.001        | How long it runs.
+ * shop_uptime_seconds     | seconds | -       | status | uptime_ms*0.001        | Uptime.
  * shop_commands_total     | -       | command | status | com_{get,set}          | Commands by kind.
- * shop_cpu_seconds_total  | seconds | of      | status | system=sys user=usr    | Time on cores.
- * shop_replica_lag_bytes  | bytes   | replica | peer   | lag                    | What it lacks.
- * shop_version_info       | -       | version | -      | -                      | Its version.
+ * shop_cpu_seconds_total  | seconds | of      | status | system=sys user=usr    | CPU time.
+ * shop_replica_lag_bytes  | bytes   | replica | peer   | lag                    | Replication lag.
+ * shop_version_info       | -       | version | -      | -                      | Server version.
  * </pre>
- *
+ * 
  * <ul>
- *   <li><b>family</b>: a counter if it ends with {@code _total}, otherwise a gauge.
- *   <li><b>labels</b>: their names, with blanks between.
- *   <li><b>source</b>: any word for one answer of the server; see {@link #samples}.
- *   <li><b>figures</b>: what the server calls the values, with blanks between. {@code value=name}
- *       also gives the last label its value, {@code prefix{a,b}} is short for {@code a=prefixa
- *       b=prefixb}, and {@code name*factor} converts to the unit. A family that the plugin works
- *       out by itself has none; see {@link #sample}.
+ * <li><b>family</b>: a counter if it ends with {@code _total}, otherwise a gauge.
+ * <li><b>labels</b>: the label names, separated by spaces.
+ * <li><b>source</b>: a name of your choice for one query result; see {@link #samples}.
+ * <li><b>figures</b>: the server's names for the values, separated by spaces. {@code value=name} also sets the last label, {@code prefix{a,b}} is short for {@code a=prefixa b=prefixb}, and {@code name*factor} converts to the unit. A family that the plugin computes has none; see {@link #sample}.
  * </ul>
- *
- * A dash stands for nothing. Empty lines, and those that begin with {@code #}, don't count.
+ * 
+ * <p>A dash marks an empty column. Blank lines and lines that start with {@code #} are ignored.
  */
 public final class MetricTable {
   private static final Pattern NUMBER =
@@ -56,15 +52,16 @@ public final class MetricTable {
 
   /**
    * Reads {@code metrics.table}.
-   *
-   * @param beside a class in whose package the table is
-   * @throws IllegalArgumentException naming a line that is wrong
+   * @param beside a class in the same package as the table
+   * @throws IllegalArgumentException if a line is invalid
    */
   public static MetricTable read(Class<?> beside) {
     return read(beside, "metrics.table");
   }
 
-  /** As {@link #read(Class)}, for a table of another name. */
+  /**
+   * Like {@link #read(Class)}, for a table with another file name.
+   */
   public static MetricTable read(Class<?> beside, String name) {
     try (InputStream file = Objects.requireNonNull(beside.getResourceAsStream(name), name)) {
       return parse(new String(file.readAllBytes(), StandardCharsets.UTF_8));
@@ -78,16 +75,15 @@ public final class MetricTable {
     for (String row : text.lines().filter(one -> !one.isBlank() && !one.startsWith("#")).toList()) {
       MetricLine line = MetricLine.parse(row);
       if (lines.put(line.family().name(), line) != null) {
-        throw new IllegalArgumentException("metric table, a family for the second time: " + row);
+        throw new IllegalArgumentException("the metric table defines a family twice: " + row);
       }
     }
     return new MetricTable(lines, Map.of());
   }
 
   /**
-   * The same table for a server that says words in place of a number, such as {@code ON} for 1.
-   *
-   * @param said in letters of any case
+   * Returns a copy that maps words to a number, such as {@code ON} to 1.
+   * @param said the words, in any case
    */
   public MetricTable withWords(double value, String... said) {
     var more = new HashMap<>(words);
@@ -95,12 +91,16 @@ public final class MetricTable {
     return new MetricTable(lines, more);
   }
 
-  /** All families, in the order of the table. */
+  /**
+   * Returns all families in the order of the table.
+   */
   public List<MetricFamily> families() {
     return lines.values().stream().map(MetricLine::family).toList();
   }
 
-  /** What the server calls the figures of a source, for a question that asks for no others. */
+  /**
+   * Returns the server's names for the values of a source, so that a query can ask for only those.
+   */
   public List<String> names(String source) {
     return of(source)
         .flatMap(line -> line.figures().stream())
@@ -109,13 +109,10 @@ public final class MetricTable {
   }
 
   /**
-   * The samples in one answer of the server. A figure that it lacks, or that is no {@linkplain
-   * #number number}, is left out.
-   *
-   * @param values by the server's names
-   * @param labels values of the labels that the figures don't give, where a source has an answer
-   *     for each replica, say
-   * @return a list that the caller may add to
+   * Converts one query result to samples. Missing values and values that are not a {@linkplain #number number} are skipped.
+   * @param values the values by the server's names
+   * @param labels values for the labels that the figures don't set, such as a replica's name
+   * @return a mutable list
    */
   public List<MetricSample> samples(String source, Map<String, String> values, String... labels) {
     var samples = new ArrayList<MetricSample>();
@@ -131,9 +128,8 @@ public final class MetricTable {
   }
 
   /**
-   * A value that the plugin has worked out.
-   *
-   * @throws IllegalArgumentException when the table has no such family, or with other labels
+   * Returns a sample with a value that the plugin computed.
+   * @throws IllegalArgumentException if the table has no such family, or its labels differ
    */
   public MetricSample sample(String family, double value, String... labels) {
     MetricLine line = lines.get(family);
@@ -144,8 +140,7 @@ public final class MetricTable {
   }
 
   /**
-   * What a server's text stands for: one of the {@linkplain #withWords words}, or a number. Not a
-   * negative one, with which servers say that they don't know.
+   * Parses a number or one of the {@linkplain #withWords words}. Negative numbers give empty, because servers use them for "unknown".
    */
   public Optional<Double> number(String text) {
     return NUMBER.matcher(text).matches()

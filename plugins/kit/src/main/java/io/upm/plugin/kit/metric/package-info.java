@@ -1,3 +1,5 @@
-/** An engine's metrics as a table. */
+/**
+ * Defines an engine's metrics in a table.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.metric;

@@ -1,19 +1,31 @@
 package io.upm.plugin.kit.quorum;
 
-/** One change of a quorum's members, as {@link Roster#next} finds it. Names are those of seats. */
+/**
+ * One membership change of a quorum, as {@link Roster#next} chooses it. Names are {@link Seat} names.
+ */
 public sealed interface MemberChange {
-  /** Let it join as a learner, which gets the data and has no vote. */
+  /**
+   * Adds a member as a learner, which replicates the data and doesn't vote.
+   */
   record Add(String name) implements MemberChange {}
 
-  /** Give a learner that has the data a vote. */
+  /**
+   * Promotes a learner that has caught up to a voter.
+   */
   record Promote(String name) implements MemberChange {}
 
-  /** Take it out. Never the leader. */
+  /**
+   * Removes a member, which is never the leader.
+   */
   record Remove(String name) implements MemberChange {}
 
-  /** Have another lead. The others are a majority without the leader. */
+  /**
+   * Transfers leadership. The other members form a majority without the leader.
+   */
   record HandOver(String from, String to) implements MemberChange {}
 
-  /** Nothing can be changed now; {@code what} completes "it waits for". */
+  /**
+   * No change is possible now. {@code what} is the awaited state, printed after "waiting until".
+   */
   record Await(String what) implements MemberChange {}
 }

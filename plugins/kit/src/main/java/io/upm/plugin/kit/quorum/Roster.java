@@ -7,10 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The members of a quorum that has a leader. Pure.
- *
- * @param seats all that the leader lists, itself included
- * @param leader name of its seat
+ * The membership of a quorum that has a leader. It plans membership changes and has no side effects.
+ * @param seats all members that the leader lists, including itself
+ * @param leader the leader's name
  */
 public record Roster(List<Seat> seats, String leader) {
   public Roster {
@@ -18,13 +17,10 @@ public record Roster(List<Seat> seats, String leader) {
   }
 
   /**
-   * The next change, such that those in step are a majority after it. One member changes at a time:
-   * ask again when a fresh look shows what came of it. What can be done comes before what has to
-   * wait, so a member that is away holds up nothing but the next one's joining.
-   *
-   * @param wished who is to vote in the end, in the order of joining
-   * @param yielding who isn't to lead, as it is about to be restarted
-   * @return empty when all is as wished
+   * Returns the next change after which the in-sync voters are still a majority. Only one member changes at a time, so observe the result before you call this again. Possible changes come before waits, so an unavailable member only delays the addition of the next one.
+   * @param wished the desired voters, in the order in which they should join
+   * @param yielding a member that must not lead, because it is about to be restarted
+   * @return empty if the membership is as desired
    */
   public Optional<MemberChange> next(List<String> wished, Optional<String> yielding) {
     List<MemberChange> due =
@@ -39,10 +35,12 @@ public record Roster(List<Seat> seats, String leader) {
         .map(seat ->
             seat.inStep()
                 ? new MemberChange.Promote(seat.name())
-                : new MemberChange.Await(seat.name() + " has the data"));
+                : new MemberChange.Await(seat.name() + " has caught up"));
   }
 
-  /** Those that are away go first: the majority gains by that. */
+  /**
+   * Unavailable members are removed first, because that strengthens the majority.
+   */
   private Stream<MemberChange> removals(List<String> wished) {
     return seats.stream()
         .filter(seat -> !seat.name().equals(leader))
@@ -51,7 +49,7 @@ public record Roster(List<Seat> seats, String leader) {
         .map(seat ->
             canSpare(seat.name())
                 ? new MemberChange.Remove(seat.name())
-                : new MemberChange.Await("enough members can go on without " + seat.name()));
+                : new MemberChange.Await("a majority is in sync without " + seat.name()));
   }
 
   private Stream<MemberChange> handOver(List<String> wished, Optional<String> yielding) {
@@ -78,7 +76,9 @@ public record Roster(List<Seat> seats, String leader) {
     return seats.stream().filter(seat -> !seat.votes() && wished.contains(seat.name()));
   }
 
-  /** A learner is empty at first, and has promised nothing. */
+  /**
+   * Only voters count, because a learner starts empty and has acknowledged nothing.
+   */
   private static boolean isVoid(Seat seat) {
     return seat.votes() && seat.presence() == Presence.EMPTIED;
   }

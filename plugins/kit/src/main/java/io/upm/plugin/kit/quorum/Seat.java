@@ -1,20 +1,27 @@
 package io.upm.plugin.kit.quorum;
 
 /**
- * A member of a quorum, as the leader lists it and as it was seen itself.
- *
- * @param name what it is wished by, such as its name or its address
- * @param votes whether it counts for a majority; a learner doesn't
- * @param presence what a look saw of it
+ * A member of a quorum, as the leader lists it and as it was observed.
+ * @param name the identifier in the desired membership, such as its name or address
+ * @param votes whether it counts towards a majority; a learner doesn't
+ * @param presence its observed state
  */
 public record Seat(String name, boolean votes, Presence presence) {
-  /** What a look saw of a member. */
+  /**
+   * The observed state of a member.
+   */
   public enum Presence {
-    /** It leads, or follows the leader and has the data. */
+    /**
+     * In sync: it is the leader, or a follower that has caught up.
+     */
     IN_STEP,
-    /** It doesn't answer, or is behind. */
+    /**
+     * Unavailable: it is unreachable or lagging.
+     */
     AWAY,
-    /** It has lost its data, and with them what it had promised: it has to join anew. */
+    /**
+     * It has lost its data, including what it had acknowledged, and must rejoin.
+     */
     EMPTIED
   }
 

@@ -1,3 +1,5 @@
-/** Engines whose members elect a leader among themselves: who joins, votes and leaves, and when. */
+/**
+ * Membership changes for engines whose members elect a leader.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.quorum;

@@ -16,58 +16,61 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Carries out one step, on servers that are still what they were when it was decided on. Between
- * deciding and acting a server may have been replaced, or the runtime frozen while another one took
- * over. A plugin extends it by how its servers are reached, and makes one for each step.
- *
- * <p>Whatever is refused or fails throws a retryable {@link PluginException}: the runtime looks and
- * decides anew.
- *
+ * Runs one step, and only on servers that still have the identity that the decision saw. Between the decision and the step, a server may have been replaced, or this runtime may have been paused while another took over. A plugin extends this class with its client code and creates one instance per step. <p>Every refusal or failure throws a retryable {@link PluginException}, after which the runtime observes and decides again.
  * @param <C> a session with a server
- * @param <S> what is read from a server
+ * @param <S> the state read from a server
  */
 public abstract class GuardedStep<C extends AutoCloseable, S> {
-  /** How old a look at all servers may be when one of them is opened for writes. */
+  /**
+   * The maximum age of the last check of all servers when one of them is made writable.
+   */
   public static final Duration FRESH = Duration.ofSeconds(5);
 
-  /** What is done in a session with a server that was just read. */
+  /**
+   * A change to a server whose state was just read in the same session.
+   */
   @FunctionalInterface
   public interface Alteration<C, S> {
     void on(C session, S state) throws Exception;
   }
 
-  /** The same, with a result. */
+  /**
+   * A query or change that returns a result.
+   */
   @FunctionalInterface
   public interface Inquiry<C, S, T> {
     T on(C session, S state) throws Exception;
   }
 
-  /** What is done in a session with a server, whichever it is by now. */
+  /**
+   * A command that runs on a server without an identity check.
+   */
   @FunctionalInterface
   public interface Errand<C> {
     void on(C session) throws Exception;
   }
 
   /**
-   * A look at all servers that found nothing in the way of opening one.
-   *
-   * @param own what the step's own server said
-   * @param at when the look had ended
+   * The final check of all servers, which found no reason against making one writable.
+   * @param own the state of the step's own server
+   * @param at when the check ended
    */
   public record LastLook<T>(Optional<T> own, Instant at) {}
 
   /** The topology's nodes. */
   protected final Nodes nodes;
 
-  /** The step that is carried out. */
+  /**
+   * The step to run.
+   */
   protected final Step step;
 
   private final ServerIdentity<S> identity;
   private final Duration limit;
 
   /**
-   * @param identity the one that the step was {@linkplain ServerIdentity#step made} with
-   * @param limit for all that is done in one session
+   * @param identity the identity that the step was {@linkplain ServerIdentity#step created} with
+   * @param limit the timeout for everything done in one session
    */
   protected GuardedStep(Nodes nodes, Step step, ServerIdentity<S> identity, Duration limit) {
     this.nodes = nodes;
@@ -76,24 +79,31 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
     this.limit = limit;
   }
 
-  /** Opens a session; it is closed here. */
+  /**
+   * Opens a session. This class closes it.
+   */
   protected abstract C connect(Node node) throws Exception;
 
-  /** Reads a server, first thing in a session in which it is to be changed. */
+  /**
+   * Reads a server's state at the start of a session that will change it.
+   */
   protected abstract S read(C session) throws Exception;
 
   /**
-   * A failure of the engine's client as one sentence without secrets. Empty for any other
-   * exception, which is passed on as it is.
+   * Describes a failure of the engine's client in one sentence without secrets. Returns empty for any other exception, which is rethrown unchanged.
    */
   protected abstract Optional<String> explain(Exception failure);
 
-  /** Changes the step's server, in the very session that showed that it is the same. */
+  /**
+   * Changes the step's server in the same session that verified its identity.
+   */
   protected final void alter(Alteration<C, S> change) {
     alter(limit, change);
   }
 
-  /** The same, within another limit. */
+  /**
+   * Like {@link #alter(Alteration)}, with another timeout.
+   */
   protected final void alter(Duration within, Alteration<C, S> change) {
     ask(
         step.node(),
@@ -106,9 +116,8 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   }
 
   /**
-   * Asks or changes any server of the topology.
-   *
-   * @param expected the identity that it has to have
+   * Queries or changes any server of the topology.
+   * @param expected the identity that the server must have
    */
   protected final <T> T ask(String name, String expected, Inquiry<C, S, T> inquiry) {
     return ask(name, expected, limit, inquiry);
@@ -132,8 +141,7 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   }
 
   /**
-   * Does the same on several servers side by side, and fails unless it was done on all. Their
-   * identities are not checked: it is for what harms no server, such as to stop replicating.
+   * Runs a command on several servers in parallel, and fails unless it succeeds on all. Identities are not checked, so use it only for commands that are safe on any server, such as stopping replication.
    */
   protected final void onEach(Collection<String> names, Duration within, Errand<C> errand) {
     tryEach(names, within, errand)
@@ -144,7 +152,9 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
         });
   }
 
-  /** The same, where a failure is no reason to stop: what failed is unknown in the result. */
+  /**
+   * Like {@link #onEach}, but a failure only gives an unknown reading in the result.
+   */
   protected final Map<String, Reading<Boolean>> tryEach(
       Collection<String> names, Duration within, Errand<C> errand) {
     return nodes.readAll(
@@ -160,10 +170,8 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   }
 
   /**
-   * The last look before a server takes writes is at everybody else.
-   *
-   * @param check gets the readings of all other nodes by name, and throws {@link #changed} when one
-   *     is in the way. It has to weigh those that did not answer, too
+   * Checks all other servers one last time before the step's server is made writable.
+   * @param check receives the readings of all other nodes by name, and throws {@link #changed} if one blocks the step. It must consider unreachable nodes too.
    */
   protected final <T> LastLook<T> lookAtOthers(
       Duration within, NodeCall<T> call, Consumer<Map<String, Reading<T>>> check) {
@@ -174,49 +182,60 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
     return new LastLook<>(own, at);
   }
 
-  /** Opens the step's server for writes, unless that look is older than {@link #FRESH} by then. */
+  /**
+   * Makes the step's server writable, unless the last check is older than {@link #FRESH} by then.
+   */
   protected final void openAfter(LastLook<?> look, Alteration<C, S> opening) {
     alter((session, state) -> {
-      // This process may have been frozen since, and another one has taken over.
+      // This process may have been paused since the check, and another may have taken over.
       if (nodes.now().isAfter(look.at().plus(FRESH))) {
-        throw changed("the look at the others is too long ago");
+        throw changed("the last check of the other servers is too old");
       }
       opening.on(session, state);
     });
   }
 
-  /** An argument of the step that is {@code true} or {@code false}. */
+  /**
+   * Returns a boolean argument of the step.
+   */
   protected final boolean flag(String argument) {
     return Boolean.parseBoolean(step.argument(argument));
   }
 
-  /** An argument of the step that has names with commas between them. */
+  /**
+   * Returns an argument of the step that is a comma-separated list of names.
+   */
   protected final List<String> names(String argument) {
     return NamesFact.split(step.argument(argument));
   }
 
-  /** To be thrown for a step of a kind that the plugin doesn't have. */
+  /**
+   * Returns the exception for a step kind that the plugin doesn't have.
+   */
   protected final PluginException noSuchStep() {
     return PluginException.internal("there is no step \"" + step.kind() + "\"", null);
   }
 
   /**
-   * To be thrown when what the step was decided on no longer holds.
-   *
-   * @param how what is the case, to be read before "by now"
+   * Returns the exception for a step whose precondition no longer holds.
+   * @param how a clause that describes the current state
    */
   protected final PluginException changed(String how) {
     return changed(step, how);
   }
 
-  /** The same for code outside of this class. */
+  /**
+   * Like {@link #changed(String)}, for code outside this class.
+   */
   public static PluginException changed(Step step, String how) {
     return PluginException.retryable(
-        "%s of %s is not done: %s by now".formatted(step.kind(), step.node(), how), null);
+        "%s on %s was skipped because the state changed: %s".formatted(step.kind(), step.node(), how), null);
   }
 
-  /** Without the cause, whose message may quote a statement with a password. */
+  /**
+   * Omits the cause, whose message may quote a statement with a password.
+   */
   private PluginException failed(String name, String why) {
-    return PluginException.retryable("%s of %s failed: %s".formatted(step.kind(), name, why), null);
+    return PluginException.retryable("%s on %s failed: %s".formatted(step.kind(), name, why), null);
   }
 }

@@ -12,17 +12,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Which servers are too far behind to serve reads. Pure.
- *
- * <p>One that was taken out comes back once it is at most half as far behind as it may be, so that
- * it does not come and go with each look. The last one stays, however late it is: readers are
- * better off with old data than with none.
- *
- * @param most how many seconds a server may be behind
- * @param names those that are taken out
+ * Decides which servers lag too much to serve reads. <p>An excluded server returns once its lag is at most half the maximum, so that it doesn't flap. The last server is never excluded, because stale reads are better than none.
+ * @param most the maximum lag in seconds
+ * @param names the excluded servers
  */
 public record Lagging(int most, Set<String> names) {
-  /** Those that were taken out. */
+  /**
+   * The servers that are excluded from reads.
+   */
   private static final NamesFact FACT = new NamesFact("lagging");
 
   public Lagging {
@@ -30,8 +27,8 @@ public record Lagging(int most, Set<String> names) {
   }
 
   /**
-   * @param lags how many seconds each server is behind that could serve reads
-   * @param memory tells who was out before
+   * @param lags the lag in seconds of each server that could serve reads
+   * @param memory holds the servers that were excluded before
    */
   public static Lagging of(int most, Map<String, Long> lags, Memory memory) {
     Set<String> before = FACT.in(memory);
@@ -49,23 +46,27 @@ public record Lagging(int most, Set<String> names) {
     return new Lagging(most, late);
   }
 
-  /** Remembers who is out, when that has changed. */
+  /**
+   * Persists the excluded servers if they have changed.
+   */
   public Optional<Decision> note(Memory memory) {
     return FACT.note(
         memory,
         names,
-        "nobody is too far behind any more to serve reads",
-        "too far behind to serve reads: ");
+        "no server is excluded from reads for replication lag any more",
+        "these servers are excluded from reads for replication lag: ");
   }
 
-  /** What is to be said of a server; empty when all is well. */
+  /**
+   * Returns the lag problem of a server, or the empty string if it has none.
+   */
   public String problem(String name, OptionalLong lag) {
     if (names.contains(name)) {
-      return "it was more than %d seconds behind, and serves no reads until it is at most %d"
+      return ("it was more than %d seconds behind, and serves no reads until its lag is" + " at most %d seconds")
           .formatted(most, most / 2);
     }
     return lag.orElse(0) > most
-        ? "it is more than %d seconds behind, and serves reads as nobody else does better"
+        ? ("it is more than %d seconds behind, but serves reads because no other" + " server has less lag")
             .formatted(most)
         : "";
   }

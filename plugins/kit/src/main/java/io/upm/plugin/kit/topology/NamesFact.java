@@ -12,31 +12,35 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A set of servers' names that is remembered: sorted, with commas between. Pure.
- *
- * @param key in {@link Memory#facts()}
+ * A persisted set of server names, stored as a sorted, comma-separated list.
+ * @param key the key in {@link Memory#facts()}
  */
 public record NamesFact(String key) {
-  /** The names of a text with commas between them, in its order; none for an empty one. */
+  /**
+   * Splits a comma-separated list and keeps its order. An empty text gives an empty list.
+   */
   public static List<String> split(String text) {
     return Arrays.stream(text.split(",", -1)).filter(name -> !name.isEmpty()).toList();
   }
 
-  /** Those that are remembered, as a new set that may be changed. */
+  /**
+   * Returns the persisted names as a new, mutable set.
+   */
   public SortedSet<String> in(Memory memory) {
     return new TreeSet<>(split(memory.fact(key).orElse("")));
   }
 
-  /** The memory with just these names; without the fact when there are none. */
+  /**
+   * Returns the memory with exactly these names, or without the fact if there are none.
+   */
   public Memory into(Memory memory, Collection<String> names) {
     return names.isEmpty() ? memory.without(key) : memory.with(key, join(names));
   }
 
   /**
-   * Remembers these names, unless they are the remembered ones.
-   *
-   * @param none the reason when there are none
-   * @param some the reason otherwise; the names are put after it
+   * Returns a decision that persists the names, or empty if they are unchanged.
+   * @param none the reason if there are no names
+   * @param some the reason otherwise; the names are appended to it
    */
   public Optional<Decision> note(Memory memory, Set<String> names, String none, String some) {
     return names.equals(in(memory))

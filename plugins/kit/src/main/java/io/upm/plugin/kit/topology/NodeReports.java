@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What reports of all topologies say alike. Pure. */
+/**
+ * Helpers that the reports of all topologies share.
+ */
 public final class NodeReports {
   /** The role of a node that has none, or is unknown. */
   public static final String NO_ROLE = "None";
@@ -15,9 +17,8 @@ public final class NodeReports {
   private NodeReports() {}
 
   /**
-   * Of a node about which nothing was observed: no role, no route.
-   *
-   * @param ready true for one that isn't missed
+   * Returns the report of a node that wasn't observed. It has no role and no route.
+   * @param ready true if the topology doesn't need the node
    */
   public static NodeReport absent(String name, boolean ready, String problem) {
     return new NodeReport(
@@ -25,7 +26,7 @@ public final class NodeReports {
   }
 
   /**
-   * Name and problem of the first that isn't ready, as a topology's message; empty when all are.
+   * Returns the name and problem of the first node that isn't ready, for the topology's message.
    */
   public static Optional<String> firstProblem(List<NodeReport> nodes) {
     return nodes.stream()
@@ -34,7 +35,9 @@ public final class NodeReports {
         .map(node -> "%s: %s".formatted(node.name(), node.problem()));
   }
 
-  /** Whether clients are sent to any of them for writes. */
+  /**
+   * Whether writes are routed to any of the nodes.
+   */
   public static boolean anyTakesWrites(List<NodeReport> nodes) {
     return nodes.stream().anyMatch(node -> node.route().equals(Optional.of(Route.READWRITE)));
   }

@@ -3,28 +3,42 @@ package io.upm.plugin.kit.topology;
 import io.upm.spi.topology.Endpoint;
 import java.util.List;
 
-/** A server that a spec names. */
+/**
+ * A member of a topology: a server that the spec lists.
+ */
 public interface Participant {
-  /** Unique in the spec; that of the Unit where there is one. */
+  /**
+   * The name, which is unique in the spec. For a Unit it is the Unit's name.
+   */
   String name();
 
-  /** DNS name or address at which UPM reaches it. */
+  /**
+   * The DNS name or address at which UPM reaches the server.
+   */
   String host();
 
-  /** Port for clients. */
+  /**
+   * The port for clients.
+   */
   int port();
 
-  /** False for one that was taken out, or is to go: nobody waits for it to answer. */
+  /**
+   * Whether the server is an active member. UPM doesn't wait for one that is isolated or leaving.
+   */
   default boolean belongs() {
     return true;
   }
 
-  /** Whether it is the one at an address that a server tells, however the host is capitalised. */
+  /**
+   * Whether this server has the given address. Host names are compared without case.
+   */
   default boolean isAt(String otherHost, int otherPort) {
     return port() == otherPort && host().equalsIgnoreCase(otherHost);
   }
 
-  /** For {@link io.upm.spi.topology.TopologySpec#endpoints}. */
+  /**
+   * Converts servers for {@link io.upm.spi.topology.TopologySpec#endpoints}.
+   */
   static List<Endpoint> endpoints(List<? extends Participant> servers) {
     return servers.stream().map(one -> new Endpoint(one.name(), one.host(), one.port())).toList();
   }

@@ -4,17 +4,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A server that answered. A plugin implements it by {@code record Known(Member member, State
- * state)}, and adds the questions that it asks about one server.
- *
- * @param <M> a server as the spec names it
- * @param <S> what is read from a server
+ * A reachable server, with the state that it reported. A plugin implements it as {@code record Reachable(Member member, State state)} and adds its own queries about one server.
+ * @param <M> a server as the spec lists it
+ * @param <S> the state read from a server
  */
 public interface Respondent<M extends Participant, S> {
-  /** What the spec says of it. */
+  /**
+   * The server's entry in the spec.
+   */
   M member();
 
-  /** What it said of itself. */
+  /**
+   * The state that the server reported.
+   */
   S state();
 
   default String name() {
@@ -26,7 +28,9 @@ public interface Respondent<M extends Participant, S> {
     return member().belongs();
   }
 
-  /** Their names in the given order, with a separator between them. */
+  /**
+   * Joins the servers' names in the given order.
+   */
   static String names(List<? extends Respondent<?, ?>> servers, String separator) {
     return servers.stream().map(Respondent::name).collect(Collectors.joining(separator));
   }

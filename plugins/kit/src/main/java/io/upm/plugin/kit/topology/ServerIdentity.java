@@ -6,17 +6,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What tells a server from another one that comes to be at the same address. A step carries it, and
- * {@link GuardedStep} does nothing on a server that has another one by then.
- *
- * @param argument name of the step's argument that holds it
- * @param of reads it from a server's state: the id of its data, or of its process
- * @param otherwise what is said of a server with another one, such as {@code it was restarted};
- *     {@code %s} stands for its name
- * @param <S> what is read from a server
+ * Distinguishes a server from a replacement at the same address. A step carries the identity, and {@link GuardedStep} refuses to act on a server whose identity has changed.
+ * @param argument the name of the step argument that holds the identity
+ * @param of reads the identity from a server's state, such as the id of its data or its process
+ * @param otherwise the message for a changed identity, such as {@code it was restarted}; {@code %s} stands for the server's name
+ * @param <S> the state read from a server
  */
 public record ServerIdentity<S>(String argument, Function<S, String> of, String otherwise) {
-  /** A step for this very server. */
+  /**
+   * Returns a step that is bound to this server's current identity.
+   */
   public Step step(
       String kind, Respondent<?, S> server, Map<String, String> arguments, String reason) {
     var all = new HashMap<>(arguments);

@@ -15,15 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Which server users wish to take the writes, and what became of the last attempt to make it so;
- * kept in {@link Memory#facts()}. Pure.
- *
- * <p>It is a <em>change</em> of the wish that asks for a switchover. A source that came to be while
- * the wish stayed the same, as by a failover, stays: nothing fails back by itself. So the wish is
- * {@linkplain #noting noted} whenever a source is adopted, and whenever it is fulfilled.
+ * The preferred source (primary) from the spec, and the outcome of the last switchover to it. Both are persisted in {@link Memory#facts()}. <p>Only a <em>change</em> of the preferred source requests a switchover. A source that a failover chose stays while the preference is unchanged, so there is no automatic failback. The preference is therefore {@linkplain #noting recorded} whenever a source is adopted and whenever a switchover completes.
  */
 public record SourceWish(Memory memory) {
-  /** How long after an abandoned attempt the next one begins. */
+  /**
+   * The delay before an abandoned switchover is retried.
+   */
   public static final Duration RETRY = Duration.ofMinutes(5);
 
   private static final String WISH = "wish";
@@ -31,42 +28,58 @@ public record SourceWish(Memory memory) {
   private static final String ABANDONED_AT = "abandonedAt";
   private static final String ABANDONED_WHY = "abandonedWhy";
 
-  /** The server that the spec wished when that was last noted. */
+  /**
+   * Returns the preferred source that was last recorded.
+   */
   public Optional<String> noted() {
     return memory.fact(WISH);
   }
 
-  /** Whether this is the noted wish, so that it asks for nothing. */
+  /**
+   * Whether this is the recorded preference, so that it requests no switchover.
+   */
   public boolean isUnchanged(String wished) {
     return noted().filter(wished::equals).isPresent();
   }
 
-  /** Whether a source may stay: it is the wished one, or the wish was not changed. */
+  /**
+   * Whether the source may stay: it is the preferred one, or the preference hasn't changed.
+   */
   public boolean isContent(String wished, String source) {
     return wished.equals(source) || isUnchanged(wished);
   }
 
-  /** The memory with this as the noted wish. */
+  /**
+   * Returns the memory with this preference recorded.
+   */
   public Memory noting(String wished) {
     return memory.with(WISH, wished);
   }
 
-  /** The same, and without what is known of attempts: the wish is settled. */
+  /**
+   * Returns the memory with this preference recorded and any abandoned attempt removed.
+   */
   public Memory settled(String wished) {
     return withoutAttempt().with(WISH, wished);
   }
 
-  /** Whether an abandoned attempt is remembered. */
+  /**
+   * Whether an abandoned attempt is recorded.
+   */
   public boolean hasAttempt() {
     return memory.fact(ABANDONED).isPresent();
   }
 
-  /** The memory without it. */
+  /**
+   * Returns the memory without the abandoned attempt.
+   */
   public Memory withoutAttempt() {
     return memory.without(ABANDONED, ABANDONED_AT, ABANDONED_WHY);
   }
 
-  /** Ends the intent of a switchover, and remembers why. The source stays the remembered one. */
+  /**
+   * Abandons a switchover and records the reason. The recorded source doesn't change.
+   */
   public Decision abandon(Intent intent, String why, Instant now) {
     return new Remember(
         memory
@@ -78,8 +91,7 @@ public record SourceWish(Memory memory) {
   }
 
   /**
-   * Waits until {@link #RETRY} after an attempt with the same server was abandoned, as each keeps
-   * clients from writing for a while. Empty when the next may begin.
+   * Waits until {@link #RETRY} after an abandoned switchover to the same server, because each attempt blocks writes for a while. Returns empty if the next attempt may start.
    */
   public Optional<Decision> pause(String wished, Instant now) {
     if (memory.fact(ABANDONED).filter(wished::equals).isEmpty()) {
@@ -89,30 +101,25 @@ public record SourceWish(Memory memory) {
     return now.isBefore(again)
         ? Optional.of(
             new WaitFor(
-                "another attempt to make %s the source; the last was abandoned: %s"
+                "the switchover to %s can be retried. The last attempt was abandoned: %s"
                     .formatted(wished, memory.fact(ABANDONED_WHY).orElse("")),
                 again,
-                "mend what is in the way, or set spec.source back"))
+                "fix the cause, or set spec.source back"))
         : Optional.empty();
   }
 
   /**
-   * The remembered source, as long as the wish was not changed: whom the spec of a UnitSet is to
-   * prefer from now on. Empty while users ask for another one.
+   * Returns the recorded source, which a UnitSet's topology spec should prefer from now on. Returns empty while the user requests another source.
    */
   public Optional<String> standing(String wished) {
     return memory.source().filter(_ -> isUnchanged(wished));
   }
 
   /**
-   * The unit that the spec of a UnitSet names as its source. One that was chosen stays, as long as
-   * there is such a unit, and it is not about to be restarted while another can take over.
-   * Otherwise it is the first.
-   *
-   * @param set has at least one unit
-   * @param chosen the source so far; empty for a new set
-   * @param successor who takes over from the chosen one, as {@link
-   *     io.upm.spi.topology.TopologyManager#successor} says
+   * Chooses the unit that a UnitSet's topology spec names as its source. The current choice stays, unless the unit is gone, or is about to be restarted and has a successor. The default is the first unit.
+   * @param set a set with at least one unit
+   * @param chosen the current source; empty for a new set
+   * @param successor returns the successor of the current source, like {@link io.upm.spi.topology.TopologyManager#successor}
    */
   public static Endpoint preferred(
       SetView set, Optional<String> chosen, Function<String, Optional<String>> successor) {
@@ -125,10 +132,8 @@ public record SourceWish(Memory memory) {
   }
 
   /**
-   * The usual successor of a preferred source: the first other server that belongs. It is the
-   * runtime that sees to it that all are well. Empty for any other node, which needs none.
-   *
-   * @param servers the preferred source first
+   * Returns the default successor of the preferred source: the first other active member. The runtime checks that all members are healthy. Returns empty for any other node, which needs no successor.
+   * @param servers the servers, with the preferred source first
    */
   public static Optional<String> successor(List<? extends Participant> servers, String node) {
     return servers.getFirst().name().equals(node)

@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Collects what a schema can't say about a spec, in the order in which it is asked. One is made for
- * each validation: it knows the names and addresses that it has seen. A {@code path} is that of a
- * server, such as {@code spec.member[2]}.
+ * Collects the validation problems of a spec that a schema can't express, in the order of the checks. Create one for each validation, because it remembers the names and addresses that it has seen. A {@code path} is the field path of a server, such as {@code spec.member[2]}.
  */
 public final class SpecProblems {
   private static final Set<String> SERVICE_TYPES = Set.of("ClusterIP", "NodePort", "LoadBalancer");
@@ -28,15 +26,16 @@ public final class SpecProblems {
   private final Set<String> names = new HashSet<>();
   private final Set<Object> addresses = new HashSet<>();
 
-  /** The path of a server where the source is at 0, and its replicas follow. */
+  /**
+   * Returns the path of a server in a list that has the source at index 0 and then the replicas.
+   */
   public static String sourceOrReplica(int place) {
     return place == 0 ? "spec.source" : "spec.replica[%d]".formatted(place - 1);
   }
 
   /**
-   * Any rule.
-   *
-   * @param allowed what the field may be, for when the rule doesn't hold
+   * Adds a problem unless the condition holds.
+   * @param allowed describes the valid values
    */
   public void require(boolean holds, String field, String value, String allowed) {
     if (!holds) {
@@ -45,9 +44,8 @@ public final class SpecProblems {
   }
 
   /**
-   * Each server has a name and an address of its own, and a host that is one.
-   *
-   * @param path of the server at a place in the list
+   * Requires that each server has a unique name, a unique address and a valid host.
+   * @param path returns the path of the server at an index
    */
   public void servers(List<? extends Participant> servers, IntFunction<String> path) {
     for (int place = 0; place < servers.size(); place++) {
@@ -59,10 +57,8 @@ public final class SpecProblems {
   }
 
   /**
-   * The same for {@code spec.members} and {@code spec.leaving} of an engine that knows each server
-   * by the number at the end of its name.
-   *
-   * @param more rules of the engine for one server, with its path
+   * Like {@link #servers}, for {@code spec.members} and {@code spec.leaving} of an engine that identifies each server by the number at the end of its name.
+   * @param more the engine's own checks of one server, given its path
    */
   public <S extends Participant> void numbered(
       List<S> members, List<S> leaving, BiConsumer<String, S> more) {
@@ -80,12 +76,14 @@ public final class SpecProblems {
           name.matches() && numbers.add(Integer.valueOf(name.group(1))),
           path.apply(at) + ".name",
           all.get(at).name(),
-          "a Unit's name, with a number at its end that no other has");
+          "a Unit's name that ends with a unique number");
       more.accept(path.apply(at), all.get(at));
     }
   }
 
-  /** A server has a name of its own, and a host that is one. */
+  /**
+   * Requires that a server has a unique name and a valid host.
+   */
   public void server(String path, Participant server) {
     require(
         names.add(server.name()), path + ".name", server.name(), "a name that no other server has");
@@ -93,9 +91,8 @@ public final class SpecProblems {
   }
 
   /**
-   * No other server is where this one is.
-   *
-   * @param address where that is, as anything with {@code equals}
+   * Requires that no other server has this address.
+   * @param address any representation of the address that implements {@code equals}
    */
   public void address(String path, Participant server, Object address) {
     require(
@@ -105,12 +102,16 @@ public final class SpecProblems {
         "host and port of a server that is not listed yet");
   }
 
-  /** Has an {@link #address} count as taken. */
+  /**
+   * Marks an {@link #address} as taken.
+   */
   public void reserve(Object address) {
     addresses.add(address);
   }
 
-  /** A DNS name or an address, so that it can be put into an engine's commands. */
+  /**
+   * Requires a DNS name or an IP address, which is safe to use in an engine's commands.
+   */
   public void host(String field, String host) {
     require(
         host.length() <= LONGEST_HOST && HOST.matcher(host).matches(),
@@ -119,7 +120,9 @@ public final class SpecProblems {
         "a DNS name or an address");
   }
 
-  /** {@code spec.service.type}. */
+  /**
+   * Validates {@code spec.service.type}.
+   */
   public void serviceType(String type) {
     require(
         SERVICE_TYPES.contains(type),
@@ -128,7 +131,9 @@ public final class SpecProblems {
         "ClusterIP, NodePort or LoadBalancer");
   }
 
-  /** All that was found. */
+  /**
+   * Returns the problems found.
+   */
   public List<Problem> list() {
     return List.copyOf(problems);
   }

@@ -19,25 +19,24 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * What one look saw of a spec's servers, and what is remembered: all that a decision or a report is
- * made from. Immutable and pure. A plugin extends it by its spec and its own questions:
- *
+ * A snapshot of a cluster: one observation of the spec's servers, plus the persisted state. It is the only input of a decision or a report, and is immutable. A plugin extends it with its spec and its own queries:
+ * 
  * <pre>{@code
- * final class Ring extends Survey<ListedServer, State, Ring.Known> {
- *   record Known(ListedServer member, State state) implements Respondent<ListedServer, State> {}
- *
- *   Ring(RingSpec spec, RingObservation seen, Memory memory) {
- *     super(spec.member(), seen.servers(), seen.at(), memory, Known::new);
+ * final class RingSituation extends Survey<ListedServer, State, RingSituation.Reachable> {
+ *   record Reachable(ListedServer member, State state)
+ *       implements Respondent<ListedServer, State> {}
+ * 
+ *   RingSituation(RingSpec spec, RingObservation observed, Memory memory) {
+ *     super(spec.member(), observed.servers(), observed.at(), memory, Reachable::new);
  *   }
  * }
  * }</pre>
- *
- * A server that did not answer is unknown, not down: it may well be serving its clients. All lists
- * are in the order of the spec.
- *
- * @param <M> a server as the spec names it
- * @param <S> what is read from a server
- * @param <K> a server that answered
+ * 
+ * <p>An unreachable server is unknown, not down: it may still be serving clients. All lists are in the order of the spec.
+ * 
+ * @param <M> a server as the spec lists it
+ * @param <S> the state read from a server
+ * @param <K> a reachable server
  */
 public abstract class Survey<M extends Participant, S, K extends Respondent<M, S>> {
   private static final Duration MOMENT = Duration.ofSeconds(1);
@@ -49,9 +48,9 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   private final List<K> known;
 
   /**
-   * @param readings by name; a server without one is unknown
-   * @param at when they were read
-   * @param respondent puts a server and its answer together
+   * @param readings the readings by name; a server without one is unknown
+   * @param at when the servers were read
+   * @param respondent combines a member with its state
    */
   protected Survey(
       List<M> members,
@@ -72,7 +71,9 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     this.known = List.copyOf(answered);
   }
 
-  /** When the servers were read: the only clock that a decision has. */
+  /**
+   * Returns the time of the observation, which is the only clock that a decision may use.
+   */
   public final Instant at() {
     return at;
   }
@@ -81,38 +82,52 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return memory;
   }
 
-  /** All servers of the spec. */
+  /**
+   * Returns all servers of the spec.
+   */
   public final List<M> members() {
     return members;
   }
 
-  /** Empty when the spec has none of that name. */
+  /**
+   * Returns the server with this name, if the spec lists it.
+   */
   public final Optional<M> member(String name) {
     return members.stream().filter(member -> member.name().equals(name)).findFirst();
   }
 
-  /** What a server said, or why it is unknown. */
+  /**
+   * Returns a server's state, or the reason why it is unknown.
+   */
   public final Reading<S> reading(String name) {
     Reading<S> reading = readings.get(name);
-    return reading == null ? Reading.unknown(at, "it was not asked") : reading;
+    return reading == null ? Reading.unknown(at, "it was not checked") : reading;
   }
 
-  /** Servers that answered, whether they belong or not. */
+  /**
+   * Returns the reachable servers, including those that are isolated or leaving.
+   */
   public final List<K> known() {
     return known;
   }
 
-  /** Empty when it is not in the spec, or did not answer. */
+  /**
+   * Returns the server with this name, if it is listed and reachable.
+   */
   public final Optional<K> known(String name) {
     return first(one -> one.name().equals(name));
   }
 
-  /** Those that answered, and of which something holds. */
+  /**
+   * Returns the reachable servers that match a condition.
+   */
   public final List<K> where(Predicate<K> condition) {
     return known.stream().filter(condition).toList();
   }
 
-  /** The first that answered, and of which something holds. */
+  /**
+   * Returns the first reachable server that matches a condition.
+   */
   public final Optional<K> first(Predicate<K> condition) {
     for (K one : known) {
       if (condition.test(one)) {
@@ -122,17 +137,23 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return Optional.empty();
   }
 
-  /** Whether something holds of any that answered. */
+  /**
+   * Whether any reachable server matches a condition.
+   */
   public final boolean any(Predicate<K> condition) {
     return first(condition).isPresent();
   }
 
-  /** All that answered but one. */
+  /**
+   * Returns all reachable servers except one.
+   */
   public final List<K> others(K but) {
     return where(one -> !one.name().equals(but.name()));
   }
 
-  /** Names of servers that {@linkplain Participant#belongs belong}, and did not answer. */
+  /**
+   * Returns the names of the unreachable {@linkplain Participant#belongs active members}.
+   */
   public final List<String> unknown() {
     return members.stream()
         .filter(Participant::belongs)
@@ -142,9 +163,8 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   }
 
   /**
-   * An intent that begins now, at the next epoch.
-   *
-   * @param limit after which it is abandoned
+   * Returns an intent that starts now, at the next epoch.
+   * @param limit the time after which it is abandoned
    */
   public final Intent intent(
       String kind, String target, Duration limit, Map<String, String> notes) {
@@ -152,25 +172,24 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   }
 
   /**
-   * Waits for something that no deadline ends.
-   *
-   * @param predicate what is awaited, to be read after "until"
+   * Waits without a deadline.
+   * @param predicate the awaited state, printed after "waiting until"
    * @param unblock what the user can do
    */
   public final Decision waitFor(String predicate, String unblock) {
     return WaitFor.forUser(predicate, unblock);
   }
 
-  /** Waits for what the servers settle by themselves, and looks again in a second. */
+  /**
+   * Waits for something that the servers resolve by themselves, and checks again in a second.
+   */
   public final Decision waitShortly(String predicate) {
     return new WaitFor(predicate, at.plus(MOMENT), "nothing needs to be done");
   }
 
   /**
-   * Waits while two names stand for one server. To be asked before all else: such a server would
-   * count twice, or be made to follow itself.
-   *
-   * @param sign what shows it, such as {@code they have the same id}
+   * Waits while two names refer to the same server. Call it before any other rule, because such a server would count twice or be told to replicate from itself.
+   * @param sign the evidence, such as {@code they have the same id}
    * @param unblock what the user can do
    */
   public final Optional<Decision> twins(ServerIdentity<S> identity, String sign, String unblock) {
@@ -187,55 +206,55 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return Optional.empty();
   }
 
-  /** Waits for the first of the {@link #unknown} ones, if there is any. */
+  /**
+   * Waits for the first {@linkplain #unknown unreachable} member, if there is one.
+   */
   public final Optional<Decision> awaitUnknown() {
     return unknown().stream()
         .findFirst()
         .map(name ->
             waitFor(
-                "%s can be reached".formatted(name), "bring it back, or take it out of the spec"));
+                "%s is reachable".formatted(name), "bring the server back, or remove it from the spec"));
   }
 
   /**
-   * Waits for all {@link #unknown} ones before anything is begun: one of them may have the data.
+   * Waits for all {@linkplain #unknown unreachable} members before the first setup, because one of them may have the data.
    */
   public final Decision awaitFirstSight(String unblock) {
     return waitFor(
-        "every server has been seen once; %s not yet".formatted(String.join(", ", unknown())),
+        "every server has been reached once (not yet: %s)".formatted(String.join(", ", unknown())),
         unblock);
   }
 
-  /** Waits for the remembered source to be put back into the spec: it may still take writes. */
+  /**
+   * Waits until the recorded source is listed in the spec again, because it may still accept writes.
+   */
   public final Decision awaitListed(String source) {
     return waitFor(
-        "%s, which is the source, is in the spec".formatted(source),
-        "put it back into the spec: another source can't be chosen while nobody knows whether it"
-            + " takes writes");
+        "the source %s is listed in the spec".formatted(source),
+        "add it to the spec again. UPM can't choose another source while this one" + " may still accept writes");
   }
 
   /**
-   * Waits for the end of an intent that another version of the plugin began.
-   *
-   * @param intent what users call it
+   * Waits for an intent that another version of the plugin started.
+   * @param intent the name of the operation for users
    */
   public final Decision awaitForeign(String intent) {
     return waitFor(
-        "%s ends, which this version of the plugin does not know".formatted(intent),
-        "use the version of the plugin that began it");
+        "%s ends. This version of the plugin does not know that operation".formatted(intent),
+        "use the version of the plugin that started it");
   }
 
   /**
-   * One report for each server. One that did not answer has no role and no route, and is ready only
-   * if it doesn't belong.
+   * Returns one report for each server. An unreachable server has no role and no route, and is ready only if it is not an active member.
    */
   public final List<NodeReport> reports(Function<K, NodeReport> answered) {
     return reports(answered, why -> "unknown: " + why);
   }
 
   /**
-   * The same, with other words for those that did not answer.
-   *
-   * @param problem makes the problem of such a server from why it is unknown
+   * Like {@link #reports(Function)}, with a custom message for unreachable servers.
+   * @param problem builds that message from the reason why the server is unknown
    */
   public final List<NodeReport> reports(
       Function<K, NodeReport> answered, UnaryOperator<String> problem) {

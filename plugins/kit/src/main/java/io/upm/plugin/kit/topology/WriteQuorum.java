@@ -6,30 +6,25 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The arithmetic that proves a failover safe. Pure.
- *
- * <p>Of <i>n</i> servers that may confirm a write, <i>k</i> have to. Any <i>n − k + 1</i> of them
- * include one that has each confirmed write; and once they confirm no more, the source can't get
- * another one confirmed, wherever it is and whoever reaches it (R + W &gt; N).
- *
- * <p>That holds only if a server is remembered as a confirmer <em>before</em> it may confirm, and
- * if no more is remembered as needed than is in force. What makes a server a witness, one that
- * still has all that it confirmed, is for the plugin to say.
- *
- * @param confirmers names of the servers that may confirm; not the source
- * @param needed how many of them have to; with 0 a write may be on none, and nothing is proven
+ * The quorum arithmetic that proves a failover safe. <p>Of <i>n</i> servers that may acknowledge a write, <i>k</i> must do so. Any <i>n − k + 1</i> of them include one that has each acknowledged write. Once they stop acknowledging, the source can't get another write acknowledged, wherever it is and whoever reaches it (R + W &gt; N). <p>This holds only if a server is recorded <em>before</em> it may acknowledge, and if the recorded number of required acks never exceeds the one in force. The plugin decides which servers are in-sync replicas, meaning that they still have everything that they acknowledged.
+ * @param confirmers the servers that may acknowledge writes, without the source
+ * @param needed the required acks; with 0, a write may be on no replica and nothing is proven
  */
 public record WriteQuorum(Set<String> confirmers, int needed) {
   public WriteQuorum {
     confirmers = Collections.unmodifiableSet(new LinkedHashSet<>(confirmers));
   }
 
-  /** More than half of so many. */
+  /**
+   * Returns the smallest majority of the voters.
+   */
   public static int majority(int voters) {
     return voters / 2 + 1;
   }
 
-  /** Confirmers that are none of these witnesses, in the order in which they were given. */
+  /**
+   * Returns the acknowledging servers that are not among these in-sync replicas, in their original order.
+   */
   public Set<String> unheard(Collection<String> witnesses) {
     var rest = new LinkedHashSet<>(confirmers);
     rest.removeAll(witnesses);
@@ -37,8 +32,7 @@ public record WriteQuorum(Set<String> confirmers, int needed) {
   }
 
   /**
-   * Whether these hold every confirmed write, and leave too few for another one. A witness that is
-   * no confirmer doesn't count.
+   * Whether these in-sync replicas hold every acknowledged write, and too few other servers remain to acknowledge a new one. A replica that is not in {@link #confirmers} doesn't count.
    */
   public boolean isProvenBy(Collection<String> witnesses) {
     return unheard(witnesses).size() < needed;

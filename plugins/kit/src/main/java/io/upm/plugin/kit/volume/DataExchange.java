@@ -23,44 +23,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a finished data directory in the place of the present one, which is moved aside and not
- * deleted. A crash or a cancel leaves one of the two, whole, and never an empty instance:
- *
+ * Swaps a complete new data directory with the current one, which is moved aside and not deleted. After a crash or a cancellation one of the two is intact, and the instance is never empty:
+ * 
  * <ol>
- *   <li>the new one is made in a {@link StagingFolder}, and flushed;
- *   <li>a note on disk says what is to be moved where;
- *   <li>the present one is moved aside, then its companions;
- *   <li>the new one is moved into its place, and the note is struck.
+ * <li>The new directory is built in a {@link StagingFolder} and flushed.
+ * <li>A journal file records what will be moved where.
+ * <li>The current directory is moved aside, and then its companions.
+ * <li>The new directory is moved into place, and the journal is deleted.
  * </ol>
- *
- * <p><b>Call {@link #finish} before you look whether there are data</b>, in {@code isInitialized}
- * and {@code initialize}. An action goes like this, with the engine stopped:
- *
+ * 
+ * <p><b>Call {@link #finish} before you check whether data exists</b>, in {@code isInitialized} and {@code initialize}. An action uses it like this, with the engine stopped:
+ * 
  * <pre>{@code
- * return exchange.resume("restore", wanted.overwrite()).orElseGet(() -> {
- *   FoundBackup backup = FoundBackup.find(wanted.from(), ENGINE, context);
- *   return exchange.replace(DataExchange.REPLACED, backup.bytes(), clock, (made, staging) -> {
- *     backup.getFile("snapshot", Files.createDirectory(made).resolve("snapshot"), bytes -> {});
+ * return exchange.resume("restore", parameters.overwrite()).orElseGet(() -> {
+ *   FoundBackup backup = FoundBackup.find(parameters.from(), ENGINE, context);
+ *   return exchange.replace(DataExchange.REPLACED, backup.bytes(), clock, (newData, staging) -> {
+ *     backup.getFile("snapshot", Files.createDirectory(newData).resolve("snapshot"), bytes -> {});
  *     return new ActionResult("backup is restored", backup.manifest().position());
  *   });
  * });
  * }</pre>
- *
- * @param data the data directory. Note, staging and what is put aside are beside it, so it must be
- *     directly in the data volume, and not the volume itself.
- * @param companions files and directories of that volume that belong to the present data and not to
- *     new ones, such as their logs; each with another name
- * @param finished where the new ones lie while present ones are moved aside, beside those: for a
- *     plugin whose earlier builds know no note, and look there. It must be free; what a crash
- *     before the first move leaves there is the plugin's to delete.
+ * 
+ * @param data the data directory. The journal, the staging folder and the old data are its siblings, so it must be a direct child of the data volume.
+ * @param companions other files and directories on the volume that belong to the current data, such as its logs; their names must differ
+ * @param finished a sibling path that holds the new data while the current data is moved aside, for a plugin whose older versions look there and don't read the journal. It must not exist. The plugin must delete what a crash before the first move leaves there.
  */
 public record DataExchange(Path data, List<Path> companions, Optional<Path> finished) {
-  /** Beginning of the names of what was moved aside; {@link DiscardReplaced} deletes that. */
+  /**
+   * The name prefix of directories that were moved aside. {@link DiscardReplaced} deletes them.
+   */
   public static final String REPLACED = "replaced-";
 
   /** Description of the parameter {@code overwrite}. */
   public static final String OVERWRITE =
-      "true, to have the unit's data replaced; they are moved aside on its volume.";
+      "Set to true to replace the unit's data. The old data is moved aside on its" + " volume.";
 
   private static final String STAGING = ".restore-";
   private static final String NOTE = "replacement";
@@ -68,14 +64,15 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Makes new data. */
+  /**
+   * Builds the new data directory.
+   */
   public interface Filler {
     /**
-     * Makes them, and proves them good: whatever it throws leaves the present ones untouched.
-     *
-     * @param made the new data directory, which is not there yet
-     * @param staging its parent, with room for other files, which are deleted afterwards
-     * @return the action's result, to which is added where the former data are
+     * Builds and verifies the new data. If it throws, the current data is untouched.
+     * @param made the new data directory, which doesn't exist yet
+     * @param staging its parent, which may hold temporary files and is deleted afterwards
+     * @return the action's result; the location of the old data is added to it
      */
     ActionResult fill(Path made, Path staging) throws IOException;
   }
@@ -84,23 +81,24 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     companions = List.copyOf(companions);
   }
 
-  /** Whose new data come straight from where they were made. */
+  /**
+   * Creates a swap that moves the new data into place directly from the staging folder.
+   */
   public DataExchange(Path data, List<Path> companions) {
     this(data, companions, Optional.empty());
   }
 
-  /** Of a data directory that holds everything. */
+  /**
+   * Creates a swap for a data directory without companions.
+   */
   public DataExchange(Path data) {
     this(data, List.of());
   }
 
   /**
-   * Goes on with an exchange that a crash interrupted after the present data were gone. A note
-   * beside a data directory is of one that wasn't begun, or is done, and is struck. Cheap when
-   * there is none, and safe beside one that is under way.
-   *
-   * @return whether new data took their place now
-   * @throws PluginException of kind USER when somebody has removed them
+   * Completes a swap that a crash interrupted after the old data was moved aside. If the data directory exists, the swap had not started or is complete, and the journal is deleted. This is cheap without a journal, and safe during a running swap.
+   * @return whether this call moved new data into place
+   * @throws PluginException of kind USER if the new data was removed
    */
   public boolean finish() {
     return Files.exists(note())
@@ -108,64 +106,60 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
   }
 
   /**
-   * What an action that replaces data begins with. Those of an earlier one that did not come to its
-   * end are data, not leftovers: they take their place first.
-   *
-   * @param action its name, for the result
+   * Call this first in an action that replaces data. It completes an interrupted swap, whose new data is valid and must not be discarded.
+   * @param action the action's name, for the result
    * @param overwrite the user's parameter
-   * @return the action's result when that was all that it had to do
-   * @throws PluginException of kind USER when there are data that may not be replaced
+   * @return the action's result if nothing more needs to be done
+   * @throws PluginException of kind USER if data exists and may not be replaced
    */
   public Optional<ActionResult> resume(String action, @Nullable String overwrite) {
     if (finish() && !"true".equals(overwrite)) {
-      String sentence = "the data of a %s that was interrupted are here".formatted(action);
+      String sentence = "an interrupted %s was completed, and its data is in place".formatted(action);
       return Optional.of(new ActionResult(sentence, Map.of()));
     }
     checkOverwrite(overwrite);
     return Optional.empty();
   }
 
-  /** Whether there is a data directory. */
+  /**
+   * Whether the data directory exists.
+   */
   public boolean hasData() {
     return Files.exists(data);
   }
 
   /**
-   * Looks whether the user allows it; changes nothing.
-   *
-   * @throws PluginException of kind USER when there are data, and the parameter isn't {@code true}
+   * Checks that the user allows the replacement.
+   * @throws PluginException of kind USER if data exists and the parameter isn't {@code true}
    */
   public void checkOverwrite(@Nullable String overwrite) {
     if (hasData() && !"true".equals(overwrite)) {
       String given = overwrite == null ? "" : overwrite;
-      String allowed = "\"true\", as the unit's data are replaced";
+      String allowed = "\"true\", because the unit's data will be replaced";
       throw PluginException.user(
           new Problem("spec.parameters.overwrite", given, allowed).sentence());
     }
   }
 
   /**
-   * Looks whether new data fit beside the present ones; changes nothing.
-   *
-   * @throws PluginException of kind USER when they don't
+   * Checks that the volume has enough disk space for the new data in addition to the current data.
+   * @throws PluginException of kind USER if it doesn't
    */
   public void checkRoom(long bytes) {
-    VolumeRoom.check(bytes, FileWork.get("the volume can't be looked at", this::free));
+    VolumeRoom.check(bytes, FileWork.get("the volume's free space can't be read", this::free));
   }
 
   /**
-   * Has new data made, and takes them in place of the present ones. Once the first is moved, a
-   * cancel is too late, and this returns as it would without.
-   *
-   * @param aside how the name of the directory begins that takes the present ones: {@link
-   *     #REPLACED}, or one that you give to {@link DiscardReplaced}
-   * @param bytes room that is needed at least
-   * @param clock that directory is named after its time
-   * @return the filler's result; with that name as {@code replaced}, if there was anything to keep
-   * @throws PluginException of kind USER when the volume is too small
+   * Builds new data and swaps it with the current data. After the first move, a cancellation has no effect.
+   * @param aside the name prefix of the directory for the old data: {@link #REPLACED}, or a prefix that you pass to {@link DiscardReplaced}
+   * @param bytes the minimum disk space needed
+   * @param clock gives the timestamp in that directory's name
+   * @return the filler's result, with that name as {@code replaced} if there was old data
+   * @throws PluginException of kind USER if the volume is too small
    */
   public ActionResult replace(String aside, long bytes, InstantSource clock, Filler filler) {
-    // Before staging is cleared, where the data of an interrupted one would be.
+    // This must come before the staging folder is cleared, which may hold an interrupted swap's
+    // data.
     finish();
     return FileWork.get(
         FAILED,
@@ -187,13 +181,13 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
 
   private void clear(StagingFolder staging) {
     if (!hasData() && Files.exists(note())) {
-      // The only data that the instance will have are in it.
+      // The staging folder holds the instance's only data.
       return;
     }
     try {
       staging.close();
     } catch (IOException ignored) {
-      // The next one clears it; what became of the data is what the user has to be told.
+      // The next swap clears it. This error must not hide the outcome of the swap.
     }
   }
 
@@ -213,21 +207,25 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     var values = new HashMap<>(result.values());
     values.put("replaced", aside.get());
     return new ActionResult(
-        "%s; the former data are in %s until discard-replaced"
+        "%s; the previous data stays in %s until you run discard-replaced"
             .formatted(result.message(), aside.get()),
         values);
   }
 
-  /** Name of something that is put aside at a moment; later ones sort after it. */
+  /**
+   * Returns a name with a timestamp for something that is moved aside. Names sort by time.
+   */
   public static String asideName(String beginning, Instant now) {
     return beginning + TIME.format(now);
   }
 
-  /** The lock keeps whoever asks for data meanwhile from taking the note for that of a crash. */
+  /**
+   * The lock keeps a concurrent {@link #finish} from mistaking the journal for that of a crash.
+   */
   private Optional<String> exchange(Path made, String beginning, Instant now) throws IOException {
     synchronized (DataExchange.class) {
       String name = asideName(beginning, now);
-      // Few data are replaced, and replaced again, within a second.
+      // A small data directory can be replaced twice within a second.
       for (int later = 1; Files.exists(root().resolve(name)); later++) {
         name = asideName(beginning, now.plusSeconds(later));
       }
@@ -243,7 +241,7 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
       } catch (IOException e) {
         throw hasData()
             ? e
-            : new IOException(e.getMessage() + "; it is finished when the engine starts", e);
+            : new IOException(e.getMessage() + "; the replacement will be completed when the engine starts", e);
       }
       return dropIfEmpty(aside) ? Optional.empty() : Optional.of(name);
     }
@@ -260,9 +258,9 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
       Path aside = root().resolve(lines.get(1));
       if (!Files.isDirectory(made)) {
         throw PluginException.user(
-            "%s names %s, which is not there, and there is no data directory; the former one is in"
+            ("%s names %s, which doesn't exist, and there is no data directory. The" + " previous data is in")
                     .formatted(note(), made)
-                + " %s: move it back, and remove the note".formatted(aside));
+                + " %s: move it back, and delete %s".formatted(aside, note()));
       }
       move(made, Files.createDirectories(aside));
       dropIfEmpty(aside);
@@ -284,7 +282,9 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     Directories.flush(root());
   }
 
-  /** Where there were no data, or only directories for them. */
+  /**
+   * Deletes the directory for the old data if it contains no files.
+   */
   private static boolean dropIfEmpty(Path aside) {
     try (Stream<Path> content = Files.walk(aside)) {
       if (!content.allMatch(Files::isDirectory)) {
@@ -293,7 +293,7 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
       Directories.delete(aside);
       return true;
     } catch (IOException e) {
-      // It is only in the way.
+      // An empty directory that remains does no harm.
       return false;
     }
   }

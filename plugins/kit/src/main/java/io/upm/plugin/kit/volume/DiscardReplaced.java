@@ -13,20 +13,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The action {@code discard-replaced}: deletes what a {@link DataExchange} has moved aside. It
- * needs a server that runs, which is the proof that the new data are good.
+ * The action {@code discard-replaced}, which deletes what a {@link DataExchange} moved aside. It requires a running server, as proof that the new data is good.
  */
 public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoParameters> {
   private final List<String> beginnings;
 
-  /** It takes none. */
+  /**
+   * The action has no parameters.
+   */
   public record NoParameters() {}
 
   /**
-   * Says what goes.
-   *
-   * @param others how the names of what else the plugin puts aside in the data volume begin, beside
-   *     {@link DataExchange#REPLACED}
+   * Creates the action.
+   * @param others the name prefixes of other directories that the plugin moves aside on the data volume, in addition to {@link DataExchange#REPLACED}
    */
   public DiscardReplaced(String... others) {
     this.beginnings = Stream.concat(Stream.of(DataExchange.REPLACED), Stream.of(others)).toList();
@@ -40,7 +39,7 @@ public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoPara
 
   @Override
   public String description() {
-    return "Deletes the former data that were moved aside on the volume.";
+    return "Deletes the previous data that was moved aside on the volume.";
   }
 
   @Override
@@ -49,7 +48,7 @@ public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoPara
     List<String> gone =
         beginnings.stream()
             .map(each ->
-                FileWork.get("it can't be deleted", () -> Directories.deleteAll(root, each)))
+                FileWork.get("the replaced data can't be deleted", () -> Directories.deleteAll(root, each)))
             .flatMap(List::stream)
             .toList();
     return new ActionResult(

@@ -6,8 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A folder to work in, on the data volume, so that what is made there can be renamed into place. It
- * is deleted when it is closed, or after a crash by the next one of its kind.
+ * A temporary folder on the data volume, so that its content can be renamed into place. It is deleted on close or, after a crash, by the next folder with the same prefix.
  */
 public final class StagingFolder implements AutoCloseable {
   private final Path path;
@@ -17,11 +16,9 @@ public final class StagingFolder implements AutoCloseable {
   }
 
   /**
-   * Makes one, for its owner only, and deletes what earlier ones left.
-   *
-   * @param root of the volume
-   * @param kind how the names of such folders begin, such as {@code .backup-}. Only one of a kind
-   *     may be in use at a time.
+   * Creates a folder that only its owner can read, and deletes earlier ones with the same prefix.
+   * @param root the root of the volume
+   * @param kind the name prefix, such as {@code .backup-}. Only one folder with a prefix may be in use at a time.
    */
   public static StagingFolder make(Path root, String kind) throws IOException {
     Directories.deleteAll(root, kind);
@@ -32,7 +29,9 @@ public final class StagingFolder implements AutoCloseable {
     return path;
   }
 
-  /** Bytes that the volume has free. */
+  /**
+   * Returns the free bytes on the volume.
+   */
   public long free() throws IOException {
     return Files.getFileStore(path).getUsableSpace();
   }

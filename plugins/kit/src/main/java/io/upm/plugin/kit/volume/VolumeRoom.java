@@ -2,9 +2,13 @@ package io.upm.plugin.kit.volume;
 
 import io.upm.spi.PluginException;
 
-/** Whether new data fit beside the present ones. Pure. */
+/**
+ * Checks whether a volume has enough disk space for new data in addition to the current data.
+ */
 final class VolumeRoom {
-  /** A server extends its files by some MiB at once. */
+  /**
+   * A volume with less free space counts as full, because a server extends its files by several MiB at once.
+   */
   private static final long FULL = 16 << 20;
 
   private VolumeRoom() {}
@@ -12,24 +16,21 @@ final class VolumeRoom {
   static void check(long needed, long free) {
     if (free < needed) {
       throw PluginException.user(
-          "the data volume has %d MiB free; the backup alone has %d MiB: grow the volume, or remove"
+          ("the data volume has %d MiB free, but the backup alone needs %d MiB: expand" + " the volume, or delete")
                   .formatted(free >> 20, needed >> 20)
               + " what an earlier restore replaced (discard-replaced)");
     }
   }
 
   /**
-   * What a server, a client and the store say of a full volume differs, and seldom names it.
-   *
-   * @param free bytes on the volume when it failed
+   * Reports a failure as a full volume if that is the likely cause. The errors of servers, clients and stores rarely say so.
+   * @param free the free bytes on the volume at the time of the failure
    */
   static PluginException explain(PluginException failure, long free) {
     return free >= FULL
         ? failure
         : PluginException.user(
-            "the data volume is full: grow it, or remove what an earlier restore replaced"
-                + " (discard-replaced); that was said: "
-                + failure.getMessage(),
+            "the data volume is full: expand it, or delete what an earlier restore" + " replaced (discard-replaced). The error was: " + failure.getMessage(),
             failure);
   }
 }

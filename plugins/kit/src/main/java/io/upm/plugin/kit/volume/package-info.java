@@ -1,3 +1,5 @@
-/** Work on a unit's data volume that a crash, a cancel or a full disk may end at any moment. */
+/**
+ * Operations on a unit's data volume that are safe against a crash, a cancellation or a full disk.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.volume;

@@ -140,14 +140,14 @@ class BackupFrameTest {
     var discard = new DiscardBackup("one"::equals);
 
     assertThatThrownBy(() -> discard.run(new SourceParameters("s3://bucket/", null, null), bucket))
-        .hasMessageContaining("the place of one backup; there is also an object shop/a/");
+        .hasMessageContaining("the location of a single backup, but it also contains the object shop/a/");
     var chained = new DiscardBackup("one"::equals, (place, store) -> Optional.of(place.parent()));
-    assertThatThrownBy(() -> chained.run(FIRST, bucket)).hasMessageContaining("goes on from it");
+    assertThatThrownBy(() -> chained.run(FIRST, bucket)).hasMessageContaining("depends on this backup");
     assertThat(bucket.keys).hasSize(2);
 
-    assertThat(discard.run(FIRST, bucket).message()).endsWith("is removed");
+    assertThat(discard.run(FIRST, bucket).message()).endsWith("was deleted");
     assertThat(bucket.keys).isEmpty();
-    assertThat(discard.run(FIRST, bucket).message()).startsWith("there is no backup");
+    assertThat(discard.run(FIRST, bucket).message()).endsWith("no longer exists");
   }
 
   @Test

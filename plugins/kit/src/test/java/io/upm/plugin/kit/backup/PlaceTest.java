@@ -39,7 +39,7 @@ class PlaceTest {
     assertThatThrownBy(() -> Place.of("destination", text))
         .isInstanceOf(PluginException.class)
         .hasMessage(
-            "spec.parameters.destination: \"%s\" is not allowed: a place such as s3://bucket/folder/"
+            "spec.parameters.destination: \"%s\" is not allowed: a location such as s3://bucket/folder/"
                 .formatted(text));
   }
 

@@ -87,7 +87,7 @@ class ClientPiecesTest {
     }
     assertThat(seen).containsExactly("out", "monitor", "closed");
     assertThatThrownBy(() -> new Kept("out", "none").ask()).isSameAs(WRONG);
-    assertThatThrownBy(() -> new Kept("none").ask()).hasMessageContaining("holds no password");
+    assertThatThrownBy(() -> new Kept("none").ask()).hasMessageContaining("has no password");
   }
 
   @Test

@@ -23,7 +23,7 @@ class RosterTest {
   @Test
   void letsOneJoinAtATimeAndVoteWhenItHasTheData() {
     assertThat(next("A", "a b c")).contains(new Add("b"));
-    assertThat(next("A b!", "a b c")).contains(new Await("b has the data"));
+    assertThat(next("A b!", "a b c")).contains(new Await("b has caught up"));
     assertThat(next("A b", "a b c")).contains(new Promote("b"));
     assertThat(next("A B", "a b c")).contains(new Add("c"));
   }
@@ -31,7 +31,7 @@ class RosterTest {
   @Test
   void removesWhoIsAwayFirstAndNobodyWhomTheMajorityNeeds() {
     assertThat(next("A B C D E?", "a b c")).contains(new Remove("e"));
-    assertThat(next("A B? C", "a b")).contains(new Await("enough members can go on without c"));
+    assertThat(next("A B? C", "a b")).contains(new Await("a majority is in sync without c"));
   }
 
   @Test

@@ -50,7 +50,7 @@ class GuardedStepTest {
   void anotherServerInItsPlaceIsLeftAlone() {
     ids.put("a", "9");
     assertThatThrownBy(() -> act.alter((session, state) -> done.add(session.name)))
-        .hasMessage("open of a is not done: a is another server by now");
+        .hasMessage("open on a was skipped because the state changed: a is another server");
     assertThat(done).isEmpty();
     assertThat(sessions).isZero();
   }
@@ -59,7 +59,7 @@ class GuardedStepTest {
   void theClientsOwnWordsAreNotPassedOn() {
     ids.remove("a");
     assertThatThrownBy(() -> act.alter((session, state) -> {}))
-        .hasMessage("open of a failed: no answer")
+        .hasMessage("open on a failed: no answer")
         .hasNoCause();
   }
 
@@ -69,7 +69,7 @@ class GuardedStepTest {
     act.onEach(List.of("b"), LIMIT, session -> done.add(session.name));
     assertThat(done).containsExactly("b");
     assertThatThrownBy(() -> act.onEach(List.of("b", "c"), LIMIT, session -> {}))
-        .hasMessageStartingWith("open of c failed");
+        .hasMessageStartingWith("open on c failed");
   }
 
   @Test
@@ -82,7 +82,7 @@ class GuardedStepTest {
     act.openAfter(look, (session, state) -> done.add("in time"));
     now = now.plusMillis(1);
     assertThatThrownBy(() -> act.openAfter(look, (session, state) -> done.add("late")))
-        .hasMessageContaining("too long ago");
+        .hasMessageContaining("is too old");
     assertThat(done).containsExactly("in time");
   }
 

@@ -61,7 +61,7 @@ class SurveyTest {
   void nobodyWaitsForOneThatDoesNotBelong() {
     assertThat(ring.unknown()).containsExactly("b");
     assertThat(ring.awaitUnknown())
-        .contains(WaitFor.forUser("b can be reached", "bring it back, or take it out of the spec"));
+        .contains(WaitFor.forUser("b is reachable", "bring the server back, or remove it from the spec"));
   }
 
   @Test
@@ -75,7 +75,7 @@ class SurveyTest {
   void aServerThatDidNotAnswerIsReportedWithTheReason() {
     List<NodeReport> nodes = ring.reports(one -> NodeReports.absent(one.name(), true, ""));
     assertThat(nodes).map(NodeReport::ready).containsExactly(true, false, true, true);
-    assertThat(nodes.getLast().problem()).isEqualTo("unknown: it was not asked");
+    assertThat(nodes.getLast().problem()).isEqualTo("unknown: it was not checked");
     assertThat(NodeReports.firstProblem(nodes)).contains("b: unknown: no answer");
     assertThat(NodeReports.anyTakesWrites(nodes)).isFalse();
   }

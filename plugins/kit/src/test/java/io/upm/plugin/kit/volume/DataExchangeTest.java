@@ -45,7 +45,7 @@ class DataExchangeTest {
     assertReplaced();
     assertThat(root.toFile().list()).containsExactlyInAnyOrder("data", ASIDE);
     assertThat(result.message())
-        .isEqualTo("done; the former data are in " + ASIDE + " until discard-replaced");
+        .isEqualTo("done; the previous data stays in " + ASIDE + " until you run discard-replaced");
     assertThat(result.values()).isEqualTo(Map.of("at", "7", "replaced", ASIDE));
   }
 
@@ -152,7 +152,7 @@ class DataExchangeTest {
 
     assertThatThrownBy(exchange::finish)
         .isInstanceOf(PluginException.class)
-        .hasMessageContaining("the former one is in " + root.resolve(ASIDE));
+        .hasMessageContaining("The previous data is in " + root.resolve(ASIDE));
   }
 
   @Test
@@ -161,7 +161,7 @@ class DataExchangeTest {
 
     assertThat(exchange.resume("restore", null))
         .map(ActionResult::message)
-        .contains("the data of a restore that was interrupted are here");
+        .contains("an interrupted restore was completed, and its data is in place");
     assertReplaced();
     assertThatThrownBy(() -> exchange.resume("restore", "false"))
         .hasMessageStartingWith("spec.parameters.overwrite: \"false\" is not allowed");
@@ -178,7 +178,7 @@ class DataExchangeTest {
                 (made, staging) -> {
                   throw new AssertionError("begun");
                 }))
-        .hasMessageContaining("grow the volume");
+        .hasMessageContaining("expand the volume");
     PluginException failure = PluginException.user("error 28");
     assertThat(VolumeRoom.explain(failure, 1 << 30)).isSameAs(failure);
     assertThat(VolumeRoom.explain(failure, 1 << 20))

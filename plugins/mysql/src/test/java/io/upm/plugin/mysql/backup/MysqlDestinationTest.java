@@ -17,7 +17,7 @@ class MysqlDestinationTest {
     assertThat(problems(LogicalBackup.Wanted.class, "backups/mysql"))
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.parameters.destination: \"backups/mysql\" is not allowed: text, a place such as"
+            "spec.parameters.destination: \"backups/mysql\" is not allowed: text, a location such as"
                 + " s3://bucket/folder/");
     assertThat(problems(LogicalBackup.Wanted.class, "https://s3.example.com/backups")).hasSize(1);
     assertThat(problems(BackupParameters.class, "backups/mysql")).hasSize(1);

@@ -134,7 +134,7 @@ class GroupDecideTest {
 
     model.server("b").reachable = true;
 
-    waitsFor("a can be reached");
+    waitsFor("a is reachable");
     assertThat(GroupReport.report(model.situation()).nodes().get(1).route())
         .contains(Route.READONLY);
   }

@@ -63,7 +63,7 @@ class CloneUnitIT {
       ActionResult result = clone("db-0", "true", donor, unit);
 
       assertThat(result.message())
-          .startsWith("the data of unit db-0 are here; the former data are in replaced-");
+          .startsWith("the data of unit db-0 are here; the previous data stays in replaced-");
       assertThat(result.values()).containsEntry("gtidExecuted", donor.value(GTIDS));
       assertThat(leftovers(unit)).isEmpty();
       unit.start();

@@ -68,7 +68,7 @@ class EmptyRestoreIT {
       refusesWhatIsThere(place, unit, store);
       interrupt(unit);
       assertThat(restore(place, unit, store).message())
-          .isEqualTo("the data of a restore that was interrupted are here");
+          .isEqualTo("an interrupted restore was completed, and its data is in place");
       refusesWhatIsThere(place, unit, store);
       unit.start();
       assertThat(unit.value("SELECT GROUP_CONCAT(n ORDER BY n) FROM shop.t")).isEqualTo("1,2");
@@ -90,7 +90,7 @@ class EmptyRestoreIT {
   private static void refusesWhatIsThere(String place, MysqlUnit unit, FolderStore store) {
     assertThatThrownBy(() -> restore(place, unit, store))
         .hasMessageStartingWith("spec.parameters.overwrite is missing: ")
-        .hasMessageContaining("as the unit's data are replaced");
+        .hasMessageContaining("because the unit's data will be replaced");
     assertThat(unit.lifecycle().isInitialized(unit.instance())).isTrue();
   }
 

@@ -125,7 +125,7 @@ final class MysqlGroupReplicationIT {
       int before = writer.count();
 
       former.kill();
-      loop.settleWaiting("can be reached");
+      loop.settleWaiting("is reachable");
       await().until(() -> writer.count() > before + 50);
       former.start();
       loop.settle();

@@ -184,10 +184,10 @@ final class MysqlProvisionIT {
                 .run(
                     new ApplyUser.Wanted("replication", "%", "app", List.of(), null),
                     new Context()),
-        "user \"replication\" is one of the UnitSet's own");
+        "user \"replication\" is a system account of the UnitSet");
     assertRefused(
         () -> new DropUser().run(new DropUser.Wanted("root", "%"), new Context()),
-        "user \"root\" is one of the UnitSet's own");
+        "user \"root\" is a system account of the UnitSet");
     secret.put("app", "");
     assertRefused(() -> user(false), "the Secret has no password under the key \"app\"");
     secret.remove("app");

@@ -393,7 +393,7 @@ final class MysqlReplicationIT {
       trio.insert(550);
       loop.use(wish());
 
-      loop.settleWaiting("another attempt to make db-1 the source; the last was abandoned");
+      loop.settleWaiting("the switchover to db-1 can be retried. The last attempt was abandoned");
 
       assertThat(loop.journal()).containsSubsequence("set-read-only db-0", "open-for-writes db-0");
       trio.insert(551);

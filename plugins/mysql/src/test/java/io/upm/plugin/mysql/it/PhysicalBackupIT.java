@@ -187,7 +187,7 @@ class PhysicalBackupIT {
       assertThatThrownBy(() ->
               Archive.discarding()
                   .run(new SourceParameters(place, endpoint(unit), null), context(unit)))
-          .hasMessageContaining("goes on from it");
+          .hasMessageContaining("depends on this backup");
 
       unit.stop();
       restore(unit, place, wanted.replaceAll(":1-", ":"), context(unit));

@@ -74,7 +74,7 @@ class PointInTimeIT {
       assertThat(nothingNew.message()).startsWith("0 transactions are archived");
       refusals(full);
       assertThatThrownBy(() -> discard(full))
-          .hasMessageContaining(first.values().get("backup") + " goes on from it");
+          .hasMessageContaining(first.values().get("backup") + " depends on this backup");
 
       restore(full, moment);
       DataSafety.verify(

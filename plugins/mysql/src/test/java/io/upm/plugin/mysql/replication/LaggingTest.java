@@ -52,10 +52,10 @@ class LaggingTest {
 
     assertThat(lagging.problem("b", OptionalLong.of(90)))
         .isEqualTo(
-            "it was more than 30 seconds behind, and serves no reads until it is at most 15");
+            "it was more than 30 seconds behind, and serves no reads until its lag is at most 15 seconds");
     assertThat(lagging.problem("c", OptionalLong.of(80)))
         .isEqualTo(
-            "it is more than 30 seconds behind, and serves reads as nobody else does better");
+            "it is more than 30 seconds behind, but serves reads because no other server has less lag");
     assertThat(lagging.problem("d", OptionalLong.of(30))).isEmpty();
     assertThat(lagging.problem("e", OptionalLong.empty())).isEmpty();
   }

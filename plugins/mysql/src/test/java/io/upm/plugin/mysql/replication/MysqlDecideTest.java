@@ -216,7 +216,7 @@ class MysqlDecideTest extends DecideScene {
   void touchesNobodyWhileTheSourceIsNotInTheSpec() {
     running("rpl_semi_sync").memory = model.memory.withSource("gone");
     model.server("b").running = false;
-    waitsFor("gone, which is the source, is in the spec");
+    waitsFor("the source gone is listed in the spec");
   }
 
   @Test

@@ -135,7 +135,7 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(report.message()).isEqualTo("every server is well; b stays the source");
 
     lose("c");
-    waitsFor("c can be reached");
+    waitsFor("c is reachable");
   }
 
   @Test

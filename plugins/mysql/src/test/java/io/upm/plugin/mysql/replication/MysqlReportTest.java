@@ -109,7 +109,7 @@ class MysqlReportTest {
     assertThat(report("b").route()).isEmpty();
     assertThat(report().message())
         .isEqualTo(
-            "b: it was more than 30 seconds behind, and serves no reads until it is at most 15");
+            "b: it was more than 30 seconds behind, and serves no reads until its lag is at most 15 seconds");
 
     model.spec = MysqlModel.reading(60, model.spec);
     assertThat(report("b").route()).contains(Route.READONLY);

@@ -69,7 +69,7 @@ class MysqlSwitchoverTest extends DecideScene {
     assertThat(model.open()).extracting(server -> server.name).containsExactly("a");
     assertThat(model.memory.source()).contains("a");
     assertThat(model.server("b").source).isEqualTo("a");
-    waitsFor("another attempt to make b the source; the last was abandoned");
+    waitsFor("the switchover to b can be retried. The last attempt was abandoned");
   }
 
   @ParameterizedTest

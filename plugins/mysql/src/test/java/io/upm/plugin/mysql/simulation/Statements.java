@@ -252,7 +252,7 @@ final class Statements {
   private void open(SimulatedMysql server, Step step) {
     Instant since = looked.getOrDefault(step, Instant.EPOCH);
     if (!careless && world.now().isAfter(since.plus(FRESH))) {
-      throw changed(step, "the look at the others is too long ago");
+      throw changed(step, "the last check of the other servers is too old");
     }
     if (!server.readOnly) {
       return;
@@ -351,6 +351,6 @@ final class Statements {
 
   private static PluginException changed(Step step, String how) {
     return PluginException.retryable(
-        "%s of %s is not done: %s by now".formatted(step.kind(), step.node(), how), null);
+        "%s on %s was skipped because the state changed: %s".formatted(step.kind(), step.node(), how), null);
   }
 }

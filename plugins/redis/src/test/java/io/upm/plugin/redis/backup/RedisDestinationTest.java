@@ -17,7 +17,7 @@ class RedisDestinationTest {
     assertThat(problems(BackupParameters.class, "backups/redis"))
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.parameters.destination: \"backups/redis\" is not allowed: text, a place such as"
+            "spec.parameters.destination: \"backups/redis\" is not allowed: text, a location such as"
                 + " s3://bucket/folder/");
     assertThat(problems(BackupParameters.class, "https://s3.example.com/backups")).hasSize(1);
   }

@@ -34,7 +34,7 @@ class ClusterDecideTest {
   void waitsForEveryServerBeforeItBegins() {
     server(4).up = false;
 
-    assertThat(waiting()).contains("db-4 not yet");
+    assertThat(waiting()).contains("not yet: db-4");
     assertThat(model.slotCounts()).isEmpty();
   }
 
@@ -108,7 +108,7 @@ class ClusterDecideTest {
     assertThat(model.elect()).isTrue();
     model.gossip();
 
-    assertThat(waiting()).isEqualTo("db-0 can be reached");
+    assertThat(waiting()).isEqualTo("db-0 is reachable");
     assertThat(route("db-3")).contains(Route.READWRITE);
     assertThat(route("db-0")).isEmpty();
     model.restart(server(0), true);

@@ -93,9 +93,9 @@ final class DeclaredUserIT {
     for (String own : List.of("admin", "replication", "monitor", "default")) {
       assertThatThrownBy(() -> apply(unit, own, "+get", null))
           .isInstanceOf(PluginException.class)
-          .hasMessageContaining("one of the UnitSet's own");
+          .hasMessageContaining("a system account of the UnitSet");
       assertThatThrownBy(() -> new DropAclUser().run(new DropAclUser.Wanted(own), context(unit)))
-          .hasMessageContaining("one of the UnitSet's own");
+          .hasMessageContaining("a system account of the UnitSet");
     }
     assertThatThrownBy(() -> apply(unit, "+nosuchcommand", null))
         .isInstanceOf(PluginException.class)

@@ -80,7 +80,7 @@ final class RedisBackupIT {
 
       var source = new SourceParameters(place, null, null);
       assertThat(new VerifyBackup(RedisEngine.DESCRIPTOR).run(source, context).message())
-          .endsWith("is as it was stored");
+          .endsWith("is intact");
       new DiscardBackup(RedisBackup.DATA::equals).run(source, context);
       assertThat(store.list("")).isEmpty();
     }

@@ -211,7 +211,7 @@ final class SimulatedServers
 
   private void open(SimulatedServer server, Step step) {
     if (world.now().isAfter(looked.getOrDefault(step, Instant.EPOCH).plus(FRESH))) {
-      throw changed(step, "the look at the others is too long ago");
+      throw changed(step, "the last check of the other servers is too old");
     }
     server.lead();
   }
@@ -225,7 +225,7 @@ final class SimulatedServers
 
   private static PluginException changed(Step step, String how) {
     return PluginException.retryable(
-        "%s of %s is not done: %s by now".formatted(step.kind(), step.node(), how), null);
+        "%s on %s was skipped because the state changed: %s".formatted(step.kind(), step.node(), how), null);
   }
 
   @Override
