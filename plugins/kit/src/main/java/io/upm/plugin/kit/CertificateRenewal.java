@@ -9,7 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a running server reload its {@link CertificateFiles} after they change. Call it with each probe: it usually only checks one file's modification time. Thread-safe.
+ * Makes a running server reload its {@link CertificateFiles} after they change. Call it with each
+ * probe: it usually only checks one file's modification time. Thread-safe.
  */
 public final class CertificateRenewal {
   private final InstantSource clock;
@@ -20,13 +21,12 @@ public final class CertificateRenewal {
   private Instant again = Instant.MIN;
   private Optional<String> why = Optional.empty();
 
-  /**
-   * Loads certificate files into an engine.
-   */
+  /** Loads certificate files into an engine. */
   @FunctionalInterface
   public interface Loader {
     /**
      * Makes the running server use the files.
+     *
      * @return empty on success; otherwise the reason, in one sentence
      */
     Optional<String> load(Instance instance, CertificateFiles files);
@@ -43,6 +43,7 @@ public final class CertificateRenewal {
 
   /**
    * Loads the files if they have changed or a retry is due.
+   *
    * @return why the server doesn't use the current files; empty if it does, or if there are none
    */
   public synchronized Optional<String> refresh(Instance instance) {
@@ -65,9 +66,7 @@ public final class CertificateRenewal {
     return why;
   }
 
-  /**
-   * Makes the next {@link #refresh} load the files. Call it when a server starts without them.
-   */
+  /** Makes the next {@link #refresh} load the files. Call it when a server starts without them. */
   public synchronized void forget() {
     loaded = null;
     refused = null;

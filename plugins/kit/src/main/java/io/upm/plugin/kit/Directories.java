@@ -32,9 +32,7 @@ public final class Directories {
     }
   }
 
-  /**
-   * Flushes every regular file under the root.
-   */
+  /** Flushes every regular file under the root. */
   public static void flushFiles(Path root) throws IOException {
     try (Stream<Path> all = Files.walk(root)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -43,9 +41,7 @@ public final class Directories {
     }
   }
 
-  /**
-   * Flushes a file's content or a directory's entries (fsync).
-   */
+  /** Flushes a file's content or a directory's entries (fsync). */
   public static void flush(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
@@ -53,7 +49,8 @@ public final class Directories {
   }
 
   /**
-   * Writes a small file atomically and durably. Don't use it for secrets: the file gets the default permissions.
+   * Writes a small file atomically and durably. Don't use it for secrets: the file gets the default
+   * permissions.
    */
   public static void write(Path file, String content) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".new");
@@ -65,6 +62,7 @@ public final class Directories {
 
   /**
    * Deletes the entries of a directory whose names start with a prefix.
+   *
    * @return the deleted names, sorted
    */
   public static List<String> deleteAll(Path parent, String beginning) throws IOException {
@@ -78,9 +76,7 @@ public final class Directories {
     return List.copyOf(gone);
   }
 
-  /**
-   * Deletes a file or a directory tree if it exists. Symbolic links are not followed.
-   */
+  /** Deletes a file or a directory tree if it exists. Symbolic links are not followed. */
   public static void delete(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;

@@ -5,27 +5,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Runs file operations and turns an I/O error into a retryable failure with a one-sentence message. A volume may be full or unavailable for a while.
+ * Runs file operations and turns an I/O error into a retryable failure with a one-sentence message.
+ * A volume may be full or unavailable for a while.
  */
 public final class FileWork {
   private FileWork() {}
 
-  /**
-   * A file operation that returns a result.
-   */
+  /** A file operation that returns a result. */
   public interface Answer<T> {
     T get() throws IOException;
   }
 
-  /**
-   * A file operation without a result.
-   */
+  /** A file operation without a result. */
   public interface Chore {
     void run() throws IOException;
   }
 
   /**
    * Runs the operation and returns its result.
+   *
    * @param failure the start of the error message, such as "the data directory can't be created"
    * @throws PluginException of kind TRANSIENT instead of an {@link IOException}
    */
@@ -39,9 +37,7 @@ public final class FileWork {
     }
   }
 
-  /**
-   * Like {@link #get}, for an operation without a result.
-   */
+  /** Like {@link #get}, for an operation without a result. */
   public static void run(String failure, Chore work) {
     get(
         failure,

@@ -51,9 +51,7 @@ public final class LastGoodCertificate {
         .orElse(health);
   }
 
-  /**
-   * Updates the copy after a renewal, if the engine keeps one.
-   */
+  /** Updates the copy after a renewal, if the engine keeps one. */
   static void update(Instance instance) {
     if (Files.exists(folder(instance))) {
       of(instance);

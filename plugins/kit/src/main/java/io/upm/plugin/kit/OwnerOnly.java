@@ -15,17 +15,13 @@ import java.util.stream.Collectors;
 public final class OwnerOnly {
   private OwnerOnly() {}
 
-  /**
-   * Replaces a file atomically with lines in UTF-8.
-   */
+  /** Replaces a file atomically with lines in UTF-8. */
   public static void write(Path file, List<String> lines) throws IOException {
     String text = lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Replaces a file atomically. No other user can read the content at any time.
-   */
+  /** Replaces a file atomically. No other user can read the content at any time. */
   public static void write(Path file, byte[] content) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
@@ -36,9 +32,7 @@ public final class OwnerOnly {
     Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /**
-   * Replaces a file only if its text differs, because a server may be watching it.
-   */
+  /** Replaces a file only if its text differs, because a server may be watching it. */
   public static Path update(Path file, String text) throws IOException {
     if (!Files.exists(file) || !Files.readString(file).equals(text)) {
       write(file, text.getBytes(StandardCharsets.UTF_8));
@@ -46,9 +40,7 @@ public final class OwnerOnly {
     return file;
   }
 
-  /**
-   * Creates a private directory for files whose permissions the server chooses itself.
-   */
+  /** Creates a private directory for files whose permissions the server chooses itself. */
   public static void directory(Path directory) throws IOException {
     Files.createDirectories(
         directory,

@@ -14,9 +14,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads {@code parameters.table}. The file's header describes its format.
- */
+/** Reads {@code parameters.table}. The file's header describes its format. */
 public final class ParameterTable {
   private static final String FILE = "parameters.table";
   private static final Pattern COLUMN = Pattern.compile("\\|");
@@ -45,7 +43,8 @@ public final class ParameterTable {
   private static Parameter parse(String line) {
     String[] columns = COLUMN.split(line, -1);
     if (columns.length != 8) {
-      throw new IllegalStateException("a line of the parameter table doesn't have 8 columns: " + line);
+      throw new IllegalStateException(
+          "a line of the parameter table doesn't have 8 columns: " + line);
     }
     ParameterType type = ParameterType.valueOf(columns[1].strip());
     return Parameter.named(columns[0].strip(), type)

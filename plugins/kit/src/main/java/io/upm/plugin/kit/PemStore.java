@@ -26,7 +26,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Converts a certificate to the PEM key store that Java servers read: one file with the chain and a PKCS #8 key. cert-manager's keys usually have another format. The files are written to the instance's run directory.
+ * Converts a certificate to the PEM key store that Java servers read: one file with the chain and a
+ * PKCS #8 key. cert-manager's keys usually have another format. The files are written to the
+ * instance's run directory.
  */
 public final class PemStore {
   public static final String KEYS = "keys.pem";
@@ -43,7 +45,9 @@ public final class PemStore {
 
   /**
    * Writes the key store and the trust store.
-   * @return why the certificate can't be used, in which case the previous files stay; empty on success
+   *
+   * @return why the certificate can't be used, in which case the previous files stay; empty on
+   *     success
    */
   public static Optional<String> write(Instance instance, CertificateFiles files) {
     try {
@@ -62,7 +66,8 @@ public final class PemStore {
       return Optional.empty();
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       return Optional.of(
-          "the certificate can't be used: tls.crt and tls.key must be a matching RSA" + " or ECDSA pair in PEM, without a passphrase");
+          "the certificate can't be used: tls.crt and tls.key must be a matching RSA"
+              + " or ECDSA pair in PEM, without a passphrase");
     }
   }
 
@@ -79,9 +84,7 @@ public final class PemStore {
     }
   }
 
-  /**
-   * Whether a server can load this chain and key. Keys of rare algorithms are assumed to match.
-   */
+  /** Whether a server can load this chain and key. Keys of rare algorithms are assumed to match. */
   public static boolean isUsablePair(String chain, String key) {
     try {
       var certificates = new ArrayList<X509Certificate>();
@@ -121,9 +124,7 @@ public final class PemStore {
     }
   }
 
-  /**
-   * Wraps a PKCS #1 or SEC 1 key in PKCS #8, with the algorithm of its public key (RFC 5208).
-   */
+  /** Wraps a PKCS #1 or SEC 1 key in PKCS #8, with the algorithm of its public key (RFC 5208). */
   private static byte[] pkcs8(String pem, PublicKey shown) {
     byte[] key =
         Base64.getMimeDecoder()

@@ -5,20 +5,21 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Runs file changes that must finish once they have started. An interrupt from a cancelled action would stop the writing halfway, and report a failure for a change that the next start completes.
+ * Runs file changes that must finish once they have started. An interrupt from a cancelled action
+ * would stop the writing halfway, and report a failure for a change that the next start completes.
  */
 public final class Uninterrupted {
   private Uninterrupted() {}
 
-  /**
-   * The file changes to run.
-   */
+  /** The file changes to run. */
   public interface Work<T> {
     T run() throws IOException;
   }
 
   /**
-   * Runs the work on a separate thread that is never interrupted, and waits for it. Its exception is rethrown here, and the caller's interrupt status is preserved.
+   * Runs the work on a separate thread that is never interrupted, and waits for it. Its exception
+   * is rethrown here, and the caller's interrupt status is preserved.
+   *
    * @param name the name of the thread
    */
   public static <T> T run(String name, Work<T> work) throws IOException {

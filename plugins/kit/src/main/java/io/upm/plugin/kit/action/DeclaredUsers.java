@@ -6,14 +6,13 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.instance.Instance;
 
-/**
- * Checks that the actions for declared users make before they contact the server.
- */
+/** Checks that the actions for declared users make before they contact the server. */
 public final class DeclaredUsers {
   private DeclaredUsers() {}
 
   /**
    * Refuses changes to UPM's system accounts.
+   *
    * @throws PluginException of kind USER if the name belongs to one of the engine's accounts
    */
   public static void refuseOwn(String name, EngineDescriptor engine, Instance instance) {
@@ -22,17 +21,17 @@ public final class DeclaredUsers {
     }
   }
 
-  /**
-   * Returns the exception for a user name that the plugin reserves.
-   */
+  /** Returns the exception for a user name that the plugin reserves. */
   public static PluginException own(String name) {
     return PluginException.user(
-        ("user \"%s\" is a system account of the UnitSet, with its password in the" + " UnitSet's Secret: choose another name")
+        ("user \"%s\" is a system account of the UnitSet, with its password in the"
+                + " UnitSet's Secret: choose another name")
             .formatted(name));
   }
 
   /**
    * Returns the desired password of a user.
+   *
    * @param key the key in the action's Secret
    * @throws PluginException of kind USER if the password is missing or empty
    */

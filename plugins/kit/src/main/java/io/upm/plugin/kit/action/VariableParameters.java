@@ -7,7 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters of the action {@code set-variable}, which changes a running server until its next restart.
+ * Parameters of the action {@code set-variable}, which changes a running server until its next
+ * restart.
+ *
  * @param variables values by name; text, numbers or booleans
  * @param key a single name, for callers that don't use {@code variables}
  * @param value the value for {@code key}
@@ -22,10 +24,13 @@ public record VariableParameters(
     @JsonPropertyDescription("Ignored. Variables are always set with the administrator account.")
         @Nullable String username) {
   /**
-   * Returns all values as text, sorted by name. Many YAML parsers read {@code on} and {@code yes} as booleans, so booleans are converted back to the engine's words.
+   * Returns all values as text, sorted by name. Many YAML parsers read {@code on} and {@code yes}
+   * as booleans, so booleans are converted back to the engine's words.
+   *
    * @param yes the engine's word for true
    * @param no the engine's word for false
-   * @throws io.upm.spi.PluginException of kind USER if there is no variable, or a value is a list or an object
+   * @throws io.upm.spi.PluginException of kind USER if there is no variable, or a value is a list
+   *     or an object
    */
   public Map<String, String> texts(String yes, String no) {
     var all = new TreeMap<String, Object>(variables);

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Base class for an action that backs up a running server. Such backups can be scheduled. They are deleted by {@link DiscardBackup}, which the plugin must offer too. A subclass only implements {@code run}:
- * 
+ * Base class for an action that backs up a running server. Such backups can be scheduled. They are
+ * deleted by {@link DiscardBackup}, which the plugin must offer too. A subclass only implements
+ * {@code run}:
+ *
  * <pre>{@code
  * public ActionResult run(BackupParameters parameters, ActionContext context) {
  *   try (NewBackup backup = begin(parameters, context)) {
@@ -24,7 +26,7 @@ import java.util.function.UnaryOperator;
  *   }
  * }
  * }</pre>
- * 
+ *
  * @param <P> the parameters: {@link BackupParameters}, or a record with more components
  */
 public abstract class BackupAction<P extends Record> implements AgentAction<P> {
@@ -34,6 +36,7 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
 
   /**
    * Creates the action.
+   *
    * @param name the action's name, which is also the method in its manifests
    */
   protected BackupAction(
@@ -63,7 +66,9 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
   }
 
   /**
-   * Starts a backup at an unused location in the set's folder, and removes the unit's incomplete earlier uploads there.
+   * Starts a backup at an unused location in the set's folder, and removes the unit's incomplete
+   * earlier uploads there.
+   *
    * @throws io.upm.spi.PluginException of kind USER if the parameters or the Secret are invalid
    */
   protected final NewBackup begin(BackupParameters wanted, ActionContext context) {
@@ -72,6 +77,7 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
 
   /**
    * Starts a backup of another kind, which is stored in a separate folder.
+   *
    * @param method the method to record in the manifest
    * @param folder maps the set's backup folder to the folder for this kind
    */

@@ -6,7 +6,9 @@ import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parameters of a backup action. An action that needs more declares its own record with the same names and descriptions, and converts it to this one.
+ * Parameters of a backup action. An action that needs more declares its own record with the same
+ * names and descriptions, and converts it to this one.
+ *
  * @param destination the root location; a set's backups go below it, by namespace and set
  * @param endpoint the URL of the object store
  * @param region the region of the bucket

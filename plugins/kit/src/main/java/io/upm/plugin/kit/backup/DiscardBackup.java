@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The action {@code discard-backup}, which deletes one backup from the object store and refuses to delete anything else.
+ * The action {@code discard-backup}, which deletes one backup from the object store and refuses to
+ * delete anything else.
  */
 public final class DiscardBackup implements AgentAction<SourceParameters> {
   static final String NAME = "discard-backup";
@@ -22,27 +23,23 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
   private final Predicate<String> part;
   private final Dependents dependents;
 
-  /**
-   * Finds backups that depend on another one, such as incremental backups.
-   */
+  /** Finds backups that depend on another one, such as incremental backups. */
   public interface Dependents {
-    /**
-     * Returns a backup that can't be restored without the given one.
-     */
+    /** Returns a backup that can't be restored without the given one. */
     Optional<Place> of(Place backup, ObjectStore store);
   }
 
   /**
    * Creates the action for backups that don't depend on each other.
-   * @param part whether the plugin's backups have objects of a given name. A location with any other object is refused, so that a bucket isn't emptied by mistake.
+   *
+   * @param part whether the plugin's backups have objects of a given name. A location with any
+   *     other object is refused, so that a bucket isn't emptied by mistake.
    */
   public DiscardBackup(Predicate<String> part) {
     this(part, (backup, store) -> Optional.empty());
   }
 
-  /**
-   * Creates the action for backups that may have dependents, which must be discarded first.
-   */
+  /** Creates the action for backups that may have dependents, which must be discarded first. */
   public DiscardBackup(Predicate<String> part, Dependents dependents) {
     this.part = part.or(BackupManifest.NAME::equals);
     this.dependents = dependents;
@@ -69,13 +66,16 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
     for (String key : keys) {
       if (!part.test(key.substring(place.prefix().length()))) {
         throw Place.wrong(
-            "source", wanted.source(), "the location of a single backup, but it also contains the object " + key);
+            "source",
+            wanted.source(),
+            "the location of a single backup, but it also contains the object " + key);
       }
     }
     Optional<Place> dependent = dependents.of(place, store);
     if (dependent.isPresent()) {
       throw PluginException.user(
-          ("%s depends on this backup and can't be restored without it: discard that" + " backup first")
+          ("%s depends on this backup and can't be restored without it: discard that"
+                  + " backup first")
               .formatted(dependent.get()));
     }
     remove(place, store);

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * A stored, complete backup that the action's Secret can read. Objects are addressed by the names that they were stored under. Reading an object fails if it has changed since then. Each {@code progress} callback receives the number of bytes read so far.
+ * A stored, complete backup that the action's Secret can read. Objects are addressed by the names
+ * that they were stored under. Reading an object fails if it has changed since then. Each {@code
+ * progress} callback receives the number of bytes read so far.
+ *
  * @param place the location of the backup
  * @param manifest its manifest
  * @param store the object store
@@ -28,7 +31,9 @@ public record FoundBackup(
     Place place, BackupManifest manifest, ObjectStore store, Optional<EncryptionKey> key) {
   /**
    * Finds the backup that the parameters name.
-   * @throws PluginException of kind USER if it doesn't exist, belongs to another engine, or the Secret lacks its key
+   *
+   * @throws PluginException of kind USER if it doesn't exist, belongs to another engine, or the
+   *     Secret lacks its key
    */
   public static FoundBackup find(
       SourceParameters wanted, EngineDescriptor engine, ActionContext context) {
@@ -50,6 +55,7 @@ public record FoundBackup(
 
   /**
    * Opens a backup whose manifest was already read.
+   *
    * @throws PluginException of kind USER if the Secret lacks its key
    */
   public static FoundBackup of(
@@ -68,6 +74,7 @@ public record FoundBackup(
 
   /**
    * Returns the exception for a backup of a kind that the action doesn't accept.
+   *
    * @param allowed what the action accepts, such as "a full backup"
    */
   public PluginException refusal(String allowed) {
@@ -88,9 +95,7 @@ public record FoundBackup(
     return EngineVersion.parse(manifest.version());
   }
 
-  /**
-   * Returns the total uncompressed size of the objects.
-   */
+  /** Returns the total uncompressed size of the objects. */
   public long bytes() {
     return manifest.objects().stream().mapToLong(StoredObject::bytes).sum();
   }
@@ -102,6 +107,7 @@ public record FoundBackup(
 
   /**
    * Writes an object to a file without flushing it. The engine's image must have {@code dd}.
+   *
    * @param file a file in an existing directory
    */
   public void getFile(String name, Path file, LongConsumer progress) {
@@ -111,15 +117,14 @@ public record FoundBackup(
 
   /**
    * Extracts a packed directory.
+   *
    * @param directory an existing, empty directory
    */
   public void unpack(String name, Path directory, LongConsumer progress) {
     store.unpack(object(name), encoding(name), directory, progress);
   }
 
-  /**
-   * Reads and verifies all objects without keeping them.
-   */
+  /** Reads and verifies all objects without keeping them. */
   public void check(LongConsumer progress) {
     long before = 0;
     for (StoredObject each : manifest.objects()) {

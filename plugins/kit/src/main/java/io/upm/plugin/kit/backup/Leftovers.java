@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Removes incomplete uploads of a unit's earlier backups, which remain after an agent or network failure. They are useless and cost storage, so the unit's next backup removes them.
+ * Removes incomplete uploads of a unit's earlier backups, which remain after an agent or network
+ * failure. They are useless and cost storage, so the unit's next backup removes them.
  */
 final class Leftovers {
   /**
-   * A unit runs one backup at a time, but a unit of the same name in another cluster may still be uploading.
+   * A unit runs one backup at a time, but a unit of the same name in another cluster may still be
+   * uploading.
    */
   private static final Duration AGE = Duration.ofDays(1);
 
@@ -26,6 +28,7 @@ final class Leftovers {
 
   /**
    * Removes the incomplete uploads. If the credentials don't allow deletion, this only logs it.
+   *
    * @param folder the folder for new backups
    */
   static void remove(Place folder, Instant now, ObjectStore store, ActionContext context) {
@@ -41,9 +44,7 @@ final class Leftovers {
     }
   }
 
-  /**
-   * Returns the key prefixes of the incomplete uploads.
-   */
+  /** Returns the key prefixes of the incomplete uploads. */
   static List<String> find(
       Place folder, Collection<String> keys, Instance.Identity who, Instant now) {
     String latest = folder.at(now.minus(AGE), who).prefix();

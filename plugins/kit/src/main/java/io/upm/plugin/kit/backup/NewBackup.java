@@ -27,12 +27,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A backup in progress, started by a {@link BackupAction}. Put its objects, then publish it. Closing it unpublished deletes its objects. If that fails, a backup of the same unit deletes them a day later. Not thread-safe.
+ * A backup in progress, started by a {@link BackupAction}. Put its objects, then publish it.
+ * Closing it unpublished deletes its objects. If that fails, a backup of the same unit deletes them
+ * a day later. Not thread-safe.
  */
 public final class NewBackup implements AutoCloseable {
-  /**
-   * The maximum number of backups of one unit that can start in the same second.
-   */
+  /** The maximum number of backups of one unit that can start in the same second. */
   private static final int SECONDS = 60;
 
   private final Maker maker;
@@ -61,7 +61,8 @@ public final class NewBackup implements AutoCloseable {
   }
 
   /**
-   * Names contain the start time in seconds, so a backup takes the next second if its own is in use.
+   * Names contain the start time in seconds, so a backup takes the next second if its own is in
+   * use.
    */
   private static Place free(Place folder, Instant began, Instance.Identity who, ObjectStore store) {
     return IntStream.range(0, SECONDS)
@@ -70,25 +71,24 @@ public final class NewBackup implements AutoCloseable {
         .findFirst()
         .orElseThrow(() ->
             PluginException.retryable(
-                "the backup location %s and the following ones are already in use".formatted(folder.at(began, who)), null));
+                "the backup location %s and the following ones are already in use"
+                    .formatted(folder.at(began, who)),
+                null));
   }
 
-  /**
-   * Returns the backup's location. The set's other backups are in the same parent folder.
-   */
+  /** Returns the backup's location. The set's other backups are in the same parent folder. */
   public Place place() {
     return place;
   }
 
-  /**
-   * Returns the object store, for reading other backups.
-   */
+  /** Returns the object store, for reading other backups. */
   public ObjectStore store() {
     return store;
   }
 
   /**
    * Stores a program's standard output.
+   *
    * @param name the object's name within the backup
    * @param progress receives the number of bytes written so far
    * @return the start of the output, at most 64 KiB
@@ -100,9 +100,7 @@ public final class NewBackup implements AutoCloseable {
     return stored.head();
   }
 
-  /**
-   * Stores a file and reports the progress. The file must not change meanwhile.
-   */
+  /** Stores a file and reports the progress. The file must not change meanwhile. */
   public void putFile(String name, Path file) {
     long size = size(file);
     putFile(name, file, bytes -> context.progress(new Progress(bytes, size, "stores")));
@@ -110,6 +108,7 @@ public final class NewBackup implements AutoCloseable {
 
   /**
    * Stores a file, which must not change meanwhile. The engine's image must have {@code cat}.
+   *
    * @param progress receives the number of bytes read so far
    */
   public void putFile(String name, Path file, LongConsumer progress) {
@@ -125,6 +124,7 @@ public final class NewBackup implements AutoCloseable {
 
   /**
    * Stores a directory as one tar stream. The directory must not change meanwhile.
+   *
    * @param progress receives the number of bytes read so far
    */
   public void pack(String name, Path directory, LongConsumer progress) {
@@ -138,6 +138,7 @@ public final class NewBackup implements AutoCloseable {
 
   /**
    * Writes the manifest, which completes the backup.
+   *
    * @param position the backup's log position in the engine's terms, without secrets
    */
   public void publish(Map<String, String> position) {
@@ -146,6 +147,7 @@ public final class NewBackup implements AutoCloseable {
 
   /**
    * Writes the manifest of a backup whose data is from an earlier time.
+   *
    * @param ended that time; it is truncated to seconds
    */
   public void publish(Map<String, String> position, Instant ended) {
@@ -172,15 +174,15 @@ public final class NewBackup implements AutoCloseable {
     unfinished = false;
   }
 
-  /**
-   * Returns the action's result with the standard message for a complete backup.
-   */
+  /** Returns the action's result with the standard message for a complete backup. */
   public ActionResult result(Map<String, String> values) {
     return result("backup %s is complete".formatted(place), values);
   }
 
   /**
-   * Returns the action's result, with the location and sizes that {@link BackupDescriptor} requires.
+   * Returns the action's result, with the location and sizes that {@link BackupDescriptor}
+   * requires.
+   *
    * @param values other values to show to users
    * @throws IllegalStateException if objects were put but not published
    */
@@ -199,9 +201,7 @@ public final class NewBackup implements AutoCloseable {
     return String.valueOf(objects.stream().mapToLong(size).sum());
   }
 
-  /**
-   * Deletes the objects of an unpublished backup, which nobody could find without a manifest.
-   */
+  /** Deletes the objects of an unpublished backup, which nobody could find without a manifest. */
   @Override
   public void close() {
     if (unfinished) {

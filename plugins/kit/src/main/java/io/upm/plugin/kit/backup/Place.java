@@ -20,20 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A location in an object store, written as {@code s3://bucket/folder/}.
+ *
  * @param bucket the bucket
  * @param prefix the key prefix; empty, or ending with a slash
  */
 public record Place(String bucket, String prefix) {
-  /**
-   * A key in the Secret that {@code secretRef} names, like the following constants.
-   */
+  /** A key in the Secret that {@code secretRef} names, like the following constants. */
   public static final String ACCESS_KEY = "accessKey";
 
   public static final String SECRET_KEY = "secretKey";
 
-  /**
-   * The Secret key for the session token of temporary credentials.
-   */
+  /** The Secret key for the session token of temporary credentials. */
   public static final String SESSION_TOKEN = "sessionToken";
 
   public static final String AUTHORITY = "ca.crt";
@@ -50,23 +47,21 @@ public record Place(String bucket, String prefix) {
   private static final String REGION = "us-east-1";
 
   /**
-   * The pattern of a location, so that an invalid parameter is refused before the action starts. Bucket names follow "Bucket naming rules" in the Amazon S3 user guide, plus the underscores that Google allows.
+   * The pattern of a location, so that an invalid parameter is refused before the action starts.
+   * Bucket names follow "Bucket naming rules" in the Amazon S3 user guide, plus the underscores
+   * that Google allows.
    */
   public static final String FORM =
       "s3://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])(?:/([\\w!.*'()/=+@:, -]{0,800}))?";
 
   public static final String WORDS = "a location such as s3://bucket/folder/";
 
-  /**
-   * The pattern of the object store's URL, which may be empty.
-   */
+  /** The pattern of the object store's URL, which may be empty. */
   public static final String URL = "(?i)\\s*(https?://[^\\s/]\\S*)?\\s*";
 
   public static final String URL_WORDS = "a URL such as https://s3.example.com";
 
-  /**
-   * The pattern of a boolean parameter that is declared as text, so that quotes are optional.
-   */
+  /** The pattern of a boolean parameter that is declared as text, so that quotes are optional. */
   public static final String TRUTH = "(true|false)?";
 
   public static final String TRUTH_WORDS = "true or false";
@@ -75,6 +70,7 @@ public record Place(String bucket, String prefix) {
 
   /**
    * Parses a location and collapses repeated slashes.
+   *
    * @param field the name of the parameter
    * @throws PluginException of kind USER if the text is not a location
    */
@@ -84,7 +80,9 @@ public record Place(String bucket, String prefix) {
   }
 
   /**
-   * Parses the location of a stored backup. Version 0.1.0 kept repeated slashes in keys, so the text is taken literally if the store has objects there.
+   * Parses the location of a stored backup. Version 0.1.0 kept repeated slashes in keys, so the
+   * text is taken literally if the store has objects there.
+   *
    * @throws PluginException of kind USER if the text is not a location
    */
   public static Place ofBackup(String field, @Nullable String text, ObjectStore store) {
@@ -92,7 +90,10 @@ public record Place(String bucket, String prefix) {
   }
 
   /**
-   * Parses a destination and returns the backup folder of a unit's set. A set that has backups below repeated slashes stays there, because its logs and incremental backups continue from them.
+   * Parses a destination and returns the backup folder of a unit's set. A set that has backups
+   * below repeated slashes stays there, because its logs and incremental backups continue from
+   * them.
+   *
    * @throws PluginException of kind USER if the text is not a location
    */
   public static Place ofSet(
@@ -127,31 +128,23 @@ public record Place(String bucket, String prefix) {
     return new Place(form.group(1), path.isEmpty() || path.endsWith("/") ? path : path + "/");
   }
 
-  /**
-   * Returns a subfolder.
-   */
+  /** Returns a subfolder. */
   public Place below(String folder) {
     return new Place(bucket, prefix + folder + "/");
   }
 
-  /**
-   * Returns the parent folder.
-   */
+  /** Returns the parent folder. */
   public Place parent() {
     int end = prefix.lastIndexOf('/', prefix.length() - 2);
     return new Place(bucket, prefix.substring(0, end + 1));
   }
 
-  /**
-   * Returns the backup folder of a unit's set, below this location.
-   */
+  /** Returns the backup folder of a unit's set, below this location. */
   public Place of(Instance.Identity who) {
     return below(who.namespace()).below(who.set());
   }
 
-  /**
-   * Returns the location for a new backup of a unit in this folder. Names sort by start time.
-   */
+  /** Returns the location for a new backup of a unit in this folder. Names sort by start time. */
   public Place at(Instant began, Instance.Identity who) {
     return below(FOLDER.format(began) + "-" + who.unit());
   }
@@ -162,7 +155,8 @@ public record Place(String bucket, String prefix) {
   }
 
   /**
-   * Returns the object store's address with the credentials from the Secret. Without an access key, the Pod's role is used.
+   * Returns the object store's address with the credentials from the Secret. Without an access key,
+   * the Pod's role is used.
    */
   public StoreLocation location(
       @Nullable String endpoint, @Nullable String region, ActionContext context) {
@@ -182,7 +176,8 @@ public record Place(String bucket, String prefix) {
       return new StoreLocation(where, in, bucket, authority, accessKey, secretKey, token.get());
     } catch (NoSuchMethodError older) {
       throw PluginException.user(
-          ("the Secret has a %s, but this unit's agent is too old to use it: see the" + " unit's condition")
+          ("the Secret has a %s, but this unit's agent is too old to use it: see the"
+                      + " unit's condition")
                   .formatted(SESSION_TOKEN)
               + " AgentCurrent");
     }
@@ -221,16 +216,12 @@ public record Place(String bucket, String prefix) {
                     .formatted(ACCESS_KEY, SECRET_KEY, key)));
   }
 
-  /**
-   * Returns the current encryption key, if the Secret has one.
-   */
+  /** Returns the current encryption key, if the Secret has one. */
   public static Optional<EncryptionKey> encryptionKey(ActionContext context) {
     return key(ENCRYPTION_KEY, context);
   }
 
-  /**
-   * Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}.
-   */
+  /** Finds the key with an id among the Secret's current key and its {@link #PREVIOUS_KEYS}. */
   public static Optional<EncryptionKey> decryptionKey(String id, ActionContext context) {
     for (int number = 0; number <= MAX_PREVIOUS_KEYS; number++) {
       Optional<EncryptionKey> key =

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parameters of an action that replaces a unit's data with a backup.
+ *
  * @param source the location of the backup
  * @param endpoint the URL of the object store
  * @param region the region of the bucket
@@ -25,9 +26,7 @@ public record RestoreParameters(
     @JsonPropertyDescription(DataExchange.OVERWRITE)
         @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
         @Nullable String overwrite) {
-  /**
-   * Returns the parameters that identify the backup.
-   */
+  /** Returns the parameters that identify the backup. */
   public SourceParameters from() {
     return new SourceParameters(source, endpoint, region);
   }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Parameters that identify a stored backup.
+ *
  * @param source the location of the backup
  * @param endpoint the URL of the object store
  * @param region the region of the bucket
@@ -22,9 +23,7 @@ public record SourceParameters(
     @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region) {
   public static final String SOURCE = "Location of the backup, as reported by the backup action.";
 
-  /**
-   * Returns the object store that holds the backup.
-   */
+  /** Returns the object store that holds the backup. */
   public ObjectStore store(ActionContext context) {
     return context.store(Place.of("source", source).location(endpoint, region, context));
   }

@@ -11,14 +11,13 @@ import io.upm.spi.engine.EngineDescriptor;
 import java.util.Map;
 
 /**
- * The action {@code verify}, which reads a whole backup and checks that it is intact and can be decrypted.
+ * The action {@code verify}, which reads a whole backup and checks that it is intact and can be
+ * decrypted.
  */
 public final class VerifyBackup implements AgentAction<SourceParameters> {
   private final EngineDescriptor engine;
 
-  /**
-   * Creates the action for an engine's backups.
-   */
+  /** Creates the action for an engine's backups. */
   public VerifyBackup(EngineDescriptor engine) {
     this.engine = engine;
   }

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The compression and encryption that the user requested for a backup.
+ *
  * @param compression the compression algorithm
  * @param key the encryption key, if encryption is requested
  */
 public record WantedEncoding(Compression compression, Optional<EncryptionKey> key) {
   public static final String DESCRIPTION =
-      "AES256 or none (the default). AES256 encrypts the backup before it leaves" + " the Pod, with the Secret's encryptionKey.";
+      "AES256 or none (the default). AES256 encrypts the backup before it leaves"
+          + " the Pod, with the Secret's encryptionKey.";
 
-  /**
-   * The pattern of the parameter. Like {@link #ENCRYPTION}, it allows an empty value.
-   */
+  /** The pattern of the parameter. Like {@link #ENCRYPTION}, it allows an empty value. */
   public static final String COMPRESSION = "\\s*(zstd|gzip|none)?\\s*";
 
   public static final String COMPRESSION_WORDS = "zstd, gzip or none";
@@ -30,6 +30,7 @@ public record WantedEncoding(Compression compression, Optional<EncryptionKey> ke
 
   /**
    * Parses the parameters.
+   *
    * @throws PluginException of kind USER if a value is invalid or the Secret lacks the key
    */
   public static WantedEncoding of(
@@ -37,9 +38,7 @@ public record WantedEncoding(Compression compression, Optional<EncryptionKey> ke
     return new WantedEncoding(compression(compression), key(encryption, context));
   }
 
-  /**
-   * Returns the encoding of one object.
-   */
+  /** Returns the encoding of one object. */
   public Encoding of(String object) {
     return new Encoding(compression, key, object);
   }
@@ -72,7 +71,8 @@ public record WantedEncoding(Compression compression, Optional<EncryptionKey> ke
         Place.encryptionKey(context)
             .orElseThrow(() ->
                 PluginException.user(
-                    ("spec.secretRef: encryption %s needs key %s in the Secret. Generate it" + " with: openssl rand")
+                    ("spec.secretRef: encryption %s needs key %s in the Secret. Generate it"
+                                + " with: openssl rand")
                             .formatted(AES, Place.ENCRYPTION_KEY)
                         + " -base64 32")));
   }

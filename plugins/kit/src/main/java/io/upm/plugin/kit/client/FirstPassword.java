@@ -6,25 +6,24 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Password fallback during a rotation: logs in with the Secret's current password, and then with the previous ones, because a server may not have the new password yet.
+ * Password fallback during a rotation: logs in with the Secret's current password, and then with
+ * the previous ones, because a server may not have the new password yet.
+ *
  * @param <E> the exception type of the engine's client
  */
 public final class FirstPassword<E extends Exception> {
-  /**
-   * Many clients treat a timeout of 0 as unlimited.
-   */
+  /** Many clients treat a timeout of 0 as unlimited. */
   private static final long LEAST_NANOS = Duration.ofMillis(1).toNanos();
 
   private final Class<E> failures;
   private final Predicate<E> wrong;
 
-  /**
-   * One login attempt.
-   */
+  /** One login attempt. */
   @FunctionalInterface
   public interface Attempt<T, E extends Exception> {
     /**
      * Logs in with the password.
+     *
      * @param left the time that remains for all attempts; at least a millisecond
      */
     T with(Password password, Duration left) throws E;
@@ -40,6 +39,7 @@ public final class FirstPassword<E extends Exception> {
 
   /**
    * Returns the result of the first successful attempt, such as a session.
+   *
    * @throws E the last failure, if the server accepts none of the passwords
    */
   public <T> T open(Credential credential, Duration limit, Attempt<T, E> attempt) throws E {

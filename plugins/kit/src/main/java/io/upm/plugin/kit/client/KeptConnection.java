@@ -11,7 +11,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A persistent connection to the local server for probes and metrics. It keeps working when the server accepts no new connections. A plugin extends it to define how its client connects and fails. Thread-safe; uses are serialized.
+ * A persistent connection to the local server for probes and metrics. It keeps working when the
+ * server accepts no new connections. A plugin extends it to define how its client connects and
+ * fails. Thread-safe; uses are serialized.
+ *
  * @param <S> the client's connection type
  * @param <E> the client's exception type
  */
@@ -25,6 +28,7 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
 
   /**
    * Requests on a connection. They may be run twice, so they should only read.
+   *
    * @param <X> an exception type other than the client's
    */
   @FunctionalInterface
@@ -33,7 +37,8 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   }
 
   /**
-   * @param users the accounts to try, least privileged first; the first that has a password and can log in is used
+   * @param users the accounts to try, least privileged first; the first that has a password and can
+   *     log in is used
    */
   protected KeptConnection(Class<E> failures, Accounts accounts, List<Account> users) {
     this.failures = failures;
@@ -41,34 +46,26 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
     this.users = List.copyOf(users);
   }
 
-  /**
-   * Connects and logs in within the timeout.
-   */
+  /** Connects and logs in within the timeout. */
   protected abstract S open(Instance instance, String user, Password password, Duration limit)
       throws E;
 
-  /**
-   * Sets the timeout for the following requests.
-   */
+  /** Sets the timeout for the following requests. */
   protected abstract void bound(S session, Duration limit) throws E;
 
-  /**
-   * Whether {@link #open} failed only for this user, so that the next one may succeed.
-   */
+  /** Whether {@link #open} failed only for this user, so that the next one may succeed. */
   protected abstract boolean keepsOut(E failure);
 
-  /**
-   * Whether the failure is a timeout, which leaves no time for a second attempt.
-   */
+  /** Whether the failure is a timeout, which leaves no time for a second attempt. */
   protected abstract boolean isLate(E failure);
 
-  /**
-   * Returns the exception to throw when there is no password to try.
-   */
+  /** Returns the exception to throw when there is no password to try. */
   protected abstract E refusal(String sentence);
 
   /**
-   * Runs requests on the persistent connection, and reconnects if it is missing or broken. Any failure closes the connection.
+   * Runs requests on the persistent connection, and reconnects if it is missing or broken. Any
+   * failure closes the connection.
+   *
    * @param connecting the timeout for {@link #open}
    * @param exchanges the timeout passed to {@link #bound}
    */
@@ -111,7 +108,8 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   }
 
   private S connect(Instance instance, Duration limit) throws E {
-    E refused = refusal("the Secret has no password for an account that may read the server's state");
+    E refused =
+        refusal("the Secret has no password for an account that may read the server's state");
     for (Account account : users) {
       String user = instance.user(account);
       Optional<Password> password = accounts.password(user);
@@ -129,9 +127,7 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
     throw refused;
   }
 
-  /**
-   * Closes the connection. The next use reconnects.
-   */
+  /** Closes the connection. The next use reconnects. */
   @Override
   public final void close() {
     lock.lock();

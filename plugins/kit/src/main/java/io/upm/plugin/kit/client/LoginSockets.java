@@ -9,12 +9,12 @@ import java.util.Properties;
 import javax.net.SocketFactory;
 
 /**
- * A socket factory that enforces a login deadline for PostgreSQL's JDBC driver. The driver's own timeouts count in seconds or need a thread, and it retries without TLS after a timeout. The driver instantiates this class by name.
+ * A socket factory that enforces a login deadline for PostgreSQL's JDBC driver. The driver's own
+ * timeouts count in seconds or need a thread, and it retries without TLS after a timeout. The
+ * driver instantiates this class by name.
  */
 public final class LoginSockets extends SocketFactory {
-  /**
-   * The connection property that holds the deadline, as a {@link System#nanoTime} value.
-   */
+  /** The connection property that holds the deadline, as a {@link System#nanoTime} value. */
   public static final String DEADLINE = "upmDeadline";
 
   private final long deadline;

@@ -8,26 +8,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Recognizes network failures, however deeply a client has wrapped them in its own exceptions.
- */
+/** Recognizes network failures, however deeply a client has wrapped them in its own exceptions. */
 public final class NetworkFailure {
-  /**
-   * A chain of causes may be circular.
-   */
+  /** A chain of causes may be circular. */
   private static final int DEEPEST = 50;
 
   private NetworkFailure() {}
 
-  /**
-   * Returns the failure and its causes, outermost first.
-   */
+  /** Returns the failure and its causes, outermost first. */
   public static Stream<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEEPEST);
   }
 
   /**
-   * Returns a message about the server, such as "it does not answer in time", or empty if this is not a network failure. It quotes nothing from the client's message, so it can't leak a secret.
+   * Returns a message about the server, such as "it does not answer in time", or empty if this is
+   * not a network failure. It quotes nothing from the client's message, so it can't leak a secret.
    */
   public static Optional<String> sentence(Throwable failure) {
     return causes(failure)
@@ -43,16 +38,12 @@ public final class NetworkFailure {
         .findFirst();
   }
 
-  /**
-   * Whether the request timed out. The server may still be running.
-   */
+  /** Whether the request timed out. The server may still be running. */
   public static boolean isTimeout(Throwable failure) {
     return causes(failure).anyMatch(SocketTimeoutException.class::isInstance);
   }
 
-  /**
-   * Whether the connection was refused: the host answered that nothing listens on the port.
-   */
+  /** Whether the connection was refused: the host answered that nothing listens on the port. */
   public static boolean isRefused(Throwable failure) {
     return causes(failure)
         .anyMatch(cause ->

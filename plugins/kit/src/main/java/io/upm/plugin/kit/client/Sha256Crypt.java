@@ -4,15 +4,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Computes the <a href="https://www.akkadia.org/drepper/SHA-crypt.txt">SHA-crypt</a> password digest with SHA-256. It ignores the specification's limit on the salt length, because MySQL's salts have 20 bytes.
+ * Computes the <a href="https://www.akkadia.org/drepper/SHA-crypt.txt">SHA-crypt</a> password
+ * digest with SHA-256. It ignores the specification's limit on the salt length, because MySQL's
+ * salts have 20 bytes.
  */
 public final class Sha256Crypt {
   private static final String ALPHABET =
       "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-  /**
-   * A third of the 30 bytes that are encoded in groups of three. Two more bytes remain.
-   */
+  /** A third of the 30 bytes that are encoded in groups of three. Two more bytes remain. */
   private static final int THIRD = 10;
 
   private Sha256Crypt() {}
@@ -60,9 +60,7 @@ public final class Sha256Crypt {
     return sha256.digest();
   }
 
-  /**
-   * Repeats the bytes up to the given length.
-   */
+  /** Repeats the bytes up to the given length. */
   private static byte[] repeated(byte[] bytes, int length) {
     byte[] all = new byte[length];
     for (int place = 0; place < length; place++) {
@@ -71,9 +69,7 @@ public final class Sha256Crypt {
     return all;
   }
 
-  /**
-   * Encodes groups of three bytes, one from each third of the digest, in rotating order.
-   */
+  /** Encodes groups of three bytes, one from each third of the digest, in rotating order. */
   private static String text(byte[] sum) {
     var text = new StringBuilder();
     for (int step = 0; step < THIRD; step++) {

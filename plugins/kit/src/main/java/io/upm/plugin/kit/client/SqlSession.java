@@ -20,22 +20,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JDBC connection with a deadline for all statements, which returns every value as text. A statement that misses the deadline fails with an exception that {@link NetworkFailure#isTimeout} recognizes. Not thread-safe. <p>A plugin extends it with a method that connects. That method should use the driver's {@code DataSource}, because {@code DriverManager} would leak the plugin's class loader. The driver must support {@link Connection#setNetworkTimeout}.
+ * A JDBC connection with a deadline for all statements, which returns every value as text. A
+ * statement that misses the deadline fails with an exception that {@link NetworkFailure#isTimeout}
+ * recognizes. Not thread-safe.
+ *
+ * <p>A plugin extends it with a method that connects. That method should use the driver's {@code
+ * DataSource}, because {@code DriverManager} would leak the plugin's class loader. The driver must
+ * support {@link Connection#setNetworkTimeout}.
  */
 public class SqlSession implements AutoCloseable {
   private final Connection connection;
   private long deadline;
 
-  /**
-   * True from the start of a statement until it has succeeded.
-   */
+  /** True from the start of a statement until it has succeeded. */
   private boolean doubtful;
 
   private @Nullable Predicate<SqlSession> keeper;
 
-  /**
-   * Connects and logs in.
-   */
+  /** Connects and logs in. */
   @FunctionalInterface
   public interface Opening<S> {
     S open(Duration limit) throws SQLException;
@@ -51,7 +53,9 @@ public class SqlSession implements AutoCloseable {
   }
 
   /**
-   * Returns the cached session with a topology's node if it is still alive, and otherwise a new one. Closing the session returns it to the cache, unless its last statement failed.
+   * Returns the cached session with a topology's node if it is still alive, and otherwise a new
+   * one. Closing the session returns it to the cache, unless its last statement failed.
+   *
    * @param limit the timeout for the login and all statements together
    */
   public static <S extends SqlSession> S shared(
@@ -68,7 +72,8 @@ public class SqlSession implements AutoCloseable {
   }
 
   /**
-   * Returns false for a broken connection. A timeout is rethrown, to avoid waiting twice for a hung server.
+   * Returns false for a broken connection. A timeout is rethrown, to avoid waiting twice for a hung
+   * server.
    */
   private static boolean answers(SqlSession session, Duration limit) throws SQLException {
     try {
@@ -85,22 +90,19 @@ public class SqlSession implements AutoCloseable {
   }
 
   /**
-   * Releases, in one round trip, the locks and settings that an observation or a step may have left in a {@linkplain #shared shared} session.
+   * Releases, in one round trip, the locks and settings that an observation or a step may have left
+   * in a {@linkplain #shared shared} session.
    */
   protected void reset() throws SQLException {
     run("SELECT 1");
   }
 
-  /**
-   * Sets a new timeout for all following statements together.
-   */
+  /** Sets a new timeout for all following statements together. */
   public final void within(Duration limit) {
     deadline = System.nanoTime() + limit.toNanos();
   }
 
-  /**
-   * Returns rows as maps with lower-case column names. NULL becomes the empty string.
-   */
+  /** Returns rows as maps with lower-case column names. NULL becomes the empty string. */
   public final List<Map<String, String>> rows(String sql) throws SQLException {
     bound();
     try (Statement statement = connection.createStatement();
@@ -109,9 +111,7 @@ public class SqlSession implements AutoCloseable {
     }
   }
 
-  /**
-   * Like {@link #rows(String)}, with values for the placeholders.
-   */
+  /** Like {@link #rows(String)}, with values for the placeholders. */
   public final List<Map<String, String>> rows(String sql, Object first, Object... others)
       throws SQLException {
     bound();
@@ -140,23 +140,17 @@ public class SqlSession implements AutoCloseable {
     return rows;
   }
 
-  /**
-   * Returns the first row, if there is one.
-   */
+  /** Returns the first row, if there is one. */
   public final Optional<Map<String, String>> row(String sql) throws SQLException {
     return rows(sql).stream().findFirst();
   }
 
-  /**
-   * Returns the first column of the first row, or the empty string for NULL or no row.
-   */
+  /** Returns the first column of the first row, or the empty string for NULL or no row. */
   public final String value(String sql) throws SQLException {
     return row(sql).map(row -> row.values().iterator().next()).orElse("");
   }
 
-  /**
-   * Returns two columns as a map with lower-case keys, such as variables and their values.
-   */
+  /** Returns two columns as a map with lower-case keys, such as variables and their values. */
   public final Map<String, String> pairs(String sql) throws SQLException {
     var pairs = new LinkedHashMap<String, String>();
     for (Map<String, String> row : rows(sql)) {
@@ -166,9 +160,7 @@ public class SqlSession implements AutoCloseable {
     return pairs;
   }
 
-  /**
-   * Runs a statement with values for its placeholders.
-   */
+  /** Runs a statement with values for its placeholders. */
   public final void run(String sql, Object... values) throws SQLException {
     bound();
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -187,6 +179,7 @@ public class SqlSession implements AutoCloseable {
 
   /**
    * Sleeps between two polls of the server. The time counts towards the timeout.
+   *
    * @throws SQLException if the thread is interrupted; its interrupt status is preserved
    */
   public final void pause(Duration time) throws SQLException {

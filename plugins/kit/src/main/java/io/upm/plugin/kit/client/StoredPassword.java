@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A MySQL password hash that can be compared with a cleartext password. A test login would only work for a user that may connect from this host.
+ * A MySQL password hash that can be compared with a cleartext password. A test login would only
+ * work for a user that may connect from this host.
+ *
  * @param plugin the authentication plugin
  * @param kept the stored authentication string
  */
@@ -20,20 +22,20 @@ public record StoredPassword(String plugin, byte[] kept) {
   private static final String NATIVE = "mysql_native_password";
 
   /**
-   * The prefix length: {@code $A$}, three hexadecimal digits for thousands of rounds, and {@code $}.
+   * The prefix length: {@code $A$}, three hexadecimal digits for thousands of rounds, and {@code
+   * $}.
    */
   private static final int CACHING_HEAD = 7;
 
-  /**
-   * The length of the prefix {@code $5$}.
-   */
+  /** The length of the prefix {@code $5$}. */
   private static final int SHA256_HEAD = 3;
 
   private static final int SALT = 20;
   private static final int ROUNDS = 5000;
 
   /**
-   * Whether the hash matches the password. Returns empty for an authentication plugin that stores no known hash.
+   * Whether the hash matches the password. Returns empty for an authentication plugin that stores
+   * no known hash.
    */
   public Optional<Boolean> isOf(Password password) {
     return switch (plugin) {
@@ -72,9 +74,7 @@ public record StoredPassword(String plugin, byte[] kept) {
         .equals(new String(kept, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT));
   }
 
-  /**
-   * Returns the hash that {@code mysql_native_password} stores.
-   */
+  /** Returns the hash that {@code mysql_native_password} stores. */
   public static String nativeHash(byte[] password) {
     try {
       var sha1 = MessageDigest.getInstance("SHA-1");
@@ -85,9 +85,7 @@ public record StoredPassword(String plugin, byte[] kept) {
     }
   }
 
-  /**
-   * Compares the hash by content. {@link #toString} never shows it.
-   */
+  /** Compares the hash by content. {@link #toString} never shows it. */
   @Override
   public boolean equals(Object other) {
     return other instanceof StoredPassword that

@@ -28,9 +28,7 @@ import java.util.function.Supplier;
  * }
  */
 public final class ConfigCheck {
-  /**
-   * The maximum length of a Unix socket's path.
-   */
+  /** The maximum length of a Unix socket's path. */
   private static final int LONGEST_SOCKET = 107;
 
   private final ConfigInput input;
@@ -46,6 +44,7 @@ public final class ConfigCheck {
 
   /**
    * Checks the user's parameters, if no problem was found so far.
+   *
    * @param rules checks that a catalog can't express; they also run if the catalog rejects values
    */
   public ConfigCheck parameters(
@@ -67,9 +66,7 @@ public final class ConfigCheck {
     return this;
   }
 
-  /**
-   * Adds a problem unless the condition holds, regardless of earlier problems.
-   */
+  /** Adds a problem unless the condition holds, regardless of earlier problems. */
   public ConfigCheck require(boolean holds, String field, Object value, String allowed) {
     if (!holds) {
       problems.add(new Problem(field, value.toString(), allowed));
@@ -77,9 +74,7 @@ public final class ConfigCheck {
     return this;
   }
 
-  /**
-   * Requires that the path is short enough for a Unix socket.
-   */
+  /** Requires that the path is short enough for a Unix socket. */
   public ConfigCheck socket(Path path) {
     return require(
         path.toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_SOCKET,
@@ -88,9 +83,7 @@ public final class ConfigCheck {
         "a path of at most %d bytes".formatted(LONGEST_SOCKET));
   }
 
-  /**
-   * Returns the problems in the order in which they were found.
-   */
+  /** Returns the problems in the order in which they were found. */
   public List<Problem> problems() {
     return List.copyOf(problems);
   }

@@ -9,7 +9,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Renders the <a href="https://pebbletemplates.io">Pebble</a> templates of an engine's configuration files. A template may extend another in the same package. Thread-safe. <p>Nothing is escaped, so quote values for the engine before you pass them. A missing value is an error. The same values give the same text on every machine. A plugin that doesn't use this class may exclude Pebble from its zip.
+ * Renders the <a href="https://pebbletemplates.io">Pebble</a> templates of an engine's
+ * configuration files. A template may extend another in the same package. Thread-safe.
+ *
+ * <p>Nothing is escaped, so quote values for the engine before you pass them. A missing value is an
+ * error. The same values give the same text on every machine. A plugin that doesn't use this class
+ * may exclude Pebble from its zip.
  */
 public final class ConfigTemplates {
   private final PebbleEngine engine;
@@ -32,6 +37,7 @@ public final class ConfigTemplates {
 
   /**
    * Renders a file.
+   *
    * @param template the template's name, such as {@code redis.conf.peb}
    */
   public String render(String template, Map<String, Object> values) {

@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Calls the SPI's {@code normalize} and {@code same}, with a fallback for agents of SPI 0.1.0, which has neither. Those agents accept values only in the engine's own notation, so the fallback is simple.
+ * Calls the SPI's {@code normalize} and {@code same}, with a fallback for agents of SPI 0.1.0,
+ * which has neither. Those agents accept values only in the engine's own notation, so the fallback
+ * is simple.
  */
 public final class NormalValues {
   private static final Set<String> TRUE = Set.of("on", "1", "true");
 
   private NormalValues() {}
 
-  /**
-   * Returns the names and values in the engine's notation.
-   */
+  /** Returns the names and values in the engine's notation. */
   public static Map<String, String> normalize(
       ParameterCatalog catalog, Map<String, String> values) {
     try {
@@ -30,9 +30,7 @@ public final class NormalValues {
     }
   }
 
-  /**
-   * Returns a value in the engine's notation.
-   */
+  /** Returns a value in the engine's notation. */
   public static String normalize(Parameter parameter, String value) {
     try {
       return parameter.normalize(value);

@@ -23,9 +23,7 @@ public final class PlainSettings {
             .collect(Collectors.joining());
   }
 
-  /**
-   * Reads a file in the format of {@link #render} into a mutable map.
-   */
+  /** Reads a file in the format of {@link #render} into a mutable map. */
   public static Map<String, String> read(Path file) {
     var settings = new TreeMap<String, String>();
     for (String line :

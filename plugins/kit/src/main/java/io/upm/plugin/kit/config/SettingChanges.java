@@ -12,34 +12,31 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Computes the result of {@link LiveParameters#changes} from the settings of two configuration files. A changed setting that isn't in the catalog requires a restart.
+ * Computes the result of {@link LiveParameters#changes} from the settings of two configuration
+ * files. A changed setting that isn't in the catalog requires a restart.
  */
 public final class SettingChanges {
   private SettingChanges() {}
 
-  /**
-   * Compares two values of a parameter the way the engine does.
-   */
+  /** Compares two values of a parameter the way the engine does. */
   @FunctionalInterface
   public interface Meaning {
     /**
-     * Returns the impact of a change, usually {@link Parameter#impact()}. It is called only for settings that differ. A value is empty if its file lacks the setting.
+     * Returns the impact of a change, usually {@link Parameter#impact()}. It is called only for
+     * settings that differ. A value is empty if its file lacks the setting.
+     *
      * @return empty if both values are equivalent
      */
     Optional<Impact> of(Parameter parameter, Optional<String> before, Optional<String> after);
   }
 
-  /**
-   * Treats every difference as a change. Use it for files whose values are normalized.
-   */
+  /** Treats every difference as a change. Use it for files whose values are normalized. */
   public static List<ParameterChange> between(
       ParameterCatalog catalog, Map<String, String> before, Map<String, String> after) {
     return between(catalog, before, after, (known, one, other) -> Optional.of(known.impact()));
   }
 
-  /**
-   * Returns the changes, sorted by name. A missing setting is given as the empty string.
-   */
+  /** Returns the changes, sorted by name. A missing setting is given as the empty string. */
   public static List<ParameterChange> between(
       ParameterCatalog catalog,
       Map<String, String> before,

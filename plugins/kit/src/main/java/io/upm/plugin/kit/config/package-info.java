@@ -1,5 +1,3 @@
-/**
- * Templates, validation and comparison of configuration files.
- */
+/** Templates, validation and comparison of configuration files. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.config;

@@ -8,18 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * One line of a {@link MetricTable}, which documents the format.
- */
+/** One line of a {@link MetricTable}, which documents the format. */
 record MetricLine(MetricFamily family, String source, List<Figure> figures) {
   private static final Pattern FIGURE =
       Pattern.compile(
           "(?:(?:(?<label>[^={}*]+)=)?(?<name>[^={}*]+)|(?<prefix>[^={}*]*)\\{(?<each>[^={}*]+)})"
               + "(?:\\*(?<factor>\\d+(?:\\.\\d+)?))?");
 
-  /**
-   * A value that the server reports under a name, with the value for the family's last label.
-   */
+  /** A value that the server reports under a name, with the value for the family's last label. */
   record Figure(String name, Optional<String> label, double factor) {}
 
   static MetricLine parse(String line) {
@@ -29,7 +25,8 @@ record MetricLine(MetricFamily family, String source, List<Figure> figures) {
             .map(column -> column.equals("-") ? "" : column)
             .toList();
     if (columns.size() != 6) {
-      throw new IllegalArgumentException("a line of the metric table doesn't have 6 columns: " + line);
+      throw new IllegalArgumentException(
+          "a line of the metric table doesn't have 6 columns: " + line);
     }
     String name = columns.get(0);
     MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
@@ -39,7 +36,8 @@ record MetricLine(MetricFamily family, String source, List<Figure> figures) {
     boolean labelled = figures.stream().anyMatch(figure -> figure.label().isPresent());
     if (figures.stream().map(Figure::label).distinct().count() < figures.size()
         || (labelled && family.labels().isEmpty())) {
-      throw new IllegalArgumentException("no label distinguishes the figures in this line of the metric table: " + line);
+      throw new IllegalArgumentException(
+          "no label distinguishes the figures in this line of the metric table: " + line);
     }
     return new MetricLine(family, columns.get(3), figures);
   }
@@ -48,7 +46,9 @@ record MetricLine(MetricFamily family, String source, List<Figure> figures) {
     Matcher figure = FIGURE.matcher(word);
     if (!figure.matches()) {
       throw new IllegalArgumentException(
-          "a figure in the metric table must be name, value=name or prefix{a,b}, with" + " an optional *factor: " + word);
+          "a figure in the metric table must be name, value=name or prefix{a,b}, with"
+              + " an optional *factor: "
+              + word);
     }
     double factor = figure.group("factor") == null ? 1 : Double.parseDouble(figure.group("factor"));
     return figure.group("each") == null

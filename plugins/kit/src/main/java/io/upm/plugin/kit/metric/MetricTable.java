@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Defines an engine's metrics in a table on the class path. The plugin queries its server and passes names with values, and the table maps them to metric families. Immutable.
- * 
+ * Defines an engine's metrics in a table on the class path. The plugin queries its server and
+ * passes names with values, and the table maps them to metric families. Immutable.
+ *
  * <pre>
  * # family | unit | labels | source | figures | help
  * shop_uptime_seconds     | seconds | -       | status | uptime_ms*0.001        | Uptime.
@@ -28,14 +29,17 @@ import java.util.stream.Stream;
  * shop_replica_lag_bytes  | bytes   | replica | peer   | lag                    | Replication lag.
  * shop_version_info       | -       | version | -      | -                      | Server version.
  * </pre>
- * 
+ *
  * <ul>
- * <li><b>family</b>: a counter if it ends with {@code _total}, otherwise a gauge.
- * <li><b>labels</b>: the label names, separated by spaces.
- * <li><b>source</b>: a name of your choice for one query result; see {@link #samples}.
- * <li><b>figures</b>: the server's names for the values, separated by spaces. {@code value=name} also sets the last label, {@code prefix{a,b}} is short for {@code a=prefixa b=prefixb}, and {@code name*factor} converts to the unit. A family that the plugin computes has none; see {@link #sample}.
+ *   <li><b>family</b>: a counter if it ends with {@code _total}, otherwise a gauge.
+ *   <li><b>labels</b>: the label names, separated by spaces.
+ *   <li><b>source</b>: a name of your choice for one query result; see {@link #samples}.
+ *   <li><b>figures</b>: the server's names for the values, separated by spaces. {@code value=name}
+ *       also sets the last label, {@code prefix{a,b}} is short for {@code a=prefixa b=prefixb}, and
+ *       {@code name*factor} converts to the unit. A family that the plugin computes has none; see
+ *       {@link #sample}.
  * </ul>
- * 
+ *
  * <p>A dash marks an empty column. Blank lines and lines that start with {@code #} are ignored.
  */
 public final class MetricTable {
@@ -52,6 +56,7 @@ public final class MetricTable {
 
   /**
    * Reads {@code metrics.table}.
+   *
    * @param beside a class in the same package as the table
    * @throws IllegalArgumentException if a line is invalid
    */
@@ -59,9 +64,7 @@ public final class MetricTable {
     return read(beside, "metrics.table");
   }
 
-  /**
-   * Like {@link #read(Class)}, for a table with another file name.
-   */
+  /** Like {@link #read(Class)}, for a table with another file name. */
   public static MetricTable read(Class<?> beside, String name) {
     try (InputStream file = Objects.requireNonNull(beside.getResourceAsStream(name), name)) {
       return parse(new String(file.readAllBytes(), StandardCharsets.UTF_8));
@@ -83,6 +86,7 @@ public final class MetricTable {
 
   /**
    * Returns a copy that maps words to a number, such as {@code ON} to 1.
+   *
    * @param said the words, in any case
    */
   public MetricTable withWords(double value, String... said) {
@@ -91,9 +95,7 @@ public final class MetricTable {
     return new MetricTable(lines, more);
   }
 
-  /**
-   * Returns all families in the order of the table.
-   */
+  /** Returns all families in the order of the table. */
   public List<MetricFamily> families() {
     return lines.values().stream().map(MetricLine::family).toList();
   }
@@ -109,7 +111,9 @@ public final class MetricTable {
   }
 
   /**
-   * Converts one query result to samples. Missing values and values that are not a {@linkplain #number number} are skipped.
+   * Converts one query result to samples. Missing values and values that are not a {@linkplain
+   * #number number} are skipped.
+   *
    * @param values the values by the server's names
    * @param labels values for the labels that the figures don't set, such as a replica's name
    * @return a mutable list
@@ -129,6 +133,7 @@ public final class MetricTable {
 
   /**
    * Returns a sample with a value that the plugin computed.
+   *
    * @throws IllegalArgumentException if the table has no such family, or its labels differ
    */
   public MetricSample sample(String family, double value, String... labels) {
@@ -140,7 +145,8 @@ public final class MetricTable {
   }
 
   /**
-   * Parses a number or one of the {@linkplain #withWords words}. Negative numbers give empty, because servers use them for "unknown".
+   * Parses a number or one of the {@linkplain #withWords words}. Negative numbers give empty,
+   * because servers use them for "unknown".
    */
   public Optional<Double> number(String text) {
     return NUMBER.matcher(text).matches()

@@ -1,5 +1,3 @@
-/**
- * Defines an engine's metrics in a table.
- */
+/** Defines an engine's metrics in a table. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.metric;

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The membership of a quorum that has a leader. It plans membership changes and has no side effects.
+ * The membership of a quorum that has a leader. It plans membership changes and has no side
+ * effects.
+ *
  * @param seats all members that the leader lists, including itself
  * @param leader the leader's name
  */
@@ -17,7 +19,10 @@ public record Roster(List<Seat> seats, String leader) {
   }
 
   /**
-   * Returns the next change after which the in-sync voters are still a majority. Only one member changes at a time, so observe the result before you call this again. Possible changes come before waits, so an unavailable member only delays the addition of the next one.
+   * Returns the next change after which the in-sync voters are still a majority. Only one member
+   * changes at a time, so observe the result before you call this again. Possible changes come
+   * before waits, so an unavailable member only delays the addition of the next one.
+   *
    * @param wished the desired voters, in the order in which they should join
    * @param yielding a member that must not lead, because it is about to be restarted
    * @return empty if the membership is as desired
@@ -38,9 +43,7 @@ public record Roster(List<Seat> seats, String leader) {
                 : new MemberChange.Await(seat.name() + " has caught up"));
   }
 
-  /**
-   * Unavailable members are removed first, because that strengthens the majority.
-   */
+  /** Unavailable members are removed first, because that strengthens the majority. */
   private Stream<MemberChange> removals(List<String> wished) {
     return seats.stream()
         .filter(seat -> !seat.name().equals(leader))
@@ -76,9 +79,7 @@ public record Roster(List<Seat> seats, String leader) {
     return seats.stream().filter(seat -> !seat.votes() && wished.contains(seat.name()));
   }
 
-  /**
-   * Only voters count, because a learner starts empty and has acknowledged nothing.
-   */
+  /** Only voters count, because a learner starts empty and has acknowledged nothing. */
   private static boolean isVoid(Seat seat) {
     return seat.votes() && seat.presence() == Presence.EMPTIED;
   }

@@ -1,5 +1,3 @@
-/**
- * Membership changes for engines whose members elect a leader.
- */
+/** Membership changes for engines whose members elect a leader. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kit.quorum;

@@ -16,17 +16,18 @@ public record AesKeyRef(
         @JsonPropertyDescription("Name of the Secret.")
         @NotBlank
         String name,
-    @JsonProperty(defaultValue = "AES_SECRET_KEY") @JsonPropertyDescription("Key in the Secret.") @NotBlank
+    @JsonProperty(defaultValue = "AES_SECRET_KEY")
+        @JsonPropertyDescription("Key in the Secret.")
+        @NotBlank
         String key) {
-  /**
-   * Returns a UnitSet's key reference, or empty if its passwords are not encrypted.
-   */
+  /** Returns a UnitSet's key reference, or empty if its passwords are not encrypted. */
   public static Optional<AesKeyRef> of(SetView set) {
     return set.cipher().map(cipher -> new AesKeyRef(cipher.name(), cipher.key()));
   }
 
   /**
    * Returns a password reference for {@link io.upm.spi.topology.TopologySpec#credentials}.
+   *
    * @param purpose the name by which the manager requests it
    * @param secret the name of the Secret
    * @param user the user name, which is also the key in the Secret

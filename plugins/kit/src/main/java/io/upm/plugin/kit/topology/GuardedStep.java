@@ -16,35 +16,34 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Runs one step, and only on servers that still have the identity that the decision saw. Between the decision and the step, a server may have been replaced, or this runtime may have been paused while another took over. A plugin extends this class with its client code and creates one instance per step. <p>Every refusal or failure throws a retryable {@link PluginException}, after which the runtime observes and decides again.
+ * Runs one step, and only on servers that still have the identity that the decision saw. Between
+ * the decision and the step, a server may have been replaced, or this runtime may have been paused
+ * while another took over. A plugin extends this class with its client code and creates one
+ * instance per step.
+ *
+ * <p>Every refusal or failure throws a retryable {@link PluginException}, after which the runtime
+ * observes and decides again.
+ *
  * @param <C> a session with a server
  * @param <S> the state read from a server
  */
 public abstract class GuardedStep<C extends AutoCloseable, S> {
-  /**
-   * The maximum age of the last check of all servers when one of them is made writable.
-   */
+  /** The maximum age of the last check of all servers when one of them is made writable. */
   public static final Duration FRESH = Duration.ofSeconds(5);
 
-  /**
-   * A change to a server whose state was just read in the same session.
-   */
+  /** A change to a server whose state was just read in the same session. */
   @FunctionalInterface
   public interface Alteration<C, S> {
     void on(C session, S state) throws Exception;
   }
 
-  /**
-   * A query or change that returns a result.
-   */
+  /** A query or change that returns a result. */
   @FunctionalInterface
   public interface Inquiry<C, S, T> {
     T on(C session, S state) throws Exception;
   }
 
-  /**
-   * A command that runs on a server without an identity check.
-   */
+  /** A command that runs on a server without an identity check. */
   @FunctionalInterface
   public interface Errand<C> {
     void on(C session) throws Exception;
@@ -52,6 +51,7 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
 
   /**
    * The final check of all servers, which found no reason against making one writable.
+   *
    * @param own the state of the step's own server
    * @param at when the check ended
    */
@@ -60,9 +60,7 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   /** The topology's nodes. */
   protected final Nodes nodes;
 
-  /**
-   * The step to run.
-   */
+  /** The step to run. */
   protected final Step step;
 
   private final ServerIdentity<S> identity;
@@ -79,31 +77,24 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
     this.limit = limit;
   }
 
-  /**
-   * Opens a session. This class closes it.
-   */
+  /** Opens a session. This class closes it. */
   protected abstract C connect(Node node) throws Exception;
 
-  /**
-   * Reads a server's state at the start of a session that will change it.
-   */
+  /** Reads a server's state at the start of a session that will change it. */
   protected abstract S read(C session) throws Exception;
 
   /**
-   * Describes a failure of the engine's client in one sentence without secrets. Returns empty for any other exception, which is rethrown unchanged.
+   * Describes a failure of the engine's client in one sentence without secrets. Returns empty for
+   * any other exception, which is rethrown unchanged.
    */
   protected abstract Optional<String> explain(Exception failure);
 
-  /**
-   * Changes the step's server in the same session that verified its identity.
-   */
+  /** Changes the step's server in the same session that verified its identity. */
   protected final void alter(Alteration<C, S> change) {
     alter(limit, change);
   }
 
-  /**
-   * Like {@link #alter(Alteration)}, with another timeout.
-   */
+  /** Like {@link #alter(Alteration)}, with another timeout. */
   protected final void alter(Duration within, Alteration<C, S> change) {
     ask(
         step.node(),
@@ -117,6 +108,7 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
 
   /**
    * Queries or changes any server of the topology.
+   *
    * @param expected the identity that the server must have
    */
   protected final <T> T ask(String name, String expected, Inquiry<C, S, T> inquiry) {
@@ -141,7 +133,9 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   }
 
   /**
-   * Runs a command on several servers in parallel, and fails unless it succeeds on all. Identities are not checked, so use it only for commands that are safe on any server, such as stopping replication.
+   * Runs a command on several servers in parallel, and fails unless it succeeds on all. Identities
+   * are not checked, so use it only for commands that are safe on any server, such as stopping
+   * replication.
    */
   protected final void onEach(Collection<String> names, Duration within, Errand<C> errand) {
     tryEach(names, within, errand)
@@ -152,9 +146,7 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
         });
   }
 
-  /**
-   * Like {@link #onEach}, but a failure only gives an unknown reading in the result.
-   */
+  /** Like {@link #onEach}, but a failure only gives an unknown reading in the result. */
   protected final Map<String, Reading<Boolean>> tryEach(
       Collection<String> names, Duration within, Errand<C> errand) {
     return nodes.readAll(
@@ -171,7 +163,9 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
 
   /**
    * Checks all other servers one last time before the step's server is made writable.
-   * @param check receives the readings of all other nodes by name, and throws {@link #changed} if one blocks the step. It must consider unreachable nodes too.
+   *
+   * @param check receives the readings of all other nodes by name, and throws {@link #changed} if
+   *     one blocks the step. It must consider unreachable nodes too.
    */
   protected final <T> LastLook<T> lookAtOthers(
       Duration within, NodeCall<T> call, Consumer<Map<String, Reading<T>>> check) {
@@ -195,46 +189,39 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
     });
   }
 
-  /**
-   * Returns a boolean argument of the step.
-   */
+  /** Returns a boolean argument of the step. */
   protected final boolean flag(String argument) {
     return Boolean.parseBoolean(step.argument(argument));
   }
 
-  /**
-   * Returns an argument of the step that is a comma-separated list of names.
-   */
+  /** Returns an argument of the step that is a comma-separated list of names. */
   protected final List<String> names(String argument) {
     return NamesFact.split(step.argument(argument));
   }
 
-  /**
-   * Returns the exception for a step kind that the plugin doesn't have.
-   */
+  /** Returns the exception for a step kind that the plugin doesn't have. */
   protected final PluginException noSuchStep() {
     return PluginException.internal("there is no step \"" + step.kind() + "\"", null);
   }
 
   /**
    * Returns the exception for a step whose precondition no longer holds.
+   *
    * @param how a clause that describes the current state
    */
   protected final PluginException changed(String how) {
     return changed(step, how);
   }
 
-  /**
-   * Like {@link #changed(String)}, for code outside this class.
-   */
+  /** Like {@link #changed(String)}, for code outside this class. */
   public static PluginException changed(Step step, String how) {
     return PluginException.retryable(
-        "%s on %s was skipped because the state changed: %s".formatted(step.kind(), step.node(), how), null);
+        "%s on %s was skipped because the state changed: %s"
+            .formatted(step.kind(), step.node(), how),
+        null);
   }
 
-  /**
-   * Omits the cause, whose message may quote a statement with a password.
-   */
+  /** Omits the cause, whose message may quote a statement with a password. */
   private PluginException failed(String name, String why) {
     return PluginException.retryable("%s on %s failed: %s".formatted(step.kind(), name, why), null);
   }

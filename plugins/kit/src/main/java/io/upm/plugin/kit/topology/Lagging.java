@@ -12,14 +12,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides which servers lag too much to serve reads. <p>An excluded server returns once its lag is at most half the maximum, so that it doesn't flap. The last server is never excluded, because stale reads are better than none.
+ * Decides which servers lag too much to serve reads.
+ *
+ * <p>An excluded server returns once its lag is at most half the maximum, so that it doesn't flap.
+ * The last server is never excluded, because stale reads are better than none.
+ *
  * @param most the maximum lag in seconds
  * @param names the excluded servers
  */
 public record Lagging(int most, Set<String> names) {
-  /**
-   * The servers that are excluded from reads.
-   */
+  /** The servers that are excluded from reads. */
   private static final NamesFact FACT = new NamesFact("lagging");
 
   public Lagging {
@@ -46,9 +48,7 @@ public record Lagging(int most, Set<String> names) {
     return new Lagging(most, late);
   }
 
-  /**
-   * Persists the excluded servers if they have changed.
-   */
+  /** Persists the excluded servers if they have changed. */
   public Optional<Decision> note(Memory memory) {
     return FACT.note(
         memory,
@@ -57,16 +57,16 @@ public record Lagging(int most, Set<String> names) {
         "these servers are excluded from reads for replication lag: ");
   }
 
-  /**
-   * Returns the lag problem of a server, or the empty string if it has none.
-   */
+  /** Returns the lag problem of a server, or the empty string if it has none. */
   public String problem(String name, OptionalLong lag) {
     if (names.contains(name)) {
-      return ("it was more than %d seconds behind, and serves no reads until its lag is" + " at most %d seconds")
+      return ("it was more than %d seconds behind, and serves no reads until its lag is"
+              + " at most %d seconds")
           .formatted(most, most / 2);
     }
     return lag.orElse(0) > most
-        ? ("it is more than %d seconds behind, but serves reads because no other" + " server has less lag")
+        ? ("it is more than %d seconds behind, but serves reads because no other"
+                + " server has less lag")
             .formatted(most)
         : "";
   }

@@ -13,32 +13,28 @@ import java.util.TreeSet;
 
 /**
  * A persisted set of server names, stored as a sorted, comma-separated list.
+ *
  * @param key the key in {@link Memory#facts()}
  */
 public record NamesFact(String key) {
-  /**
-   * Splits a comma-separated list and keeps its order. An empty text gives an empty list.
-   */
+  /** Splits a comma-separated list and keeps its order. An empty text gives an empty list. */
   public static List<String> split(String text) {
     return Arrays.stream(text.split(",", -1)).filter(name -> !name.isEmpty()).toList();
   }
 
-  /**
-   * Returns the persisted names as a new, mutable set.
-   */
+  /** Returns the persisted names as a new, mutable set. */
   public SortedSet<String> in(Memory memory) {
     return new TreeSet<>(split(memory.fact(key).orElse("")));
   }
 
-  /**
-   * Returns the memory with exactly these names, or without the fact if there are none.
-   */
+  /** Returns the memory with exactly these names, or without the fact if there are none. */
   public Memory into(Memory memory, Collection<String> names) {
     return names.isEmpty() ? memory.without(key) : memory.with(key, join(names));
   }
 
   /**
    * Returns a decision that persists the names, or empty if they are unchanged.
+   *
    * @param none the reason if there are no names
    * @param some the reason otherwise; the names are appended to it
    */

@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Helpers that the reports of all topologies share.
- */
+/** Helpers that the reports of all topologies share. */
 public final class NodeReports {
   /** The role of a node that has none, or is unknown. */
   public static final String NO_ROLE = "None";
@@ -18,6 +16,7 @@ public final class NodeReports {
 
   /**
    * Returns the report of a node that wasn't observed. It has no role and no route.
+   *
    * @param ready true if the topology doesn't need the node
    */
   public static NodeReport absent(String name, boolean ready, String problem) {
@@ -35,9 +34,7 @@ public final class NodeReports {
         .map(node -> "%s: %s".formatted(node.name(), node.problem()));
   }
 
-  /**
-   * Whether writes are routed to any of the nodes.
-   */
+  /** Whether writes are routed to any of the nodes. */
   public static boolean anyTakesWrites(List<NodeReport> nodes) {
     return nodes.stream().anyMatch(node -> node.route().equals(Optional.of(Route.READWRITE)));
   }

@@ -15,12 +15,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The preferred source (primary) from the spec, and the outcome of the last switchover to it. Both are persisted in {@link Memory#facts()}. <p>Only a <em>change</em> of the preferred source requests a switchover. A source that a failover chose stays while the preference is unchanged, so there is no automatic failback. The preference is therefore {@linkplain #noting recorded} whenever a source is adopted and whenever a switchover completes.
+ * The preferred source (primary) from the spec, and the outcome of the last switchover to it. Both
+ * are persisted in {@link Memory#facts()}.
+ *
+ * <p>Only a <em>change</em> of the preferred source requests a switchover. A source that a failover
+ * chose stays while the preference is unchanged, so there is no automatic failback. The preference
+ * is therefore {@linkplain #noting recorded} whenever a source is adopted and whenever a switchover
+ * completes.
  */
 public record SourceWish(Memory memory) {
-  /**
-   * The delay before an abandoned switchover is retried.
-   */
+  /** The delay before an abandoned switchover is retried. */
   public static final Duration RETRY = Duration.ofMinutes(5);
 
   private static final String WISH = "wish";
@@ -28,58 +32,42 @@ public record SourceWish(Memory memory) {
   private static final String ABANDONED_AT = "abandonedAt";
   private static final String ABANDONED_WHY = "abandonedWhy";
 
-  /**
-   * Returns the preferred source that was last recorded.
-   */
+  /** Returns the preferred source that was last recorded. */
   public Optional<String> noted() {
     return memory.fact(WISH);
   }
 
-  /**
-   * Whether this is the recorded preference, so that it requests no switchover.
-   */
+  /** Whether this is the recorded preference, so that it requests no switchover. */
   public boolean isUnchanged(String wished) {
     return noted().filter(wished::equals).isPresent();
   }
 
-  /**
-   * Whether the source may stay: it is the preferred one, or the preference hasn't changed.
-   */
+  /** Whether the source may stay: it is the preferred one, or the preference hasn't changed. */
   public boolean isContent(String wished, String source) {
     return wished.equals(source) || isUnchanged(wished);
   }
 
-  /**
-   * Returns the memory with this preference recorded.
-   */
+  /** Returns the memory with this preference recorded. */
   public Memory noting(String wished) {
     return memory.with(WISH, wished);
   }
 
-  /**
-   * Returns the memory with this preference recorded and any abandoned attempt removed.
-   */
+  /** Returns the memory with this preference recorded and any abandoned attempt removed. */
   public Memory settled(String wished) {
     return withoutAttempt().with(WISH, wished);
   }
 
-  /**
-   * Whether an abandoned attempt is recorded.
-   */
+  /** Whether an abandoned attempt is recorded. */
   public boolean hasAttempt() {
     return memory.fact(ABANDONED).isPresent();
   }
 
-  /**
-   * Returns the memory without the abandoned attempt.
-   */
+  /** Returns the memory without the abandoned attempt. */
   public Memory withoutAttempt() {
     return memory.without(ABANDONED, ABANDONED_AT, ABANDONED_WHY);
   }
 
-  /**
-   * Abandons a switchover and records the reason. The recorded source doesn't change.
-   */
+  /** Abandons a switchover and records the reason. The recorded source doesn't change. */
   public Decision abandon(Intent intent, String why, Instant now) {
     return new Remember(
         memory
@@ -91,7 +79,8 @@ public record SourceWish(Memory memory) {
   }
 
   /**
-   * Waits until {@link #RETRY} after an abandoned switchover to the same server, because each attempt blocks writes for a while. Returns empty if the next attempt may start.
+   * Waits until {@link #RETRY} after an abandoned switchover to the same server, because each
+   * attempt blocks writes for a while. Returns empty if the next attempt may start.
    */
   public Optional<Decision> pause(String wished, Instant now) {
     if (memory.fact(ABANDONED).filter(wished::equals).isEmpty()) {
@@ -109,17 +98,22 @@ public record SourceWish(Memory memory) {
   }
 
   /**
-   * Returns the recorded source, which a UnitSet's topology spec should prefer from now on. Returns empty while the user requests another source.
+   * Returns the recorded source, which a UnitSet's topology spec should prefer from now on. Returns
+   * empty while the user requests another source.
    */
   public Optional<String> standing(String wished) {
     return memory.source().filter(_ -> isUnchanged(wished));
   }
 
   /**
-   * Chooses the unit that a UnitSet's topology spec names as its source. The current choice stays, unless the unit is gone, or is about to be restarted and has a successor. The default is the first unit.
+   * Chooses the unit that a UnitSet's topology spec names as its source. The current choice stays,
+   * unless the unit is gone, or is about to be restarted and has a successor. The default is the
+   * first unit.
+   *
    * @param set a set with at least one unit
    * @param chosen the current source; empty for a new set
-   * @param successor returns the successor of the current source, like {@link io.upm.spi.topology.TopologyManager#successor}
+   * @param successor returns the successor of the current source, like {@link
+   *     io.upm.spi.topology.TopologyManager#successor}
    */
   public static Endpoint preferred(
       SetView set, Optional<String> chosen, Function<String, Optional<String>> successor) {
@@ -132,7 +126,10 @@ public record SourceWish(Memory memory) {
   }
 
   /**
-   * Returns the default successor of the preferred source: the first other active member. The runtime checks that all members are healthy. Returns empty for any other node, which needs no successor.
+   * Returns the default successor of the preferred source: the first other active member. The
+   * runtime checks that all members are healthy. Returns empty for any other node, which needs no
+   * successor.
+   *
    * @param servers the servers, with the preferred source first
    */
   public static Optional<String> successor(List<? extends Participant> servers, String node) {

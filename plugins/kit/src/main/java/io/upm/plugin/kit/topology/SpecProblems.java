@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Collects the validation problems of a spec that a schema can't express, in the order of the checks. Create one for each validation, because it remembers the names and addresses that it has seen. A {@code path} is the field path of a server, such as {@code spec.member[2]}.
+ * Collects the validation problems of a spec that a schema can't express, in the order of the
+ * checks. Create one for each validation, because it remembers the names and addresses that it has
+ * seen. A {@code path} is the field path of a server, such as {@code spec.member[2]}.
  */
 public final class SpecProblems {
   private static final Set<String> SERVICE_TYPES = Set.of("ClusterIP", "NodePort", "LoadBalancer");
@@ -35,6 +37,7 @@ public final class SpecProblems {
 
   /**
    * Adds a problem unless the condition holds.
+   *
    * @param allowed describes the valid values
    */
   public void require(boolean holds, String field, String value, String allowed) {
@@ -45,6 +48,7 @@ public final class SpecProblems {
 
   /**
    * Requires that each server has a unique name, a unique address and a valid host.
+   *
    * @param path returns the path of the server at an index
    */
   public void servers(List<? extends Participant> servers, IntFunction<String> path) {
@@ -57,7 +61,9 @@ public final class SpecProblems {
   }
 
   /**
-   * Like {@link #servers}, for {@code spec.members} and {@code spec.leaving} of an engine that identifies each server by the number at the end of its name.
+   * Like {@link #servers}, for {@code spec.members} and {@code spec.leaving} of an engine that
+   * identifies each server by the number at the end of its name.
+   *
    * @param more the engine's own checks of one server, given its path
    */
   public <S extends Participant> void numbered(
@@ -81,9 +87,7 @@ public final class SpecProblems {
     }
   }
 
-  /**
-   * Requires that a server has a unique name and a valid host.
-   */
+  /** Requires that a server has a unique name and a valid host. */
   public void server(String path, Participant server) {
     require(
         names.add(server.name()), path + ".name", server.name(), "a name that no other server has");
@@ -92,6 +96,7 @@ public final class SpecProblems {
 
   /**
    * Requires that no other server has this address.
+   *
    * @param address any representation of the address that implements {@code equals}
    */
   public void address(String path, Participant server, Object address) {
@@ -102,16 +107,12 @@ public final class SpecProblems {
         "host and port of a server that is not listed yet");
   }
 
-  /**
-   * Marks an {@link #address} as taken.
-   */
+  /** Marks an {@link #address} as taken. */
   public void reserve(Object address) {
     addresses.add(address);
   }
 
-  /**
-   * Requires a DNS name or an IP address, which is safe to use in an engine's commands.
-   */
+  /** Requires a DNS name or an IP address, which is safe to use in an engine's commands. */
   public void host(String field, String host) {
     require(
         host.length() <= LONGEST_HOST && HOST.matcher(host).matches(),
@@ -120,9 +121,7 @@ public final class SpecProblems {
         "a DNS name or an address");
   }
 
-  /**
-   * Validates {@code spec.service.type}.
-   */
+  /** Validates {@code spec.service.type}. */
   public void serviceType(String type) {
     require(
         SERVICE_TYPES.contains(type),
@@ -131,9 +130,7 @@ public final class SpecProblems {
         "ClusterIP, NodePort or LoadBalancer");
   }
 
-  /**
-   * Returns the problems found.
-   */
+  /** Returns the problems found. */
   public List<Problem> list() {
     return List.copyOf(problems);
   }

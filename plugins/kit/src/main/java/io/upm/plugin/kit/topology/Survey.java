@@ -19,21 +19,24 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A snapshot of a cluster: one observation of the spec's servers, plus the persisted state. It is the only input of a decision or a report, and is immutable. A plugin extends it with its spec and its own queries:
- * 
+ * A snapshot of a cluster: one observation of the spec's servers, plus the persisted state. It is
+ * the only input of a decision or a report, and is immutable. A plugin extends it with its spec and
+ * its own queries:
+ *
  * <pre>{@code
  * final class RingSituation extends Survey<ListedServer, State, RingSituation.Reachable> {
  *   record Reachable(ListedServer member, State state)
  *       implements Respondent<ListedServer, State> {}
- * 
+ *
  *   RingSituation(RingSpec spec, RingObservation observed, Memory memory) {
  *     super(spec.member(), observed.servers(), observed.at(), memory, Reachable::new);
  *   }
  * }
  * }</pre>
- * 
- * <p>An unreachable server is unknown, not down: it may still be serving clients. All lists are in the order of the spec.
- * 
+ *
+ * <p>An unreachable server is unknown, not down: it may still be serving clients. All lists are in
+ * the order of the spec.
+ *
  * @param <M> a server as the spec lists it
  * @param <S> the state read from a server
  * @param <K> a reachable server
@@ -71,9 +74,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     this.known = List.copyOf(answered);
   }
 
-  /**
-   * Returns the time of the observation, which is the only clock that a decision may use.
-   */
+  /** Returns the time of the observation, which is the only clock that a decision may use. */
   public final Instant at() {
     return at;
   }
@@ -82,52 +83,38 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return memory;
   }
 
-  /**
-   * Returns all servers of the spec.
-   */
+  /** Returns all servers of the spec. */
   public final List<M> members() {
     return members;
   }
 
-  /**
-   * Returns the server with this name, if the spec lists it.
-   */
+  /** Returns the server with this name, if the spec lists it. */
   public final Optional<M> member(String name) {
     return members.stream().filter(member -> member.name().equals(name)).findFirst();
   }
 
-  /**
-   * Returns a server's state, or the reason why it is unknown.
-   */
+  /** Returns a server's state, or the reason why it is unknown. */
   public final Reading<S> reading(String name) {
     Reading<S> reading = readings.get(name);
     return reading == null ? Reading.unknown(at, "it was not checked") : reading;
   }
 
-  /**
-   * Returns the reachable servers, including those that are isolated or leaving.
-   */
+  /** Returns the reachable servers, including those that are isolated or leaving. */
   public final List<K> known() {
     return known;
   }
 
-  /**
-   * Returns the server with this name, if it is listed and reachable.
-   */
+  /** Returns the server with this name, if it is listed and reachable. */
   public final Optional<K> known(String name) {
     return first(one -> one.name().equals(name));
   }
 
-  /**
-   * Returns the reachable servers that match a condition.
-   */
+  /** Returns the reachable servers that match a condition. */
   public final List<K> where(Predicate<K> condition) {
     return known.stream().filter(condition).toList();
   }
 
-  /**
-   * Returns the first reachable server that matches a condition.
-   */
+  /** Returns the first reachable server that matches a condition. */
   public final Optional<K> first(Predicate<K> condition) {
     for (K one : known) {
       if (condition.test(one)) {
@@ -137,23 +124,17 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return Optional.empty();
   }
 
-  /**
-   * Whether any reachable server matches a condition.
-   */
+  /** Whether any reachable server matches a condition. */
   public final boolean any(Predicate<K> condition) {
     return first(condition).isPresent();
   }
 
-  /**
-   * Returns all reachable servers except one.
-   */
+  /** Returns all reachable servers except one. */
   public final List<K> others(K but) {
     return where(one -> !one.name().equals(but.name()));
   }
 
-  /**
-   * Returns the names of the unreachable {@linkplain Participant#belongs active members}.
-   */
+  /** Returns the names of the unreachable {@linkplain Participant#belongs active members}. */
   public final List<String> unknown() {
     return members.stream()
         .filter(Participant::belongs)
@@ -164,6 +145,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
 
   /**
    * Returns an intent that starts now, at the next epoch.
+   *
    * @param limit the time after which it is abandoned
    */
   public final Intent intent(
@@ -173,6 +155,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
 
   /**
    * Waits without a deadline.
+   *
    * @param predicate the awaited state, printed after "waiting until"
    * @param unblock what the user can do
    */
@@ -180,15 +163,15 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return WaitFor.forUser(predicate, unblock);
   }
 
-  /**
-   * Waits for something that the servers resolve by themselves, and checks again in a second.
-   */
+  /** Waits for something that the servers resolve by themselves, and checks again in a second. */
   public final Decision waitShortly(String predicate) {
     return new WaitFor(predicate, at.plus(MOMENT), "nothing needs to be done");
   }
 
   /**
-   * Waits while two names refer to the same server. Call it before any other rule, because such a server would count twice or be told to replicate from itself.
+   * Waits while two names refer to the same server. Call it before any other rule, because such a
+   * server would count twice or be told to replicate from itself.
+   *
    * @param sign the evidence, such as {@code they have the same id}
    * @param unblock what the user can do
    */
@@ -206,19 +189,19 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     return Optional.empty();
   }
 
-  /**
-   * Waits for the first {@linkplain #unknown unreachable} member, if there is one.
-   */
+  /** Waits for the first {@linkplain #unknown unreachable} member, if there is one. */
   public final Optional<Decision> awaitUnknown() {
     return unknown().stream()
         .findFirst()
         .map(name ->
             waitFor(
-                "%s is reachable".formatted(name), "bring the server back, or remove it from the spec"));
+                "%s is reachable".formatted(name),
+                "bring the server back, or remove it from the spec"));
   }
 
   /**
-   * Waits for all {@linkplain #unknown unreachable} members before the first setup, because one of them may have the data.
+   * Waits for all {@linkplain #unknown unreachable} members before the first setup, because one of
+   * them may have the data.
    */
   public final Decision awaitFirstSight(String unblock) {
     return waitFor(
@@ -227,16 +210,19 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   }
 
   /**
-   * Waits until the recorded source is listed in the spec again, because it may still accept writes.
+   * Waits until the recorded source is listed in the spec again, because it may still accept
+   * writes.
    */
   public final Decision awaitListed(String source) {
     return waitFor(
         "the source %s is listed in the spec".formatted(source),
-        "add it to the spec again. UPM can't choose another source while this one" + " may still accept writes");
+        "add it to the spec again. UPM can't choose another source while this one"
+            + " may still accept writes");
   }
 
   /**
    * Waits for an intent that another version of the plugin started.
+   *
    * @param intent the name of the operation for users
    */
   public final Decision awaitForeign(String intent) {
@@ -246,7 +232,8 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   }
 
   /**
-   * Returns one report for each server. An unreachable server has no role and no route, and is ready only if it is not an active member.
+   * Returns one report for each server. An unreachable server has no role and no route, and is
+   * ready only if it is not an active member.
    */
   public final List<NodeReport> reports(Function<K, NodeReport> answered) {
     return reports(answered, why -> "unknown: " + why);
@@ -254,6 +241,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
 
   /**
    * Like {@link #reports(Function)}, with a custom message for unreachable servers.
+   *
    * @param problem builds that message from the reason why the server is unknown
    */
   public final List<NodeReport> reports(

@@ -6,7 +6,16 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The quorum arithmetic that proves a failover safe. <p>Of <i>n</i> servers that may acknowledge a write, <i>k</i> must do so. Any <i>n − k + 1</i> of them include one that has each acknowledged write. Once they stop acknowledging, the source can't get another write acknowledged, wherever it is and whoever reaches it (R + W &gt; N). <p>This holds only if a server is recorded <em>before</em> it may acknowledge, and if the recorded number of required acks never exceeds the one in force. The plugin decides which servers are in-sync replicas, meaning that they still have everything that they acknowledged.
+ * The quorum arithmetic that proves a failover safe.
+ *
+ * <p>Of <i>n</i> servers that may acknowledge a write, <i>k</i> must do so. Any <i>n − k + 1</i> of
+ * them include one that has each acknowledged write. Once they stop acknowledging, the source can't
+ * get another write acknowledged, wherever it is and whoever reaches it (R + W &gt; N).
+ *
+ * <p>This holds only if a server is recorded <em>before</em> it may acknowledge, and if the
+ * recorded number of required acks never exceeds the one in force. The plugin decides which servers
+ * are in-sync replicas, meaning that they still have everything that they acknowledged.
+ *
  * @param confirmers the servers that may acknowledge writes, without the source
  * @param needed the required acks; with 0, a write may be on no replica and nothing is proven
  */
@@ -15,15 +24,14 @@ public record WriteQuorum(Set<String> confirmers, int needed) {
     confirmers = Collections.unmodifiableSet(new LinkedHashSet<>(confirmers));
   }
 
-  /**
-   * Returns the smallest majority of the voters.
-   */
+  /** Returns the smallest majority of the voters. */
   public static int majority(int voters) {
     return voters / 2 + 1;
   }
 
   /**
-   * Returns the acknowledging servers that are not among these in-sync replicas, in their original order.
+   * Returns the acknowledging servers that are not among these in-sync replicas, in their original
+   * order.
    */
   public Set<String> unheard(Collection<String> witnesses) {
     var rest = new LinkedHashSet<>(confirmers);
@@ -32,7 +40,8 @@ public record WriteQuorum(Set<String> confirmers, int needed) {
   }
 
   /**
-   * Whether these in-sync replicas hold every acknowledged write, and too few other servers remain to acknowledge a new one. A replica that is not in {@link #confirmers} doesn't count.
+   * Whether these in-sync replicas hold every acknowledged write, and too few other servers remain
+   * to acknowledge a new one. A replica that is not in {@link #confirmers} doesn't count.
    */
   public boolean isProvenBy(Collection<String> witnesses) {
     return unheard(witnesses).size() < needed;

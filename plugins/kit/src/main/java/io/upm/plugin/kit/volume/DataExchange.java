@@ -23,17 +23,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Swaps a complete new data directory with the current one, which is moved aside and not deleted. After a crash or a cancellation one of the two is intact, and the instance is never empty:
- * 
+ * Swaps a complete new data directory with the current one, which is moved aside and not deleted.
+ * After a crash or a cancellation one of the two is intact, and the instance is never empty:
+ *
  * <ol>
- * <li>The new directory is built in a {@link StagingFolder} and flushed.
- * <li>A journal file records what will be moved where.
- * <li>The current directory is moved aside, and then its companions.
- * <li>The new directory is moved into place, and the journal is deleted.
+ *   <li>The new directory is built in a {@link StagingFolder} and flushed.
+ *   <li>A journal file records what will be moved where.
+ *   <li>The current directory is moved aside, and then its companions.
+ *   <li>The new directory is moved into place, and the journal is deleted.
  * </ol>
- * 
- * <p><b>Call {@link #finish} before you check whether data exists</b>, in {@code isInitialized} and {@code initialize}. An action uses it like this, with the engine stopped:
- * 
+ *
+ * <p><b>Call {@link #finish} before you check whether data exists</b>, in {@code isInitialized} and
+ * {@code initialize}. An action uses it like this, with the engine stopped:
+ *
  * <pre>{@code
  * return exchange.resume("restore", parameters.overwrite()).orElseGet(() -> {
  *   FoundBackup backup = FoundBackup.find(parameters.from(), ENGINE, context);
@@ -43,15 +45,17 @@ import org.jspecify.annotations.Nullable;
  *   });
  * });
  * }</pre>
- * 
- * @param data the data directory. The journal, the staging folder and the old data are its siblings, so it must be a direct child of the data volume.
- * @param companions other files and directories on the volume that belong to the current data, such as its logs; their names must differ
- * @param finished a sibling path that holds the new data while the current data is moved aside, for a plugin whose older versions look there and don't read the journal. It must not exist. The plugin must delete what a crash before the first move leaves there.
+ *
+ * @param data the data directory. The journal, the staging folder and the old data are its
+ *     siblings, so it must be a direct child of the data volume.
+ * @param companions other files and directories on the volume that belong to the current data, such
+ *     as its logs; their names must differ
+ * @param finished a sibling path that holds the new data while the current data is moved aside, for
+ *     a plugin whose older versions look there and don't read the journal. It must not exist. The
+ *     plugin must delete what a crash before the first move leaves there.
  */
 public record DataExchange(Path data, List<Path> companions, Optional<Path> finished) {
-  /**
-   * The name prefix of directories that were moved aside. {@link DiscardReplaced} deletes them.
-   */
+  /** The name prefix of directories that were moved aside. {@link DiscardReplaced} deletes them. */
   public static final String REPLACED = "replaced-";
 
   /** Description of the parameter {@code overwrite}. */
@@ -64,12 +68,11 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /**
-   * Builds the new data directory.
-   */
+  /** Builds the new data directory. */
   public interface Filler {
     /**
      * Builds and verifies the new data. If it throws, the current data is untouched.
+     *
      * @param made the new data directory, which doesn't exist yet
      * @param staging its parent, which may hold temporary files and is deleted afterwards
      * @return the action's result; the location of the old data is added to it
@@ -81,22 +84,21 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     companions = List.copyOf(companions);
   }
 
-  /**
-   * Creates a swap that moves the new data into place directly from the staging folder.
-   */
+  /** Creates a swap that moves the new data into place directly from the staging folder. */
   public DataExchange(Path data, List<Path> companions) {
     this(data, companions, Optional.empty());
   }
 
-  /**
-   * Creates a swap for a data directory without companions.
-   */
+  /** Creates a swap for a data directory without companions. */
   public DataExchange(Path data) {
     this(data, List.of());
   }
 
   /**
-   * Completes a swap that a crash interrupted after the old data was moved aside. If the data directory exists, the swap had not started or is complete, and the journal is deleted. This is cheap without a journal, and safe during a running swap.
+   * Completes a swap that a crash interrupted after the old data was moved aside. If the data
+   * directory exists, the swap had not started or is complete, and the journal is deleted. This is
+   * cheap without a journal, and safe during a running swap.
+   *
    * @return whether this call moved new data into place
    * @throws PluginException of kind USER if the new data was removed
    */
@@ -106,7 +108,9 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
   }
 
   /**
-   * Call this first in an action that replaces data. It completes an interrupted swap, whose new data is valid and must not be discarded.
+   * Call this first in an action that replaces data. It completes an interrupted swap, whose new
+   * data is valid and must not be discarded.
+   *
    * @param action the action's name, for the result
    * @param overwrite the user's parameter
    * @return the action's result if nothing more needs to be done
@@ -114,22 +118,22 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
    */
   public Optional<ActionResult> resume(String action, @Nullable String overwrite) {
     if (finish() && !"true".equals(overwrite)) {
-      String sentence = "an interrupted %s was completed, and its data is in place".formatted(action);
+      String sentence =
+          "an interrupted %s was completed, and its data is in place".formatted(action);
       return Optional.of(new ActionResult(sentence, Map.of()));
     }
     checkOverwrite(overwrite);
     return Optional.empty();
   }
 
-  /**
-   * Whether the data directory exists.
-   */
+  /** Whether the data directory exists. */
   public boolean hasData() {
     return Files.exists(data);
   }
 
   /**
    * Checks that the user allows the replacement.
+   *
    * @throws PluginException of kind USER if data exists and the parameter isn't {@code true}
    */
   public void checkOverwrite(@Nullable String overwrite) {
@@ -143,6 +147,7 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
 
   /**
    * Checks that the volume has enough disk space for the new data in addition to the current data.
+   *
    * @throws PluginException of kind USER if it doesn't
    */
   public void checkRoom(long bytes) {
@@ -150,8 +155,11 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
   }
 
   /**
-   * Builds new data and swaps it with the current data. After the first move, a cancellation has no effect.
-   * @param aside the name prefix of the directory for the old data: {@link #REPLACED}, or a prefix that you pass to {@link DiscardReplaced}
+   * Builds new data and swaps it with the current data. After the first move, a cancellation has no
+   * effect.
+   *
+   * @param aside the name prefix of the directory for the old data: {@link #REPLACED}, or a prefix
+   *     that you pass to {@link DiscardReplaced}
    * @param bytes the minimum disk space needed
    * @param clock gives the timestamp in that directory's name
    * @return the filler's result, with that name as {@code replaced} if there was old data
@@ -212,16 +220,12 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
         values);
   }
 
-  /**
-   * Returns a name with a timestamp for something that is moved aside. Names sort by time.
-   */
+  /** Returns a name with a timestamp for something that is moved aside. Names sort by time. */
   public static String asideName(String beginning, Instant now) {
     return beginning + TIME.format(now);
   }
 
-  /**
-   * The lock keeps a concurrent {@link #finish} from mistaking the journal for that of a crash.
-   */
+  /** The lock keeps a concurrent {@link #finish} from mistaking the journal for that of a crash. */
   private Optional<String> exchange(Path made, String beginning, Instant now) throws IOException {
     synchronized (DataExchange.class) {
       String name = asideName(beginning, now);
@@ -241,7 +245,8 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
       } catch (IOException e) {
         throw hasData()
             ? e
-            : new IOException(e.getMessage() + "; the replacement will be completed when the engine starts", e);
+            : new IOException(
+                e.getMessage() + "; the replacement will be completed when the engine starts", e);
       }
       return dropIfEmpty(aside) ? Optional.empty() : Optional.of(name);
     }
@@ -258,7 +263,8 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
       Path aside = root().resolve(lines.get(1));
       if (!Files.isDirectory(made)) {
         throw PluginException.user(
-            ("%s names %s, which doesn't exist, and there is no data directory. The" + " previous data is in")
+            ("%s names %s, which doesn't exist, and there is no data directory. The"
+                        + " previous data is in")
                     .formatted(note(), made)
                 + " %s: move it back, and delete %s".formatted(aside, note()));
       }
@@ -282,9 +288,7 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     Directories.flush(root());
   }
 
-  /**
-   * Deletes the directory for the old data if it contains no files.
-   */
+  /** Deletes the directory for the old data if it contains no files. */
   private static boolean dropIfEmpty(Path aside) {
     try (Stream<Path> content = Files.walk(aside)) {
       if (!content.allMatch(Files::isDirectory)) {

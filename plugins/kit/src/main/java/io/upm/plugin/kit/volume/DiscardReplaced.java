@@ -13,19 +13,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The action {@code discard-replaced}, which deletes what a {@link DataExchange} moved aside. It requires a running server, as proof that the new data is good.
+ * The action {@code discard-replaced}, which deletes what a {@link DataExchange} moved aside. It
+ * requires a running server, as proof that the new data is good.
  */
 public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoParameters> {
   private final List<String> beginnings;
 
-  /**
-   * The action has no parameters.
-   */
+  /** The action has no parameters. */
   public record NoParameters() {}
 
   /**
    * Creates the action.
-   * @param others the name prefixes of other directories that the plugin moves aside on the data volume, in addition to {@link DataExchange#REPLACED}
+   *
+   * @param others the name prefixes of other directories that the plugin moves aside on the data
+   *     volume, in addition to {@link DataExchange#REPLACED}
    */
   public DiscardReplaced(String... others) {
     this.beginnings = Stream.concat(Stream.of(DataExchange.REPLACED), Stream.of(others)).toList();
@@ -48,7 +49,8 @@ public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoPara
     List<String> gone =
         beginnings.stream()
             .map(each ->
-                FileWork.get("the replaced data can't be deleted", () -> Directories.deleteAll(root, each)))
+                FileWork.get(
+                    "the replaced data can't be deleted", () -> Directories.deleteAll(root, each)))
             .flatMap(List::stream)
             .toList();
     return new ActionResult(

@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A temporary folder on the data volume, so that its content can be renamed into place. It is deleted on close or, after a crash, by the next folder with the same prefix.
+ * A temporary folder on the data volume, so that its content can be renamed into place. It is
+ * deleted on close or, after a crash, by the next folder with the same prefix.
  */
 public final class StagingFolder implements AutoCloseable {
   private final Path path;
@@ -17,8 +18,10 @@ public final class StagingFolder implements AutoCloseable {
 
   /**
    * Creates a folder that only its owner can read, and deletes earlier ones with the same prefix.
+   *
    * @param root the root of the volume
-   * @param kind the name prefix, such as {@code .backup-}. Only one folder with a prefix may be in use at a time.
+   * @param kind the name prefix, such as {@code .backup-}. Only one folder with a prefix may be in
+   *     use at a time.
    */
   public static StagingFolder make(Path root, String kind) throws IOException {
     Directories.deleteAll(root, kind);
@@ -29,9 +32,7 @@ public final class StagingFolder implements AutoCloseable {
     return path;
   }
 
-  /**
-   * Returns the free bytes on the volume.
-   */
+  /** Returns the free bytes on the volume. */
   public long free() throws IOException {
     return Files.getFileStore(path).getUsableSpace();
   }

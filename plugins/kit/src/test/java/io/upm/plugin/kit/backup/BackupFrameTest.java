@@ -140,9 +140,11 @@ class BackupFrameTest {
     var discard = new DiscardBackup("one"::equals);
 
     assertThatThrownBy(() -> discard.run(new SourceParameters("s3://bucket/", null, null), bucket))
-        .hasMessageContaining("the location of a single backup, but it also contains the object shop/a/");
+        .hasMessageContaining(
+            "the location of a single backup, but it also contains the object shop/a/");
     var chained = new DiscardBackup("one"::equals, (place, store) -> Optional.of(place.parent()));
-    assertThatThrownBy(() -> chained.run(FIRST, bucket)).hasMessageContaining("depends on this backup");
+    assertThatThrownBy(() -> chained.run(FIRST, bucket))
+        .hasMessageContaining("depends on this backup");
     assertThat(bucket.keys).hasSize(2);
 
     assertThat(discard.run(FIRST, bucket).message()).endsWith("was deleted");

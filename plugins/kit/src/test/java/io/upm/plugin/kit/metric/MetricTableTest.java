@@ -56,8 +56,10 @@ class MetricTableTest {
   void aWrongLineIsNamed() {
     Map.of(
             "a | - | - | s | x", "doesn't have 6 columns: a |",
-            "a | - | - | s | x y | Help.", "no label distinguishes the figures in this line of the metric table: a |",
-            "a | - | - | s | p{x,y} | Help.", "no label distinguishes the figures in this line of the metric table: a |",
+            "a | - | - | s | x y | Help.",
+                "no label distinguishes the figures in this line of the metric table: a |",
+            "a | - | - | s | p{x,y} | Help.",
+                "no label distinguishes the figures in this line of the metric table: a |",
             "a | - | l | s | p{x, y} | Help.", "*factor: p{x,",
             "a | - | - | s | x | Help.\na | - | - | s | y | Help.", "defines a family twice: a |")
         .forEach((table, told) ->

@@ -61,7 +61,8 @@ class SurveyTest {
   void nobodyWaitsForOneThatDoesNotBelong() {
     assertThat(ring.unknown()).containsExactly("b");
     assertThat(ring.awaitUnknown())
-        .contains(WaitFor.forUser("b is reachable", "bring the server back, or remove it from the spec"));
+        .contains(
+            WaitFor.forUser("b is reachable", "bring the server back, or remove it from the spec"));
   }
 
   @Test
