@@ -36,11 +36,11 @@ spec:
             spec:
               properties:
                 aesSecret:
-                  description: "Where the AES key lies, when the passwords are in the old encrypted format."
+                  description: "Reference to the AES key, if the passwords are in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
-                      description: Key in it.
+                      description: Key in the Secret.
                       minLength: 1
                       type: string
                     name:
@@ -58,7 +58,7 @@ spec:
                         minLength: 1
                         type: string
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. For a Unit, the Unit's name."
                         minLength: 1
                         type: string
                       port:
@@ -75,22 +75,22 @@ spec:
                   minItems: 1
                   type: array
                 primary:
-                  description: Name of the preferred primary; the first member when there is none. Changing it makes that member the primary; after a failover it changes nothing.
+                  description: Name of the preferred primary. Defaults to the first member. Changing it starts a switchover to that member. There is no failback to it after a failover.
                   type: string
                 promotion:
-                  description: "Makes a member the primary; counts once, at the epoch that it names. While the group has no majority it goes on with the data of that member, if acceptDataLoss is true. Written by upm switchover and upm promote."
+                  description: "Requests that a member becomes the primary. It is used once, at the given epoch. If the group has no majority and acceptDataLoss is true, the group continues with that member's data. Written by upm switchover and upm promote."
                   properties:
                     acceptDataLoss:
                       default: false
-                      description: Whether commits may be lost that were acknowledged and that the server lacks.
+                      description: Whether acknowledged commits that the server lacks may be lost.
                       type: boolean
                     epoch:
-                      description: status.epoch at which this is meant; at any other it is nothing.
+                      description: The status.epoch for which this request is valid. It is ignored at any other epoch.
                       format: int64
                       minimum: 0
                       type: integer
                     to:
-                      description: Name of the server that takes over.
+                      description: Name of the server to promote.
                       minLength: 1
                       type: string
                   required:
@@ -98,14 +98,14 @@ spec:
                     - to
                   type: object
                 relieve:
-                  description: "Name of a member that hands over whenever it is the primary, as before a restart."
+                  description: "Name of a member that must not be the primary, for example before a restart. If it is, UPM switches over."
                   type: string
                 secret:
                   description: Secret with the passwords.
                   properties:
                     mysql:
                       default: mysql
-                      description: "Key, and user, that replication is managed with."
+                      description: "User that UPM manages replication with, and its key in the Secret."
                       minLength: 1
                       type: string
                     name:
@@ -114,7 +114,7 @@ spec:
                       type: string
                     replication:
                       default: replication
-                      description: "Key, and user, that replicas log in with."
+                      description: "User that replicas log in with, and its key in the Secret."
                       minLength: 1
                       type: string
                   required:
@@ -126,7 +126,7 @@ spec:
                   properties:
                     maxLagSeconds:
                       default: 30
-                      description: "How far a server may be behind and serve reads. Beyond that the read-only Service leaves it out until it is at most half as far behind, unless it is the last."
+                      description: "Maximum replication lag for serving reads. A server with more lag is removed from the read-only Service until its lag is at most half of this, unless it is the last one."
                       format: int32
                       maximum: 86400
                       minimum: 1

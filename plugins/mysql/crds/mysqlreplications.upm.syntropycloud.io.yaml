@@ -39,11 +39,11 @@ spec:
             spec:
               properties:
                 aesSecret:
-                  description: "Where the AES key lies, when the passwords are in the old encrypted format."
+                  description: "Reference to the AES key, if the passwords are in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
-                      description: Key in it.
+                      description: Key in the Secret.
                       minLength: 1
                       type: string
                     name:
@@ -54,15 +54,15 @@ spec:
                   type: object
                 failover:
                   default: {}
-                  description: When another server takes over from a source that is lost.
+                  description: When a replica takes over from a failed source.
                   properties:
                     automatic:
                       default: true
-                      description: "Whether one does by itself, in mode rpl_semi_sync, once it is proven that nothing acknowledged is lost and nobody can write to the old source."
+                      description: Whether failover is automatic in mode rpl_semi_sync. It starts only once it is proven that no acknowledged commit is lost and that the old source can't commit any more.
                       type: boolean
                     patienceSeconds:
                       default: 5
-                      description: How long a source whose process ended may take to start again in its place.
+                      description: Grace period for a source whose process has ended to restart before a failover.
                       format: int32
                       maximum: 3600
                       minimum: 0
@@ -70,23 +70,23 @@ spec:
                   type: object
                 mode:
                   default: rpl_async
-                  description: "rpl_async; rpl_semi_sync, in which a write is acknowledged when a replica has it too; or group_replication, as a MysqlGroupReplication of source and replicas."
+                  description: "rpl_async; rpl_semi_sync, in which a commit succeeds only once a replica has received it; or group_replication, which runs the source and replicas as a MysqlGroupReplication."
                   minLength: 1
                   type: string
                 promotion:
-                  description: "Has a server take over at once; counts once, at the epoch that it names. Written by upm promote."
+                  description: "Requests an immediate promotion. It is used once, at the given epoch. Written by upm promote."
                   properties:
                     acceptDataLoss:
                       default: false
-                      description: Whether commits may be lost that were acknowledged and that the server lacks.
+                      description: Whether acknowledged commits that the server lacks may be lost.
                       type: boolean
                     epoch:
-                      description: status.epoch at which this is meant; at any other it is nothing.
+                      description: The status.epoch for which this request is valid. It is ignored at any other epoch.
                       format: int64
                       minimum: 0
                       type: integer
                     to:
-                      description: Name of the server that takes over.
+                      description: Name of the server to promote.
                       minLength: 1
                       type: string
                   required:
@@ -94,7 +94,7 @@ spec:
                     - to
                   type: object
                 replica:
-                  description: Servers that follow the source.
+                  description: Servers that replicate from the source.
                   items:
                     properties:
                       host:
@@ -103,10 +103,10 @@ spec:
                         type: string
                       isolated:
                         default: false
-                        description: "Taken out: kept read-only, replication stopped, not served to clients."
+                        description: "Takes the server out of service: it stays read-only, its replication is stopped, and it gets no client traffic."
                         type: boolean
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. For a Unit, the Unit's name."
                         minLength: 1
                         type: string
                       port:
@@ -126,7 +126,7 @@ spec:
                   properties:
                     mysql:
                       default: mysql
-                      description: "Key, and user, that replication is managed with."
+                      description: "User that UPM manages replication with, and its key in the Secret."
                       minLength: 1
                       type: string
                     name:
@@ -135,7 +135,7 @@ spec:
                       type: string
                     replication:
                       default: replication
-                      description: "Key, and user, that replicas log in with."
+                      description: "User that replicas log in with, and its key in the Secret."
                       minLength: 1
                       type: string
                   required:
@@ -147,7 +147,7 @@ spec:
                   properties:
                     maxLagSeconds:
                       default: 30
-                      description: "How far a server may be behind and serve reads. Beyond that the read-only Service leaves it out until it is at most half as far behind, unless it is the last."
+                      description: "Maximum replication lag for serving reads. A server with more lag is removed from the read-only Service until its lag is at most half of this, unless it is the last one."
                       format: int32
                       maximum: 86400
                       minimum: 1
@@ -166,7 +166,7 @@ spec:
                       minLength: 1
                       type: string
                     name:
-                      description: "Name, that of the Unit where there is one."
+                      description: "Name of the server. For a Unit, the Unit's name."
                       minLength: 1
                       type: string
                     port:

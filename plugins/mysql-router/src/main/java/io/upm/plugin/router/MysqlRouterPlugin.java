@@ -12,12 +12,12 @@ import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 
-/** MySQL Router 8.0, 8.4 and 9. It logs in nowhere, so it has no accounts. */
+/** The plugin for MySQL Router 8.0, 8.4 and 9. The router never logs in, so it has no accounts. */
 public final class MysqlRouterPlugin implements EnginePlugin {
-  /** Least that a router with its agent runs in. */
+  /** The minimum for a router and its agent. */
   static final Limits MINIMUM = new Limits(256L << 20, 100);
 
-  /** User and group of Oracle's image. */
+  /** The user and group id of Oracle's image. */
   private static final int USER_ID = 999;
 
   private static final String IMAGE =
@@ -25,7 +25,7 @@ public final class MysqlRouterPlugin implements EnginePlugin {
 
   private static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("mysql-router", "MySQL Router")
-          // Earlier ones don't know all that is in the file.
+          // Earlier versions don't support all options in the rendered file.
           .series(EngineSeries.of("8.0", "8.0.32", "8.1", IMAGE))
           .series(EngineSeries.of("8.4", "8.4", "8.5", IMAGE))
           .series(EngineSeries.of("9.x", "9.0", "10.0", IMAGE))
@@ -33,7 +33,7 @@ public final class MysqlRouterPlugin implements EnginePlugin {
           .port(RouterRoute.X_READ_WRITE.port())
           .port(RouterRoute.READ_ONLY.port())
           .volume(new Volume("data", Volume.Purpose.DATA, true))
-          .mode(new Mode("standalone", 1, "", "Routers that each serve clients on their own."))
+          .mode(new Mode("standalone", 1, "", "Independent routers."))
           .userId(USER_ID)
           .minimum(MINIMUM)
           .build();

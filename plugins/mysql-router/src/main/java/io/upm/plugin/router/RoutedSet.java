@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The UnitSet of MySQL that a router's variables name.
+ * The MySQL UnitSet that a router's environment variables name.
  *
- * @param namespace the router's own
- * @param name as the user wrote it; empty when there is none
- * @param port of the classic protocol, as the user wrote it
+ * @param namespace the router's namespace
+ * @param name the name as the user wrote it; empty if it is missing
+ * @param port the port of the classic protocol, as the user wrote it
  */
 record RoutedSet(String namespace, String name, String port) {
   static final String NAME_VARIABLE = "MYSQL_SERVICE_NAME";
   static final String PORT_VARIABLE = "MYSQL_PORT";
 
-  /** A topology's Services have this number, whatever their Pods listen at. */
+  /** A topology's Services use this port, whatever port their Pods listen on. */
   private static final String X_PORT = "33060";
 
-  /** With "-readwrite" it is a Service's name, which has at most 63 characters. */
+  /** With "-readwrite" appended, it must fit into a Service name of 63 characters. */
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,51}[a-z0-9])?");
 
   private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
@@ -43,12 +43,17 @@ record RoutedSet(String namespace, String name, String port) {
         .require(isPort, "spec.env." + PORT_VARIABLE, port, "a port from 1 to 65535");
   }
 
-  /** Names that its topology object may have: by {@code spec.topology}, or by convention. */
+  /**
+   * Returns the possible names of its topology object: from {@code spec.topology}, or by
+   * convention.
+   */
   List<String> topologies() {
     return List.of(name, name + "-replication");
   }
 
-  /** With ".svc", so that no search domain of the node finds a stranger of that name. */
+  /**
+   * The name ends in ".svc", so that the node's search domains can't resolve it to a foreign host.
+   */
   String host(RouterRoute route, String topology) {
     return "%s.%s.svc".formatted(route.service(topology), namespace);
   }
@@ -57,7 +62,7 @@ record RoutedSet(String namespace, String name, String port) {
     return host(route, topology) + ":" + (route == RouterRoute.X_READ_WRITE ? X_PORT : port);
   }
 
-  /** What to tell when none of its topologies has a Service. */
+  /** Returns the message for when none of its topologies has a Service. */
   String notFound() {
     return ("%s is \"%s\", but namespace %s has no Service %s: name a UnitSet of MySQL with"
             + " spec.topology, or apply its replication object")

@@ -16,22 +16,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code mysqlrouter.conf}, with options that every series knows. Where the routes lead is not in
- * it: that is looked up at each start.
+ * Renders {@code mysqlrouter.conf}, with options that every release series supports. The
+ * destinations are not in the file, because they are resolved at each start.
  */
 final class RouterConfig implements ConfigRenderer {
   static final String FILE = "mysqlrouter.conf";
 
-  /** Where the probe asks, inside the Pod. Nothing is served there. */
+  /** The HTTP port for the probe, inside the Pod. It serves no content. */
   static final int PROBE_PORT = 8081;
 
   static final ParameterCatalog PARAMETERS =
       ParameterCatalog.of(ParameterTable.read(RouterConfig.class));
 
-  /** The one parameter of section {@code logger}; all sections see those of {@code DEFAULT}. */
+  /** The only parameter of the section {@code logger}. All others go into {@code DEFAULT}. */
   private static final String LEVEL = "level";
 
-  /** Only a metadata cache knows it; without one it would be an unknown option. */
+  /** Only a metadata cache supports this option. Without one, the router would reject it. */
   private static final String READ_TIMEOUT = "read_timeout";
 
   private static final int THREADS_WITHOUT_LIMIT = 4;
@@ -96,7 +96,7 @@ final class RouterConfig implements ConfigRenderer {
         + given.getOrDefault(parameter.name(), parameter.defaultValue());
   }
 
-  /** On its own the router starts one for each core of the node. */
+  /** By default the router starts one thread for each core of the node. */
   private static long threads(Limits limits) {
     return limits.cpuMillis() == 0
         ? THREADS_WITHOUT_LIMIT

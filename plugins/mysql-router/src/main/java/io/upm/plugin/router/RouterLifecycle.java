@@ -21,20 +21,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a router once its topology's Services are there.
+ * Starts a router once its topology's Services exist.
  *
- * <p>It gets the Services of one topology object, never of both that it may have: as a second
- * destination, another database of that name would take the writes while the first fails over.
+ * <p>The router gets the Services of only one topology object, even if both possible names exist.
+ * As a second destination, another database would receive the writes during a failover of the
+ * first.
  */
 final class RouterLifecycle implements EngineLifecycle {
-  /** What {@link #awaits} found for the start that follows it. */
+  /** What {@link #awaits} resolved for the following start. */
   private record Found(String topology, boolean ipv6) {}
 
   private final Function<String, Optional<InetAddress>> names;
   private volatile @Nullable Found found;
 
   /**
-   * @param names the address of a host; empty when it has none
+   * @param names resolves a host name; empty if it has no address
    */
   RouterLifecycle(Function<String, Optional<InetAddress>> names) {
     this.names = names;
@@ -53,7 +54,7 @@ final class RouterLifecycle implements EngineLifecycle {
     return Files.exists(mark(instance));
   }
 
-  /** A router keeps nothing. */
+  /** A router has no data, so this only writes a marker. */
   @Override
   public void initialize(Instance instance) {
     try {

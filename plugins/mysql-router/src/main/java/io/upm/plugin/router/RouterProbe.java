@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Looks at a router without connecting to a route. Such a connection would go on to MySQL, and both
- * would log it and count it as a failed login of this address.
+ * Probes a router without connecting to a route. Such a connection would reach MySQL, and both
+ * would log it and count it as a failed login from this address.
  *
- * <p>A router may close the port of a route whose destination refuses it, until that is back. So it
- * serves as long as one port is open: reads go on while a primary is elected.
+ * <p>A router may close a route's port while its destination refuses connections. So it is ready as
+ * long as one port is open, and reads continue while a primary is elected.
  */
 final class RouterProbe {
   private static final int PATIENCE_MILLIS = 1400;
@@ -42,11 +42,12 @@ final class RouterProbe {
     }
     RoutedSet set = RoutedSet.of(instance);
     return Health.notReady(
-        "the router has no port open yet, or no server of UnitSet %s takes connections at port %s"
+        ("the router has no port open yet, or no server of UnitSet %s accepts"
+                + " connections on port %s")
             .formatted(set.name(), set.port()));
   }
 
-  /** Any status will do: it takes a running router to give one. */
+  /** Any HTTP status shows that the router is running. */
   private static void ask(int port) throws IOException {
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress("127.0.0.1", port), PATIENCE_MILLIS);
@@ -57,12 +58,12 @@ final class RouterProbe {
               "GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
       byte[] beginning = socket.getInputStream().readNBytes(ANSWER.length());
       if (!ANSWER.equals(new String(beginning, US_ASCII))) {
-        throw new IOException("port " + port + " gave no answer in HTTP");
+        throw new IOException("port " + port + " gave no HTTP response");
       }
     }
   }
 
-  /** By the kernel's tables, in which a local port is in hexadecimal and state 0A is LISTEN. */
+  /** Reads the kernel's socket tables, in which ports are hexadecimal and state 0A is LISTEN. */
   private static boolean listens(Instance instance) throws IOException {
     String ports =
         Arrays.stream(RouterRoute.values())

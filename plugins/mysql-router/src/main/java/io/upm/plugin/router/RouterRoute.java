@@ -4,7 +4,7 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Instance;
 import java.util.Locale;
 
-/** A port of the router, and the Service of a topology that it leads to. */
+/** A port of the router, and the topology's Service that it routes to. */
 enum RouterRoute {
   READ_WRITE("mysql-router", 6446, "classic", "-readwrite"),
   X_READ_WRITE("mysqlx-router", 6447, "x", "-readwrite"),
@@ -26,7 +26,7 @@ enum RouterRoute {
     return new Port(portName, usualPort, true);
   }
 
-  /** Where an instance listens: its unit's own number, or the usual one. */
+  /** Returns the unit's number for the port, or the default. */
   int port(Instance instance) {
     return instance.ports().getOrDefault(portName, usualPort);
   }
@@ -35,7 +35,7 @@ enum RouterRoute {
     return protocol;
   }
 
-  /** Its section of the configuration. */
+  /** Returns the route's section in the configuration. */
   String section() {
     return "routing:" + name().toLowerCase(Locale.ROOT);
   }

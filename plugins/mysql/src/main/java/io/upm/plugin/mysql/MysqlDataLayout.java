@@ -6,17 +6,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where one server keeps its files. All but logs lie on the data volume, so that the data directory
- * can be put in place by a single rename.
+ * The paths of one server's files. Its data, binary logs and relay logs are on the data volume, so
+ * that the data directory can be replaced by a single rename.
  *
  * @param server the data directory
- * @param binaryLogs directory of the binary logs
- * @param relayLogs directory of the relay logs
- * @param temporary directory of temporary files
- * @param logs directory of log files beside the error log, which goes to standard error
- * @param socket socket of the classic protocol
- * @param socketX socket of the X protocol
- * @param pidFile file with the process id
+ * @param binaryLogs the directory of the binary logs
+ * @param relayLogs the directory of the relay logs
+ * @param temporary the directory for temporary files
+ * @param logs the directory of the log files; the error log goes to standard error instead
+ * @param socket the socket of the classic protocol
+ * @param socketX the socket of the X protocol
+ * @param pidFile the PID file
  * @param options the option file
  */
 public record MysqlDataLayout(
@@ -45,10 +45,10 @@ public record MysqlDataLayout(
         instance.layout().config().resolve(OPTIONS));
   }
 
-  /** Name of the option file in the configuration directory. */
+  /** The name of the option file in the configuration directory. */
   public static final String OPTIONS = "my.cnf";
 
-  /** How other data take the place of the server's; its binary and relay logs go with those. */
+  /** Returns the swap that replaces the data directory, together with its binary and relay logs. */
   public DataExchange exchange() {
     return new DataExchange(server, List.of(binaryLogs, relayLogs));
   }

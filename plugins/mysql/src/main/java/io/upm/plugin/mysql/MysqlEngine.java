@@ -9,30 +9,30 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.Instance;
 
-/** What MySQL is to UPM, as data. */
+/** Describes MySQL to UPM: its versions, ports, volumes, accounts and modes. */
 public final class MysqlEngine {
-  /** Clients. */
+  /** The port for the classic protocol. */
   public static final Port MYSQL = new Port("mysql", 3306, true);
 
-  /** Clients of the X protocol. */
+  /** The port for the X protocol. */
   public static final Port MYSQLX = new Port("mysqlx", 33060, true);
 
-  /** Members of a replication group among themselves. */
+  /** The port for communication between the members of a replication group. */
   public static final Port GROUP = new Port("group", 33061, false);
 
   public static final String DATA = "data";
   public static final String LOG = "log";
 
-  /** Instances that have nothing to do with each other. */
+  /** Independent instances without replication. */
   public static final String STANDALONE = "standalone";
 
-  /** Replicas that follow a source, which does not wait for them. */
+  /** Asynchronous replication: the source doesn't wait for replicas. */
   public static final String ASYNC = "rpl_async";
 
-  /** Replicas that follow a source, which acknowledges a write when a replica has it. */
+  /** Semi-synchronous replication: a commit succeeds once a replica has received it. */
   public static final String SEMI_SYNC = "rpl_semi_sync";
 
-  /** Members of a group that elects its primary itself. */
+  /** Group Replication: the members elect their primary. */
   public static final String GROUP_REPLICATION = "group_replication";
 
   public static final String REPLICATION_KIND = "MysqlReplication";
@@ -45,7 +45,8 @@ public final class MysqlEngine {
           "ADM_USER",
           "root",
           true,
-          "Administrator with every privilege; the server's own root account is renamed to it.");
+          "Administrator with all privileges. The server's root account is renamed to"
+              + " this name.");
 
   public static final Account REPLICATION =
       new Account(
@@ -53,8 +54,9 @@ public final class MysqlEngine {
           "REPL_USER",
           "replication",
           true,
-          "What replicas log in with, and what UPM manages replication with; its password has at"
-              + " most 32 bytes and no emoji, as a replication channel can't keep more.");
+          "Account that replicas log in with and that UPM manages replication with."
+              + " Its password can have at most 32 bytes and no emoji, which is a limit of"
+              + " replication channels.");
 
   public static final Account MONITOR =
       new Account(
@@ -72,18 +74,17 @@ public final class MysqlEngine {
           false,
           "Creates schemas and users for applications; has every privilege.");
 
-  /** Least that a server, its agent and a few connections run in, measured with 9.7. */
+  /** The minimum for a server, its agent and a few connections, measured with 9.7. */
   public static final Limits MINIMUM = new Limits(512L << 20, 100);
 
-  /** User and group of the official image. */
+  /** The user and group id of the official image. */
   private static final int USER_ID = 999;
 
   private static final String IMAGE = "mysql:{version}";
 
   public static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("mysql", "MySQL")
-          // Replication speaks of sources and replicas, semi-synchronous plugins included, from
-          // 8.0.26 on.
+          // 8.0.26 introduced the source and replica terms for the semi-synchronous plugins.
           .series(EngineSeries.of("8.0", "8.0.26", "8.1", IMAGE))
           .series(EngineSeries.of("8.4", "8.4", "8.5", IMAGE))
           .series(EngineSeries.of("9.x", "9.0", "10.0", IMAGE))
@@ -96,45 +97,45 @@ public final class MysqlEngine {
           .account(REPLICATION)
           .account(MONITOR)
           .account(PROVISION)
-          .mode(new Mode(STANDALONE, 1, "", "Instances that have nothing to do with each other."))
+          .mode(new Mode(STANDALONE, 1, "", "Independent instances without replication."))
           .mode(
               new Mode(
                   ASYNC,
                   1,
                   REPLICATION_KIND,
-                  "One source and replicas that follow it; a write is acknowledged when the source"
-                      + " has it."))
+                  "One source with asynchronous replicas. A write is acknowledged once the"
+                      + " source has it."))
           .mode(
               new Mode(
                   SEMI_SYNC,
                   2,
                   REPLICATION_KIND,
-                  "One source and replicas that follow it; a write is acknowledged when a replica"
-                      + " has it too."))
+                  "One source with semi-synchronous replicas. A write is acknowledged once a"
+                      + " replica has received it too."))
           .mode(
               new Mode(
                   GROUP_REPLICATION,
                   3,
                   GROUP_KIND,
-                  "A group of members that elects its primary itself; a write is acknowledged when"
-                      + " most members have received it."))
+                  "A group that elects its primary. A write is acknowledged once a majority"
+                      + " of the members has received it."))
           .userId(USER_ID)
           .minimum(MINIMUM)
           .build();
 
   private MysqlEngine() {}
 
-  /** Where a server listens: its unit's own number, or the usual one. */
+  /** Returns the unit's number for a port, or the default. */
   public static int port(Instance instance, Port port) {
     return instance.ports().getOrDefault(port.name(), port.number());
   }
 
-  /** Whether instances of a mode are a source and its replicas. */
+  /** Whether the mode has a source and replicas. */
   public static boolean replicates(String mode) {
     return mode.equals(ASYNC) || mode.equals(SEMI_SYNC);
   }
 
-  /** Whether instances of a mode have the same data, and so start read-only. */
+  /** Whether the instances of a mode share their data, and therefore start read-only. */
   public static boolean sharesData(String mode) {
     return replicates(mode) || mode.equals(GROUP_REPLICATION);
   }

@@ -42,7 +42,7 @@ import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
 
-/** MySQL 8.0, 8.4 and 9.x. */
+/** The plugin for MySQL 8.0, 8.4 and 9.x. */
 public final class MysqlPlugin implements EnginePlugin {
   private final MysqlConfig config = new MysqlConfig();
   private final EventNews news = new EventNews();

@@ -5,10 +5,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * From which version to which a server takes over the data directory: within a series in both
- * directions as far as it says itself, to a later series only from the last long-term one before
- * it, and never back to an earlier series. From "Upgrade Paths" and "Downgrade Paths" in the
- * manual.
+ * Checks upgrade and downgrade paths, following "Upgrade Paths" and "Downgrade Paths" in the
+ * manual. Within a release series the server itself decides. An upgrade must not skip an LTS
+ * series, and there is no downgrade to an earlier series.
  */
 final class VersionPath {
   private static final Comparator<EngineVersion> SERIES =
@@ -17,16 +16,17 @@ final class VersionPath {
 
   private VersionPath() {}
 
-  /** What is allowed instead; empty when it is taken over, or only the server can tell. */
+  /** Returns the allowed versions if the change is unsupported, and otherwise empty. */
   static Optional<String> obstacle(EngineVersion from, EngineVersion to) {
     if (SERIES.compare(to, from) < 0) {
       return Optional.of(
-          "%d.%d or later, as MySQL doesn't take over data of a later series; make a new UnitSet and"
+          ("%d.%d or later, because MySQL can't open the data of a later release"
+                      + " series; create a new UnitSet and")
                   .formatted(from.at(0), from.at(1))
-              + " fill it from a dump");
+              + " load a dump into it");
     }
     return from.before("8.4") && to.atLeast("9.0")
-        ? Optional.of("8.4 first, and then this one: MySQL 9 doesn't take over data of 8.0")
+        ? Optional.of("8.4 first, and then this version: MySQL 9 can't upgrade the data of 8.0")
         : Optional.empty();
   }
 }

@@ -1,3 +1,3 @@
-/** MySQL for UPM: what the engine is, and where its parts are. */
+/** The MySQL plugin: its entry point, the engine's description and its file layout. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql;

@@ -12,13 +12,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 
-/** A session of the administrator while it isn't known which of its passwords the server takes. */
+/** Opens an administrator session when it isn't known which password the server accepts. */
 final class Administrator {
   private Administrator() {}
 
   /**
-   * @param passwords in which order they are tried
-   * @throws PluginException of kind USER when the server takes none of them
+   * @param passwords the passwords to try, in order
+   * @throws PluginException of kind USER if the server accepts none of them
    */
   static MysqlSession session(Instance instance, Duration limit, Accounts... passwords)
       throws SQLException {
@@ -37,8 +37,9 @@ final class Administrator {
       }
     }
     throw PluginException.user(
-        "the server refuses \"%s\" with what the Secret says and with what it said: set the key"
+        ("the server refuses \"%s\" with both the current and the previous password"
+                    + " of the Secret: set the key")
                 .formatted(user)
-            + " to the password that the account has");
+            + " to the account's actual password");
   }
 }

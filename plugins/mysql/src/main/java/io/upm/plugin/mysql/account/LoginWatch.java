@@ -21,7 +21,7 @@ public final class LoginWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
   private static final Duration LIMIT = Duration.ofSeconds(1);
 
-  /** A single refusal may fall into a change of the Secret. */
+  /** A single refusal may coincide with a change of the Secret. */
   private static final int REFUSALS_TO_REPORT = 2;
 
   private final Accounts accounts;

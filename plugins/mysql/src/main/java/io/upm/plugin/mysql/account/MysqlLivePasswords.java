@@ -21,16 +21,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Passwords by the server's own two for each account: the one that takes writes is given the new
- * ones and keeps those before as the second, and the others get both by replication.
+ * Rotates passwords with MySQL's dual passwords. The writable server gets the new passwords and
+ * keeps the old ones as secondary. The other servers get both through replication.
  */
 public final class MysqlLivePasswords implements LiveAccounts {
-  /** With room for a commit that waits for replicas. */
+  /** Allows for a commit that waits for replicas. */
   private static final Duration LIMIT = Duration.ofSeconds(15);
 
   private static final Duration LOGIN = Duration.ofSeconds(4);
 
-  /** Those that this plugin makes; what else somebody made of the same name is theirs. */
+  /** The accounts that this plugin creates. The same names with other hosts belong to the user. */
   private static final String ACCOUNTS =
       """
       SELECT user, host,
@@ -43,7 +43,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
 
   private final Accounts inForce;
 
-  /** An account as the server has it. */
+  /** An account as stored on the server. */
   private record Present(String user, String host, boolean second) {}
 
   public MysqlLivePasswords(Accounts inForce) {
@@ -68,7 +68,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
       return refused.isEmpty()
           ? new ReplicaLogin(session).moveTo(wanted, instance.user(MysqlEngine.REPLICATION))
           : Optional.of(
-              "this server has not got the new password of \"%s\" from the one that takes writes yet"
+              "the new password of \"%s\" has not been replicated to this server yet"
                   .formatted(String.join("\", \"", refused)));
     } catch (SQLException e) {
       throw unanswered(e);
@@ -89,7 +89,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
             .or(() ->
                 both.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("the server that takes writes still takes former passwords"));
+                    : Optional.of("the source still accepts the previous passwords"));
       }
       Optional<String> awaited = both.isEmpty() ? Optional.empty() : awaited(session);
       if (awaited.isPresent()) {
@@ -104,7 +104,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
     }
   }
 
-  /** Users whose wanted password the server takes already. */
+  /** Returns the users whose desired password the server already accepts. */
   private static Set<String> taken(Instance instance, List<PasswordChange> changes)
       throws SQLException {
     var taken = new TreeSet<String>();
@@ -117,10 +117,9 @@ public final class MysqlLivePasswords implements LiveAccounts {
   }
 
   /**
-   * One statement for all, which the server carries out as a whole or not at all. It leaves out
-   * passwords wherever it writes the statement down.
+   * Changes all passwords in one atomic statement. The server omits passwords when it logs it.
    *
-   * @return what it waits for; empty when that is done
+   * @return what the change is waiting for; empty if it is done
    */
   private static Optional<String> alter(
       MysqlSession session, List<Present> accounts, List<PasswordChange> changes, Set<String> taken)
@@ -158,7 +157,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
     }
   }
 
-  /** It is asked again soon, so nothing is waited for here. */
+  /** Doesn't wait, because the agent calls again soon. */
   private static Optional<String> awaited(MysqlSession session) throws SQLException {
     Optional<String> awaited = Acknowledgement.awaited(session, Duration.ZERO);
     session.within(LIMIT);
@@ -177,7 +176,6 @@ public final class MysqlLivePasswords implements LiveAccounts {
     return accounts;
   }
 
-  /** Whether a server lets this login in. */
   static boolean takes(MysqlLogin login) throws SQLException {
     try (MysqlSession session = MysqlSession.open(login, LOGIN)) {
       return true;
@@ -191,6 +189,6 @@ public final class MysqlLivePasswords implements LiveAccounts {
 
   private static PluginException unanswered(SQLException e) {
     return PluginException.retryable(
-        "the server can't be given its passwords: " + MysqlFailure.withoutText(e), e);
+        "the passwords can't be changed on the server: " + MysqlFailure.withoutText(e), e);
   }
 }

@@ -12,39 +12,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is wished of each account of a unit, from the passwords before, now and wanted. Pure. */
+/**
+ * Derives the change for each account of a unit from its previous, current and desired password.
+ */
 final class PasswordChanges {
   private PasswordChanges() {}
 
   /**
-   * One account that the Secret has a password for.
+   * An account that has a password in the Secret.
    *
-   * @param user its name
-   * @param wanted what the Secret says
-   * @param changed whether that isn't what is in force
-   * @param reverted whether it is one that was in force before and may still be taken
+   * @param user the user name
+   * @param wanted the password in the Secret
+   * @param changed whether it differs from the current one
+   * @param reverted whether it is the previous one, which the server may still accept
    */
   record PasswordChange(String user, Password wanted, boolean changed, boolean reverted) {}
 
-  /** What one account needs on a server that takes writes. */
+  /** What an account needs on the writable server. */
   enum Need {
-    /** It has the wanted password, and no other is to be remembered. */
+    /** It has the desired password, and needs no change. */
     NOTHING,
 
-    /** The wanted one, and the present one beside it. */
+    /** Set the desired password, and retain the current one as secondary. */
     CHANGE,
 
     /**
-     * The server takes the wanted one already: it was set by a change that nobody saw the end of,
-     * or it is only the second one. To be set without touching the second, which is right for both.
+     * The server already accepts the desired password, either after an interrupted change or as the
+     * secondary one. Set it without changing the secondary password, which is right in both cases.
      */
     CONFIRM
   }
 
   /**
-   * All accounts of the unit, each user once.
+   * Returns the changes for all accounts of the unit, one per user.
    *
-   * @throws PluginException of kind USER when a password can't be used
+   * @throws PluginException of kind USER if a password is invalid
    */
   static List<PasswordChange> of(
       Instance instance, Accounts inForce, Accounts wanted, Accounts former) {
@@ -70,7 +72,7 @@ final class PasswordChanges {
     if (password.isEmpty()) {
       if (account.required()) {
         throw PluginException.user(
-            "the Secret has no password for \"%s\" any more: it needs a key of that name"
+            "the Secret no longer has a password for \"%s\": add a key of that name"
                 .formatted(user));
       }
       return;
@@ -82,7 +84,7 @@ final class PasswordChanges {
   }
 
   /**
-   * @param taken whether the server takes the wanted password now
+   * @param taken whether the server accepts the desired password now
    */
   static Need need(PasswordChange change, boolean taken) {
     if (!taken || change.reverted()) {

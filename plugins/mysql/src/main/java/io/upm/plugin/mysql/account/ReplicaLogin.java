@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The password that a replica keeps for logging in to its source. It can only be read beside the
- * server, so it is from there that it is changed; where a replica replicates from, and whether, is
- * not decided here.
+ * Updates the password that a replica stores for its source. It can only be read locally, so the
+ * agent changes it. This class never decides whether or from where a server replicates.
  */
 final class ReplicaLogin {
   private static final String CHANNEL =
@@ -27,9 +26,9 @@ final class ReplicaLogin {
   }
 
   /**
-   * Has the replica log in with the present password from now on, if its source takes that one.
+   * Switches the channel to the desired password, once the source accepts it.
    *
-   * @return empty when it does so, or does not replicate; otherwise what that waits for
+   * @return what the change is waiting for; empty if it is done or the server doesn't replicate
    */
   Optional<String> moveTo(Accounts accounts, String user) throws SQLException {
     Optional<Password> wanted = accounts.password(user);
@@ -44,15 +43,14 @@ final class ReplicaLogin {
     int port = Integer.parseInt(channel.get().getOrDefault("port", "0"));
     if (!MysqlLivePasswords.takes(new MysqlLogin(host, port, user, wanted.get()))) {
       return Optional.of(
-          "the source %s does not take the new password of \"%s\" yet".formatted(host, user));
+          "the source %s does not accept the new password of \"%s\" yet".formatted(host, user));
     }
     change(wanted.get());
     return Optional.empty();
   }
 
   /**
-   * Only a receiver that runs is started again: one that somebody stopped stays so. What it has
-   * received is kept, and the applier goes on.
+   * Restarts the receiver only if it was running. The relay log is kept, and the applier continues.
    */
   private void change(Password wanted) throws SQLException {
     boolean runs =

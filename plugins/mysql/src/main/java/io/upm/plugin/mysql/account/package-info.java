@@ -1,3 +1,3 @@
-/** Passwords of the accounts of a server that runs. */
+/** Password rotation for the system accounts of a running server. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.account;

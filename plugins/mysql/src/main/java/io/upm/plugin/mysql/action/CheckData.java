@@ -22,21 +22,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the server read every table of the users', indexes included, and say whether it is sound; and
- * counts their rows. With that a backup that was restored is proven.
+ * Runs {@code CHECK TABLE} on every user table, including its indexes, and counts the rows. This
+ * verifies a restored backup.
  */
 public final class CheckData implements AgentAction<CheckData.Wanted> {
   private static final int NAMED = 10;
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param gtidExecuted transactions that the data have to hold
+   * @param gtidExecuted the transactions that the server must have
    */
   public record Wanted(
       @JsonPropertyDescription(
-              "Transactions that the server has to have, as the backup told them; not looked at"
-                  + " without it.")
+              "GTID set that the server must have executed, as reported by the backup."
+                  + " Not checked if omitted.")
           @Nullable String gtidExecuted) {}
 
   @Override
@@ -46,7 +46,7 @@ public final class CheckData implements AgentAction<CheckData.Wanted> {
 
   @Override
   public String description() {
-    return "Checks all users' tables and counts their rows, as proof of a restored backup.";
+    return "Checks all user tables and counts their rows, to verify a restored backup.";
   }
 
   @Override
@@ -76,7 +76,7 @@ public final class CheckData implements AgentAction<CheckData.Wanted> {
       return result(tables.size(), rows, executed, damaged);
     } catch (SQLException e) {
       throw PluginException.retryable(
-          "the server can't be asked for its tables: " + MysqlFailure.sentence(e), e);
+          "the server's tables can't be listed: " + MysqlFailure.sentence(e), e);
     }
   }
 
@@ -100,7 +100,7 @@ public final class CheckData implements AgentAction<CheckData.Wanted> {
                   more));
     }
     return new ActionResult(
-        "%d tables with %d rows are sound".formatted(tables, rows),
+        "%d tables with %d rows are intact".formatted(tables, rows),
         Map.of(
             "tables",
             Integer.toString(tables),

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** A table of a user's. */
+/** A user table. */
 record CheckedTable(String schema, String name) {
   private static final String OURS =
       "SELECT table_schema AS db, table_name AS name FROM information_schema.tables"
@@ -23,13 +23,13 @@ record CheckedTable(String schema, String name) {
   }
 
   /**
-   * Has the server read all of it, indexes included.
+   * Runs {@code CHECK TABLE}, which reads the table and its indexes.
    *
-   * @return what is wrong; empty when nothing is, or its engine can't tell
+   * @return the damage; empty if there is none, or the storage engine doesn't support the check
    */
   Optional<String> check(MysqlSession session) throws SQLException {
-    // One row for each finding, and the last one says how it is as a whole; of an engine that can't
-    // check, a note (manual, 15.7.3.2).
+    // There is one row per finding, and a last one with the overall status. An engine without the
+    // check returns a note (manual, 15.7.3.2).
     return session.rows("CHECK TABLE " + quoted()).stream()
         .filter(CheckedTable::isBad)
         .map(row -> row.getOrDefault("msg_text", ""))

@@ -20,46 +20,48 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a source that was killed start again. If another server took over, what nobody else has is
- * cut from its binary log before, so that it can follow that one with the data that it has.
+ * Releases the start of a killed source. If another server took over, it first truncates the
+ * transactions that no other server has from the binary log, so that the server can rejoin as a
+ * replica without a clone.
  */
 public final class CutLog implements AgentAction<CutLog.Wanted> {
   public static final String NAME = "cut-log";
 
-  /** Parameter: which life of the server it is about. */
+  /** The parameter with the id of the server run that was killed. */
   public static final String LIFE = "life";
 
-  /** Parameter: what the server that took over has. */
+  /** The parameter with the GTID set of the server that took over. */
   public static final String KNOWN = "known";
 
   private final HeldStart start;
   private final InstantSource clock;
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param life of the server, as its agent tells it
-   * @param known transactions of the server that took over
+   * @param life the id of the killed server run, as the agent reports it
+   * @param known the transactions of the server that took over
    */
   public record Wanted(
       @JsonPropertyDescription(
-              "Which life of the server this is about, as its agent tells it; nothing is done once"
-                  + " the server was started again.")
+              "Id of the server run that was killed, as reported by the agent. Nothing is"
+                  + " done if the server has been started since.")
           @NotBlank
           String life,
       @JsonPropertyDescription(
-              "GTID set of the server that took over; without it nothing is cut, as nobody did.")
+              "GTID set of the server that took over. If omitted, no failover happened"
+                  + " and nothing is truncated.")
           @Nullable String known) {}
 
   /**
-   * @param start what keeps the server from starting
+   * @param start holds the start of the server
    */
   public CutLog(HeldStart start, InstantSource clock) {
     this.start = start;
     this.clock = clock;
   }
 
-  /** The engine doesn't run, and isn't to be stopped for this if it does. */
+  /** The engine is normally down. If it is running, it must not be stopped for this action. */
   @Override
   public ActionDescriptor<Wanted> descriptor() {
     return new ActionDescriptor<>(NAME, Wanted.class, true, Engine.ANY, false);
@@ -67,7 +69,8 @@ public final class CutLog implements AgentAction<CutLog.Wanted> {
 
   @Override
   public String description() {
-    return "Used by failovers: cuts what nobody else has from the binary log of a killed source.";
+    return "Used by failovers: truncates the transactions that no other server has"
+        + " from the binary log of a killed source.";
   }
 
   @Override
@@ -87,24 +90,27 @@ public final class CutLog implements AgentAction<CutLog.Wanted> {
 
   private static String leave(String life, ActionContext context) {
     FileWork.run(
-        "it can't be seen to that the server keeps all that it has",
+        "the pending truncation of the binary log can't be cancelled",
         () -> LogCut.forget(MysqlDataLayout.of(context.instance()), life));
-    return "the server starts with all that it has";
+    return "the server starts with its whole binary log";
   }
 
-  /** Where it can't be done the server starts with all that it has, and is filled anew then. */
+  /**
+   * If the truncation is not possible, the server starts with its whole log and is re-cloned later.
+   */
   private String cut(String life, GtidSet known, ActionContext context) {
     try {
       Optional<LogCut.Done> done =
           LogCut.run(MysqlDataLayout.of(context.instance()), life, known, clock.instant());
       return done.map(cut ->
               MysqlFailure.shortened(
-                  "what nobody else has is cut from the binary log, and kept in %s until the next"
+                  ("unreplicated transactions were truncated from the binary log, and are kept"
+                              + " in %s until the next")
                           .formatted(cut.kept())
-                      + " time or discard-replaced: %s".formatted(cut.transactions())))
-          .orElse("it has nothing that the server which took over lacks");
+                      + " truncation or discard-replaced: %s".formatted(cut.transactions())))
+          .orElse("the server has no transactions that the new source lacks");
     } catch (IOException e) {
-      return "the binary log can't be cut, so the server starts with all that it has: "
+      return "the binary log can't be truncated, so the server starts with all of it: "
           + e.getMessage();
     }
   }

@@ -5,16 +5,16 @@ import io.upm.plugin.mysql.client.GtidSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A set of transactions that a user has written. */
+/** Parses a GTID set in an action's parameters. */
 public final class GtidParameter {
   static final String WORDS = "a GTID set, as in 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77";
 
   private GtidParameter() {}
 
   /**
-   * Reads it; empty when it isn't given.
+   * Returns the set, or empty if the parameter is omitted.
    *
-   * @throws io.upm.spi.PluginException of kind USER when it is none
+   * @throws io.upm.spi.PluginException of kind USER if the text is not a GTID set
    */
   public static Optional<GtidSet> of(String field, @Nullable String text) {
     try {

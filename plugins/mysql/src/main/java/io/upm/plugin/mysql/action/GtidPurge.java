@@ -18,14 +18,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a server take transactions for its own that its data hold but that it did not see, as when
- * they were brought by hand from a copy of another server: replication goes on after them. What it
- * has already stays; nothing is ever taken out of its history.
+ * Marks transactions as executed that the server's data already contains, for example after a
+ * manual import from another server. Replication then continues after them. Nothing is ever removed
+ * from the executed set.
  *
- * <p>A set with a plus sign is added to {@code gtid_purged} and with that to {@code gtid_executed}
+ * <p>A set with a plus sign is added to {@code gtid_purged}, and thereby to {@code gtid_executed}
  * (<a
- * href="https://dev.mysql.com/doc/refman/8.4/en/replication-options-gtids.html#sysvar_gtid_purged">
- * manual, 19.1.6.5</a>).
+ * href="https://dev.mysql.com/doc/refman/8.4/en/replication-options-gtids.html#sysvar_gtid_purged">manual,
+ * 19.1.6.5</a>).
  */
 public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
   private static final String RECEIVING =
@@ -33,18 +33,18 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
           + " WHERE service_state <> 'OFF'";
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param gtidSet transactions that the data hold
-   * @param username taken from callers who know it, and not needed
+   * @param gtidSet the transactions that the data contains
+   * @param username accepted for compatibility and ignored
    */
   public record Wanted(
       @JsonPropertyDescription(
-              "Transactions that the data hold already, as in"
+              "Transactions that the data already contains, such as"
                   + " 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77.")
           @NotBlank
           String gtidSet,
-      @JsonPropertyDescription("Not used: the administrator's account does it.")
+      @JsonPropertyDescription("Ignored. The administrator account is always used.")
           @Nullable String username) {
     GtidSet gtids() {
       return GtidParameter.of("gtidSet", gtidSet)
@@ -60,7 +60,8 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
 
   @Override
   public String description() {
-    return "Adds transactions that the data hold to those that the server counts as applied.";
+    return "Adds transactions that the data already contains to gtid_purged, so that"
+        + " they count as executed.";
   }
 
   @Override
@@ -68,10 +69,10 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
     GtidSet wanted = parameters.gtids();
     try (MysqlSession session = ServerBeside.open(context)) {
       if (isFollowed(session)) {
-        throw refused("another server replicates from it and would miss them for ever");
+        throw refused("another server replicates from it and would never get them");
       }
       if (isReceiving(session)) {
-        throw refused("it replicates, and gets what it lacks that way");
+        throw refused("it is a replica, and gets missing transactions through replication");
       }
       GtidSet added = wanted.minus(session.executed());
       if (!added.isEmpty()) {
@@ -79,20 +80,21 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
       }
       GtidSet now = session.executed();
       return new ActionResult(
-          added.isEmpty() ? "all of them are there already" : "added " + added,
+          added.isEmpty() ? "the server has already executed all of them" : "added " + added,
           Map.of("gtidExecuted", now.toString()));
     } catch (SQLException e) {
-      throw PluginException.retryable("the server can't do it: " + MysqlFailure.sentence(e), e);
+      throw PluginException.retryable(
+          "gtid_purged can't be changed: " + MysqlFailure.sentence(e), e);
     }
   }
 
-  /** Not from the performance schema, which small servers run without. */
+  /** Uses the process list, because small servers run without the performance schema. */
   private static boolean isFollowed(MysqlSession session) throws SQLException {
     return session.rows("SHOW PROCESSLIST").stream()
         .anyMatch(row -> row.getOrDefault("command", "").startsWith("Binlog Dump"));
   }
 
-  /** A member of a group has the performance schema, and a channel that shows only there. */
+  /** A group member always has the performance schema, and its channel shows only there. */
   private static boolean isReceiving(MysqlSession session) throws SQLException {
     return !session.row(RECEIVING).orElseThrow().containsValue("0")
         || session.rows("SHOW REPLICA STATUS").stream()

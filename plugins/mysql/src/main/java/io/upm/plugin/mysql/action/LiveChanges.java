@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of the wanted values can be given to a running server, and what is wrong with the others.
- * Only what the catalogue knows is ever changed. Pure.
+ * Splits requested variable values into changes for a running server and problems. Only parameters
+ * in the catalog are ever changed.
  */
 final class LiveChanges {
   private static final String PATH = "spec.parameters.";
@@ -31,8 +31,8 @@ final class LiveChanges {
   private final List<Problem> problems = new ArrayList<>();
 
   /**
-   * @param present the server's variables, names in lower case
-   * @param wanted values by name, which is spelled as in {@code spec.parameters}
+   * @param present the server's variables, with lower-case names
+   * @param wanted the requested values, with names as in {@code spec.parameters}
    */
   LiveChanges(Instance instance, Map<String, String> present, Map<String, String> wanted) {
     ParameterCatalog catalog = MysqlParameters.of(instance.version());
@@ -69,7 +69,7 @@ final class LiveChanges {
     return PATH + "variables." + variable;
   }
 
-  /** In the order of their names; none that has its value already. */
+  /** Returns the changes sorted by name, without variables that already have their value. */
   List<VariableChange> changes() {
     return List.copyOf(changes);
   }
@@ -89,7 +89,6 @@ final class LiveChanges {
     }
     return parameter.isPresent()
         ? "only \"%s\" until a restart: set it in spec.parameters of the UnitSet".formatted(before)
-        : "only \"%s\": it is not among the parameters of the engine's reference page"
-            .formatted(before);
+        : "only \"%s\": it is not a parameter on the engine's reference page".formatted(before);
   }
 }

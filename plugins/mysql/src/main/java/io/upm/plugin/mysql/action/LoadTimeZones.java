@@ -10,11 +10,11 @@ import io.upm.spi.action.AgentAction;
 import java.util.Map;
 
 /**
- * Gives the server that takes writes, and through its binary log the others, the time zones that a
- * new data directory has: where an earlier UPM made it, or when governments have changed them.
+ * Reloads the time zone tables on the source, from where they replicate. Use it for a data
+ * directory that UPM created without them, or after time zone rules have changed.
  */
 public final class LoadTimeZones implements AgentAction<LoadTimeZones.Wanted> {
-  /** It takes no parameters. */
+  /** The action has no parameters. */
   public record Wanted() {}
 
   @Override
@@ -24,7 +24,7 @@ public final class LoadTimeZones implements AgentAction<LoadTimeZones.Wanted> {
 
   @Override
   public String description() {
-    return "Loads the time zone tables into the source, and with that into its replicas.";
+    return "Loads the time zone tables into the source, from where they replicate.";
   }
 
   @Override
@@ -42,7 +42,8 @@ public final class LoadTimeZones implements AgentAction<LoadTimeZones.Wanted> {
                   .getOrDefault("zones", "");
             });
     return new ActionResult(
-        "the server knows %s time zones by name; what it has looked up before stays as it was until"
+        ("the server has %s named time zones; zones that it has already cached stay"
+                    + " unchanged until")
                 .formatted(count)
             + " its next start",
         Map.of("timeZones", count));

@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Changes variables of the running server: all of them, or none. They last until its next start;
- * what is to stay belongs into {@code spec.parameters} of the UnitSet.
+ * Changes variables of the running server, either all or none. They last until its next start.
+ * Permanent values belong in {@code spec.parameters} of the UnitSet.
  *
- * <p>{@code SET GLOBAL} and not {@code SET PERSIST}: the server would keep the latter in a file of
- * its own, which takes precedence over the rendered one (<a
+ * <p>It uses {@code SET GLOBAL} and not {@code SET PERSIST}, because the server keeps persisted
+ * values in a file that overrides the rendered one (<a
  * href="https://dev.mysql.com/doc/refman/8.4/en/persisted-system-variables.html">manual,
  * 7.1.9.3</a>).
  */
@@ -36,7 +36,8 @@ public final class MysqlSetVariable implements AgentAction<VariableParameters> {
 
   @Override
   public String description() {
-    return "Changes variables of the running server until its next start: all, or none.";
+    return "Changes variables of the running server until its next start. Either all"
+        + " change or none.";
   }
 
   @Override

@@ -9,9 +9,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 
-/** One long statement about one table, which ends as soon as the action is cancelled. */
+/** Runs a long statement on one table, and kills it when the action is cancelled. */
 final class StoppableCheck {
-  /** A table that takes longer than this is not read, but waited for in vain. */
+  /** A statement that takes longer than this is assumed to hang. */
   private static final Duration LONGEST = Duration.ofDays(2);
 
   private StoppableCheck() {}
@@ -32,7 +32,7 @@ final class StoppableCheck {
       Thread.currentThread().interrupt();
       throw cancelled(table);
     } catch (ExecutionException e) {
-      // A server that meets a page that it can't read may end itself.
+      // A server may crash when it reads a corrupt page.
       Throwable cause = e.getCause() == null ? e : e.getCause();
       String why =
           cause instanceof SQLException sql ? MysqlFailure.sentence(sql) : String.valueOf(cause);
@@ -41,6 +41,6 @@ final class StoppableCheck {
   }
 
   private static PluginException cancelled(CheckedTable table) {
-    return PluginException.user("it was cancelled while %s was read".formatted(table));
+    return PluginException.user("the check was cancelled while it read %s".formatted(table));
   }
 }

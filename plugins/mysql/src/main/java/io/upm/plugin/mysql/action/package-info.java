@@ -1,3 +1,3 @@
-/** What can be done beside a server that runs. */
+/** Actions that the agent runs on its local server. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.action;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is stored of one UnitSet. It is asked what there is; nothing else keeps a list of it. */
+/** The stored backups of one UnitSet. The object store's listing is the only catalog. */
 public final class Archive {
   private static final String MANIFEST = "/" + BackupManifest.NAME;
 
@@ -26,9 +26,9 @@ public final class Archive {
   }
 
   /**
-   * Looks what there is.
+   * Lists the backups.
    *
-   * @param set place of all backups of the set
+   * @param set the folder with all backups of the set
    */
   static Archive open(Place set, ObjectStore store) {
     List<String> keys = store.list(set.prefix());
@@ -45,21 +45,21 @@ public final class Archive {
             .toList());
   }
 
-  /** The action that removes a backup, unless binary logs go on from it. */
+  /** Returns the action that deletes a backup unless binary log backups depend on it. */
   public static DiscardBackup discarding() {
     return new DiscardBackup(
         Archive::isObject,
         (place, store) -> open(place.parent(), store).dependent(place).map(Archived::place));
   }
 
-  /** Whether one of the methods gives an object that name. */
+  /** Whether one of the backup methods creates objects with this name. */
   static boolean isObject(String name) {
     return name.equals(LogicalBackup.DATA)
         || name.equals(PhysicalBackup.DATA)
         || BinlogBackup.FILE.matcher(name).matches();
   }
 
-  /** The last one, whichever it is. Names begin with the time. */
+  /** Returns the newest full or binary log backup. Names start with the time. */
   Optional<Archived> newest() {
     return places.reversed().stream()
         .map(this::read)
@@ -68,9 +68,9 @@ public final class Archive {
   }
 
   /**
-   * Up to where the history is archived that leads to the newest backup. After a full one that is
-   * up to the binary logs before it: who goes on from there leaves no time between the two that
-   * can't be restored.
+   * Returns the GTID set from which the next binary log backup should continue. After a full
+   * backup, that is the end of the previous binary log backup, so that no time between the two
+   * becomes unrecoverable.
    */
   GtidSet archived(Archived newest) {
     if (newest.isLink()) {
@@ -86,7 +86,7 @@ public final class Archive {
         .orElse(newest.gtids());
   }
 
-  /** One that goes on from that backup, which is of no use to it without. */
+  /** Returns a binary log backup that continues from this backup, and is useless without it. */
   Optional<Archived> dependent(Place base) {
     return places.stream()
         .filter(place -> place.prefix().compareTo(base.prefix()) > 0)
@@ -97,10 +97,10 @@ public final class Archive {
   }
 
   /**
-   * The way from a backup to a point in the history.
+   * Finds the backups that lead from a full backup to a recovery target.
    *
-   * @param text the point as it was given
-   * @throws PluginException of kind USER when there is none, or a part of it is missing
+   * @param text the target as the user wrote it
+   * @throws PluginException of kind USER if the target can't be reached or an object is missing
    */
   Chain.Route route(Archived full, Until until, String text) {
     List<Archived> later = new ArrayList<>();
@@ -136,8 +136,8 @@ public final class Archive {
   }
 
   /**
-   * The backup may be of a replica that lagged: what was archived shortly before may hold more than
-   * it does.
+   * A full backup may come from a lagging replica, so binary logs archived shortly before it may
+   * contain later transactions.
    */
   private List<Archived> earlier(Archived full) {
     var found = new ArrayList<Archived>();
@@ -173,7 +173,7 @@ public final class Archive {
           .findFirst()
           .ifPresent(key -> {
             throw PluginException.user(
-                "%s of the backup %s is missing in the store".formatted(key, link.place()));
+                "%s of the backup %s is missing in the object store".formatted(key, link.place()));
           });
     }
     return route;
@@ -186,6 +186,6 @@ public final class Archive {
             .manifest(place.prefix())
             .orElseThrow(() ->
                 PluginException.retryable(
-                    "backup %s was removed meanwhile".formatted(place), null)));
+                    "backup %s was deleted in the meantime".formatted(place), null)));
   }
 }

@@ -9,34 +9,34 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A backup that is stored: a whole one, or what binary logs hold beyond another one.
+ * A stored backup: a full one, or the binary logs that continue another backup.
  *
- * @param place where it is
- * @param manifest what it is
+ * @param place its location
+ * @param manifest its manifest
  */
 record Archived(Place place, BackupManifest manifest) {
-  /** Transactions of the backup that it goes on from. */
+  /** The position key for the GTID set that it continues from. */
   static final String GTID_BASE = "gtidBase";
 
-  /** When the last of its transactions was committed. */
+  /** The position key for the commit time of its last transaction. */
   static final String LAST = "lastTransaction";
 
-  /** From when on every time can be restored. */
+  /** The position key for the start of the recovery window. */
   static final String FROM = "recoverableFrom";
 
-  /** Until when. */
+  /** The position key for the end of the recovery window. */
   static final String UNTIL = "recoverableUntil";
 
   static Archived of(FoundBackup found) {
     return new Archived(found.place(), found.manifest());
   }
 
-  /** Whether it holds all data. */
+  /** Whether it contains all data. */
   boolean isFull() {
     return isOf(LogicalBackup.NAME) || isPhysical();
   }
 
-  /** Whether it holds them as files of the server. */
+  /** Whether it is a copy of the server's files. */
   boolean isPhysical() {
     return isOf(PhysicalBackup.NAME);
   }
@@ -45,7 +45,7 @@ record Archived(Place place, BackupManifest manifest) {
     return isOf(BinlogBackup.NAME);
   }
 
-  /** Whether it is of one database, and neither begins nor goes on with a history. */
+  /** Whether it is a backup of one database, which is no part of a recovery chain. */
   boolean isPart() {
     return isOf(Part.METHOD);
   }
@@ -55,33 +55,33 @@ record Archived(Place place, BackupManifest manifest) {
         && manifest.method().equals(method);
   }
 
-  /** Transactions that are there when this is restored; of the server's files there may be more. */
+  /** Returns the transactions that a restore yields. A physical backup may contain more. */
   GtidSet gtids() {
     return GtidSet.parse(said(LogicalBackup.GTID_SET));
   }
 
-  /** All that may be there then. */
+  /** Returns all transactions that a restore may yield. */
   GtidSet most() {
     String atEnd = said(PhysicalBackup.GTIDS_AT_END);
     return atEnd.isEmpty() ? gtids() : gtids().plus(GtidSet.parse(atEnd));
   }
 
-  /** Those that must be there before. */
+  /** Returns the transactions that must be restored before this backup. */
   GtidSet base() {
     return GtidSet.parse(said(GTID_BASE));
   }
 
-  /** When its last transaction was committed; empty when it has none of its own. */
+  /** Returns the commit time of its last transaction, or empty if it has none of its own. */
   Optional<Instant> last() {
     return Optional.of(said(LAST)).filter(text -> !text.isEmpty()).map(Instant::parse);
   }
 
-  /** Since when every time can be restored. */
+  /** Returns the start of the recovery window. */
   Instant from() {
     return Instant.parse(isFull() ? manifest.ended() : said(FROM));
   }
 
-  /** Until when everything that was committed is in it. */
+  /** Returns the time up to which it contains every commit. */
   Instant until() {
     return Instant.parse(isFull() ? manifest.ended() : said(UNTIL));
   }

@@ -24,26 +24,26 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Archives what the binary logs hold beyond the last backup of the set, whichever unit that was of:
- * complete files, each an object, and a manifest that says from which transactions they lead to
- * which. With them a restore of a full backup goes on to any point until then.
+ * Archives the binary logs since the set's last backup, whichever unit took it. Each closed file
+ * becomes an object, and the manifest records the GTID sets before and after them. They allow a
+ * point-in-time recovery from a full backup.
  */
 public final class BinlogBackup extends BackupAction<BackupParameters> {
   static final String NAME = "binlog-backup";
 
-  /** Place of the backup that one goes on from. */
+  /** The position key for the location of the backup that this one continues. */
   static final String BASE = BackupDescriptor.BASE;
 
-  /** Names of its objects, which are those of the server's files. */
+  /** The pattern of its object names, which are the server's file names. */
   static final Pattern FILE = Pattern.compile("binlog\\.\\d{6,10}");
 
   /**
-   * What is to be archived.
+   * The logs that are not archived yet.
    *
-   * @param files those that hold it
-   * @param since the transactions that they lead on from
-   * @param reached all transactions that are archived then
-   * @param until when all that was committed is
+   * @param files the files that hold them
+   * @param since the GTID set that they continue from
+   * @param reached the archived GTID set afterwards
+   * @param until the time up to which every commit is then archived
    */
   private record Rest(List<BinlogFile> files, GtidSet since, GtidSet reached, Instant until) {
     long count() {
@@ -57,8 +57,8 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
 
   @Override
   public String description() {
-    return "Stores the binary logs since the last backup at the same destination, for restores to a"
-        + " point in time.";
+    return "Stores the binary logs since the last backup at the same destination, for"
+        + " point-in-time recovery.";
   }
 
   @Override
@@ -71,14 +71,14 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
               .newest()
               .orElseThrow(() ->
                   PluginException.user(
-                      "there is no backup below %s to go on from: take a %s or %s first"
+                      "there is no backup in %s to continue from: take a %s or %s first"
                           .formatted(set, LogicalBackup.NAME, PhysicalBackup.NAME)));
       GtidSet archived = archive.archived(base);
       Rest rest = ServerBeside.ask(context, session -> rest(base, archived, session));
       Map<String, String> position = position(base, rest, archive(backup, rest, context));
       backup.publish(position);
       return backup.result(
-          "%d transactions are archived in %s; every time from %s to %s can be restored"
+          "%d transactions are archived in %s; any time from %s to %s can be restored"
               .formatted(
                   rest.count(),
                   backup.place(),
@@ -91,19 +91,20 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
   private Rest rest(Archived base, GtidSet archived, MysqlSession session) throws SQLException {
     GtidSet known = base.gtids();
     var logs = new ServerLogs(session);
-    // What is acknowledged before this is there when the server is asked.
+    // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock().instant();
     GtidSet executed = logs.executed();
     boolean same = executed.equals(known);
     if (known.contains(executed) && (!same || archived.equals(known))) {
-      // A replica that lags tells nothing of what it doesn't have yet.
+      // A lagging replica doesn't know what it is missing, so it can't extend the window.
       boolean all = same && !logs.follows();
       return new Rest(List.of(), known, known, all ? later(base, now) : base.until());
     }
     GtidSet unknown = known.minus(executed);
     if (!unknown.isEmpty()) {
       throw PluginException.user(
-          "%s is archived, which this unit doesn't have: its history is another one, so take a"
+          ("%s is archived, but this unit doesn't have it. Its history has diverged,"
+                      + " so take a")
                   .formatted(unknown)
               + " %s or %s".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
     }
@@ -121,7 +122,7 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
     return time.isAfter(base.until()) ? time : base.until();
   }
 
-  /** Returns when what it has stored was committed. */
+  /** Uploads the files and returns the commit times of their transactions. */
   private static Times archive(NewBackup backup, Rest rest, ActionContext context) {
     Path directory = MysqlDataLayout.of(context.instance()).binaryLogs();
     long total = rest.files().stream().mapToLong(BinlogFile::bytes).sum();
@@ -129,7 +130,7 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
     long before = 0;
     for (BinlogFile file : rest.files()) {
       if (context.cancelled()) {
-        throw PluginException.retryable("it was cancelled", null);
+        throw PluginException.retryable("the backup was cancelled", null);
       }
       long sum = before;
       scan(directory.resolve(file.name()), times);

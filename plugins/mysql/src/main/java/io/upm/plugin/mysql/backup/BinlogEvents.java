@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Scheduled events that came with a backup. What is restored of a replica's backup has them
- * disabled, as the replica had, until somebody enables them.
+ * Enables or disables the scheduled events of a restored backup. A backup of a replica has all
+ * events disabled, as the replica had.
  */
 final class BinlogEvents {
   private static final String FOUND =
@@ -19,10 +19,10 @@ final class BinlogEvents {
   private BinlogEvents() {}
 
   /**
-   * Has those run again that a replica had disabled.
+   * Enables the events that were disabled only because the server was a replica.
    *
-   * @param idle those that stay disabled
-   * @return names of the others, with those of their databases
+   * @param idle the events that stay disabled
+   * @return the qualified names of the enabled events
    */
   static List<String> enable(PrivateServer server, IdleEvents idle) {
     List<String> databases = server.texts("event_schema", FOUND);
@@ -42,15 +42,15 @@ final class BinlogEvents {
         running.add(databases.get(event) + "." + names.get(event));
       }
     }
-    server.execute(statements.toString(), "its events can't be enabled");
+    server.execute(statements.toString(), "the restored events can't be enabled");
     return running;
   }
 
   /**
-   * Has those of one database run that a replica had disabled.
+   * Enables the events of one database that were disabled only because the server was a replica.
    *
-   * @param database its name
-   * @param idle those that stay disabled
+   * @param database the database
+   * @param idle the events that stay disabled
    */
   static void enable(String database, IdleEvents idle, MysqlSession server) throws SQLException {
     for (ScheduledEvent event : ScheduledEvent.of(database, ScheduledEvent.OF_A_REPLICA, server)) {
@@ -63,7 +63,7 @@ final class BinlogEvents {
   }
 
   /**
-   * Has those of one database run no more.
+   * Disables all events of one database.
    *
    * @return their names
    */

@@ -3,11 +3,11 @@ package io.upm.plugin.mysql.backup;
 import io.upm.plugin.mysql.client.GtidSet;
 
 /**
- * A file of the binary log.
+ * A binary log file.
  *
- * @param name its name, without a directory
+ * @param name its name without a directory
  * @param bytes its size
- * @param previous all transactions in files before this one, those too that are gone. What the
- *     server got otherwise, with a copy of another one's data or a backup, is not among them.
+ * @param previous the transactions of all earlier files, including purged ones. Transactions that
+ *     came from a clone or a restore are not included.
  */
 record BinlogFile(String name, long bytes, GtidSet previous) {}

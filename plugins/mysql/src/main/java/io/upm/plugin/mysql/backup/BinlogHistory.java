@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is restored after a full backup, all of which can be read with what the Secret holds.
+ * The binary log backups to replay after a full backup. The Secret can decrypt all of them.
  *
- * @param until up to where
- * @param route the way there
- * @param links what is archived on it
+ * @param until the recovery target
+ * @param route the backups that lead to it
+ * @param links the opened binary log backups
  */
 record BinlogHistory(Until until, Chain.Route route, List<FoundBackup> links) {
   BinlogHistory {
@@ -19,10 +19,10 @@ record BinlogHistory(Until until, Chain.Route route, List<FoundBackup> links) {
   }
 
   /**
-   * Finds it.
+   * Plans the recovery.
    *
-   * @param text up to where, as it was given
-   * @throws io.upm.spi.PluginException of kind USER when there is no way, or it can't be gone here
+   * @param text the target as the user wrote it
+   * @throws io.upm.spi.PluginException of kind USER if the target can't be reached on this unit
    */
   static BinlogHistory find(FoundBackup full, Until until, String text, ActionContext context) {
     Chain.Route route =
@@ -38,12 +38,12 @@ record BinlogHistory(Until until, Chain.Route route, List<FoundBackup> links) {
             .toList());
   }
 
-  /** Size of all that is archived on it. */
+  /** Returns the total size of the binary logs. */
   long bytes() {
     return links.stream().mapToLong(FoundBackup::bytes).sum();
   }
 
-  /** Size of the largest file that must be looked into before. */
+  /** Returns the size of the largest file that must be downloaded and scanned for the target. */
   long staged() {
     return route.cut().stream()
         .flatMap(cut -> cut.manifest().objects().stream())
@@ -52,12 +52,12 @@ record BinlogHistory(Until until, Chain.Route route, List<FoundBackup> links) {
         .orElse(0);
   }
 
-  /** The links that are needed as a whole. */
+  /** Returns the backups that are replayed completely. */
   List<FoundBackup> whole() {
     return links.subList(0, route.whole().size());
   }
 
-  /** The last one, if only its beginning may be wanted. */
+  /** Returns the last backup, if it may be replayed only in part. */
   Optional<FoundBackup> cut() {
     return links.size() > whole().size() ? Optional.of(links.getLast()) : Optional.empty();
   }

@@ -8,8 +8,8 @@ import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 
 /**
- * Refuses to back up a replica that has nothing and receives nothing, as on a new volume. Its
- * backup would pass verification, be the newest one, and restore an empty database.
+ * Refuses to back up a replica that has no data and receives none, as on a new volume. Its backup
+ * would pass verification, be the newest one, and restore an empty database.
  */
 final class BlankReplica {
   private BlankReplica() {}

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A full backup, and the archived binary logs that lead on from it without a gap. Pure.
+ * A full backup and the binary log backups that continue it without a gap.
  *
- * @param full the backup
- * @param links what follows, each on the one before
+ * @param full the full backup
+ * @param links the binary log backups, each continuing the previous one
  */
 record Chain(Archived full, List<Archived> links) {
   Chain {
@@ -17,10 +17,11 @@ record Chain(Archived full, List<Archived> links) {
   }
 
   /**
-   * Finds it. A link follows when all that it goes on from is there and it lacks nothing that is:
-   * so one of another history, such as of before a restore to an earlier point, never does.
+   * Builds the chain. A backup continues it if its base is already reached and it contains
+   * everything reached so far. That excludes backups of a diverged history, such as those from
+   * before a restore to an earlier point.
    *
-   * @param candidates in the order in which they are to be tried
+   * @param candidates the backups, in the order in which to try them
    */
   static Chain of(Archived full, List<Archived> candidates) {
     var left = new ArrayList<>(candidates);
@@ -33,7 +34,7 @@ record Chain(Archived full, List<Archived> links) {
         links.add(next);
         reached = next.gtids();
         left.remove(at);
-        // One that was passed over may follow now.
+        // A backup that was skipped may fit now.
         at = 0;
       } else {
         at++;
@@ -42,15 +43,15 @@ record Chain(Archived full, List<Archived> links) {
     return new Chain(full, links);
   }
 
-  /** The last of all. */
+  /** Returns the last backup of the chain. */
   Archived tip() {
     return links.isEmpty() ? full : links.getLast();
   }
 
   /**
-   * What is needed to get there; empty when it can't be reached.
+   * Returns the backups needed for a target, or empty if it can't be reached.
    *
-   * @param until the target
+   * @param until the recovery target
    */
   Optional<Route> to(Until until) {
     return switch (until) {
@@ -86,9 +87,9 @@ record Chain(Archived full, List<Archived> links) {
   }
 
   /**
-   * The points that can be reached, as a sentence goes on.
+   * Describes the reachable targets, as the allowed values in an error message.
    *
-   * @param later full backups after this one
+   * @param later the full backups after this one
    */
   String points(List<Archived> later) {
     var points = new StringBuilder("a time from %s to %s".formatted(full.until(), tip().until()));
@@ -101,30 +102,30 @@ record Chain(Archived full, List<Archived> links) {
         .findFirst()
         .ifPresent(one ->
             points.append(
-                "; or, of the backup %s, from %s on".formatted(one.place(), one.until())));
+                "; or, with the backup %s, a time from %s on".formatted(one.place(), one.until())));
     return points.toString();
   }
 
   /**
-   * What is to be restored, in its order.
+   * The backups to restore, in order.
    *
-   * @param full the backup
-   * @param whole links that are needed as a whole
-   * @param cut the last link, of which only the beginning may be wanted
+   * @param full the full backup
+   * @param whole the binary log backups that are replayed completely
+   * @param cut the last one, which may be replayed only in part
    */
   record Route(Archived full, List<Archived> whole, Optional<Archived> cut) {
     Route {
       whole = List.copyOf(whole);
     }
 
-    /** All links. */
+    /** Returns all binary log backups. */
     List<Archived> links() {
       var all = new ArrayList<>(whole);
       cut.ifPresent(all::add);
       return all;
     }
 
-    /** What is there when the whole links are restored. */
+    /** Returns the GTID set after the completely replayed backups. */
     GtidSet beforeCut() {
       return (whole.isEmpty() ? full : whole.getLast()).gtids();
     }

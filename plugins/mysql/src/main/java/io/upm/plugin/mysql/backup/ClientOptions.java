@@ -6,11 +6,14 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Instance;
 import java.nio.charset.StandardCharsets;
 
-/** How the client programs log in as the administrator: by an option file, and no argument. */
+/**
+ * Builds the option file with which client programs log in as the administrator. It keeps the
+ * password off the command line.
+ */
 final class ClientOptions {
   private ClientOptions() {}
 
-  /** Content of such a file. */
+  /** Returns the file's content. */
   static byte[] of(ActionContext context) {
     Instance instance = context.instance();
     MysqlLogin login = MysqlLogin.administrator(instance, context.accounts());
@@ -27,7 +30,7 @@ final class ClientOptions {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Escapes of option files (manual, 6.2.2.2); after a quote, # would begin a comment. */
+  /** Escapes a value (manual, 6.2.2.2). After an unescaped quote, # would start a comment. */
   private static String escaped(String value) {
     return value
         .replace("\\", "\\\\")

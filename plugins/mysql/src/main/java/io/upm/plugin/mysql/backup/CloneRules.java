@@ -6,12 +6,12 @@ import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import org.jspecify.annotations.Nullable;
 
-/** What can be copied by the server's own clone. Pure. */
+/** The preconditions of MySQL's clone plugin. */
 final class CloneRules {
   /**
-   * The first table, with its engine, that comes back empty: only what InnoDB has is copied
-   * (manual, 7.6.7.14). Empty when there is none; tables in memory are as empty after each restart,
-   * and of the others on the list the data are elsewhere or none.
+   * Finds the first table that a clone would leave empty, because only InnoDB data is copied
+   * (manual, 7.6.7.14). MEMORY tables are empty after any restart, and the other excluded engines
+   * store no data locally.
    */
   static final String NOT_COPIED =
       "SELECT COALESCE(MIN(CONCAT(table_schema, '.', table_name, ' (', engine, ')')), '') AS found"
@@ -20,25 +20,28 @@ final class CloneRules {
           + " AND table_schema NOT IN"
           + " ('mysql', 'sys', 'information_schema', 'performance_schema', 'ndbcluster')";
 
-  /** Size of what is copied. */
+  /** Returns the size of the data that a clone copies. */
   static final String BYTES =
       "SELECT COALESCE(SUM(file_size), 0) AS bytes FROM information_schema.innodb_tablespaces";
 
-  /** What is written while the copy is made comes on top of it, and in the server's own files. */
+  /**
+   * The minimum space for changes during the clone, which go into both the copy and the original.
+   */
   private static final long LEAST_RESERVE = 128 << 20;
 
-  /** From this release on, those of one series fit each other. */
+  /** From this release on, all patch releases of a series can clone from each other. */
   private static final String ANY_RELEASE = "8.0.37";
 
   static final String VERSIONS =
-      "bring both to one version, or to releases of one series from %s on".formatted(ANY_RELEASE);
+      "run the same version on both, or releases of the same series from %s on"
+          .formatted(ANY_RELEASE);
 
   private CloneRules() {}
 
   /**
-   * Whether the data of a server can be copied to one of another version (manual, 7.6.7.14).
+   * Whether a server can be cloned to one of another version (manual, 7.6.7.14).
    *
-   * @param donor its version
+   * @param donor the donor's version
    */
   static boolean fits(EngineVersion donor, EngineVersion recipient) {
     boolean sameSeries = donor.at(0) == recipient.at(0) && donor.at(1) == recipient.at(1);
@@ -47,20 +50,20 @@ final class CloneRules {
   }
 
   /**
-   * @throws PluginException of kind USER when it can't be copied
+   * @throws PluginException of kind USER if the versions are incompatible
    */
   static void checkVersion(String unit, EngineVersion donor, EngineVersion recipient) {
     if (!fits(donor, recipient)) {
       throw PluginException.user(
-          "unit %s runs MySQL %s and this one %s, and its data can't be copied: %s"
+          "unit %s runs MySQL %s and this one %s, so its data can't be cloned: %s"
               .formatted(unit, donor, recipient, VERSIONS));
     }
   }
 
   /**
-   * @param bytes size of the server's tablespaces
-   * @param free what the volume has free
-   * @throws PluginException of kind USER when there is no room for a copy
+   * @param bytes the size of the server's tablespaces
+   * @param free the free space on the volume
+   * @throws PluginException of kind USER if there isn't enough disk space for a copy
    */
   static void checkRoom(long bytes, long free) {
     long needed = bytes + Math.max(LEAST_RESERVE, bytes / 10);
@@ -68,32 +71,34 @@ final class CloneRules {
       throw PluginException.user(
           "the data volume has %d MiB free; a physical-backup needs %d MiB there for a copy of the"
                   .formatted(free >> 20, needed >> 20)
-              + " data and what is written meanwhile: grow the volume, or take a logical-backup");
+              + " data and the changes during the copy: expand the volume, or take a"
+              + " logical-backup");
     }
   }
 
   /**
-   * A server's files hold the password that it replicates with, readable, as no dump does.
+   * Unlike a dump, a server's files contain the replication password in clear text.
    *
-   * @throws PluginException of kind USER when they would be stored so
+   * @throws PluginException of kind USER if they would be stored unencrypted
    */
   static void checkEncrypted(@Nullable String encryption, boolean encrypted, String mode) {
     if (!encrypted && MysqlEngine.sharesData(mode)) {
       throw Place.wrong(
           "encryption",
           encryption,
-          "AES256: the files of a server that replicates hold the password for that");
+          "AES256, because the files of a replicated server contain the replication" + " password");
     }
   }
 
   /**
-   * @param found what {@link #NOT_COPIED} finds
-   * @throws PluginException of kind USER when that is something
+   * @param found the result of {@link #NOT_COPIED}
+   * @throws PluginException of kind USER if it found a table
    */
   static void checkEngines(String found) {
     if (!found.isEmpty()) {
       throw PluginException.user(
-          "table %s is not InnoDB's, and would be empty in a copy: take a logical-backup, or"
+          ("table %s doesn't use InnoDB, and would be empty in a clone: take a"
+                      + " logical-backup, or")
                   .formatted(found)
               + " ALTER TABLE … ENGINE=InnoDB");
     }

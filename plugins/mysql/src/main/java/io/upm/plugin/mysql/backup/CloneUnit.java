@@ -31,9 +31,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a unit from another one of its set that runs, over the network. A server of its own fetches
- * a copy of the donor's data, and another one opens it; then it takes the place of the present
- * data, as what is restored does. Its history is the set's, so others of the set are no obstacle.
+ * Re-clones a unit from another running unit of its set. One private server fetches the donor's
+ * data over the network, and a second one recovers it. The clone then replaces the current data, as
+ * a restore does. It shares the set's history, so the set may have other units.
  */
 public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
   public static final String NAME = "clone";
@@ -41,27 +41,27 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
   private final InstantSource clock;
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param donor name of the unit that is copied
-   * @param overwrite whether the unit's data, if it has any, may be replaced
-   * @param holds transactions that the copy must have
-   * @param diverged whether its data are those of a former source, which are kept, too, but make
-   *     room for the next ones
+   * @param donor the name of the unit to clone
+   * @param overwrite whether existing data may be replaced
+   * @param holds the transactions that the clone must have
+   * @param diverged whether the old data is disposable, so that it is kept only until the next such
+   *     clone
    */
   public record Wanted(
-      @JsonPropertyDescription("Name of the unit of the same set whose data are copied; it runs.")
-          @NotBlank
+      @JsonPropertyDescription("Name of the running unit in the same set to clone from.") @NotBlank
           String donor,
       @JsonPropertyDescription(DataExchange.OVERWRITE)
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String overwrite,
       @JsonPropertyDescription(
-              "true, if nobody misses what only the unit has: it is kept until the next time only.")
+              "Set to true if the unit's own transactions are disposable. Its old data is"
+                  + " then kept only until the next such clone.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String diverged,
       @JsonPropertyDescription(
-              "GTID set that the donor must have executed; without it nothing is replaced.")
+              "GTID set that the donor must have executed. If it hasn't, nothing is replaced.")
           @Nullable String holds) {
     private GtidSet needed() {
       return GtidParameter.of("holds", holds).orElse(GtidSet.EMPTY);
@@ -76,16 +76,16 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
     this.clock = clock;
   }
 
-  /** What has to be so where {@link #fits} says no. */
+  /** Returns what the user can do if {@link #fits} returns false. */
   public static String versions() {
     return CloneRules.VERSIONS;
   }
 
   /**
-   * Whether a server can be filled from one of another version.
+   * Whether a server can be cloned from one of another version.
    *
-   * @param donor what that says its version is
-   * @param recipient the same of the one to be filled
+   * @param donor the version that the donor reports
+   * @param recipient the version that the recipient reports
    */
   public static boolean fits(String donor, String recipient) {
     Optional<EngineVersion> from = EngineVersion.tryParse(donor);
@@ -100,7 +100,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
 
   @Override
   public String description() {
-    return "Replaces the unit's data by a copy of another unit's; upm rebuild calls it.";
+    return "Replaces the unit's data with a clone of another unit. upm rebuild calls it.";
   }
 
   @Override
@@ -125,7 +125,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
     long bytes = donor.bytes();
     if (wanted.isDiverged()) {
       FileWork.run(
-          "what diverged before can't be deleted",
+          "the previously diverged data can't be deleted",
           () -> Directories.deleteAll(context.instance().layout().data(), Replacement.DIVERGED));
     }
     return Replacement.run(
@@ -140,7 +140,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
           checkHolds(donor, needed, executed);
           context.progress(new Progress(bytes, bytes, "replaces the data"));
           return new ActionResult(
-              "the data of unit %s are here".formatted(donor.unit()),
+              "the data of unit %s was cloned".formatted(donor.unit()),
               Map.of(LogicalBackup.GTID_SET, executed.toString()));
         });
   }
@@ -150,7 +150,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
     if (!lacking.isEmpty()) {
       throw PluginException.user(
           MysqlFailure.shortened(
-              "unit %s lacks transactions that the copy must have, so nothing is replaced: %s"
+              "unit %s lacks transactions that the clone must have, so nothing was replaced: %s"
                   .formatted(donor.unit(), lacking)));
     }
   }
@@ -159,18 +159,18 @@ public final class CloneUnit implements AgentAction<CloneUnit.Wanted> {
       throws IOException {
     Instance instance = context.instance();
     Path fresh = staging.resolve("fresh");
-    context.progress(new Progress(0, bytes, "makes a data directory"));
+    context.progress(new Progress(0, bytes, "creates a data directory"));
     new FreshDirectory(context.processes(), MysqlDataLayout.of(instance))
         .make(fresh, staging, new byte[0]);
     try (PrivateServer server = PrivateServer.open(instance, context.processes(), fresh, staging)) {
       context.progress(new Progress(0, bytes, "copies"));
-      server.execute(donor.statements(made), "unit %s can't be copied".formatted(donor.unit()));
+      server.execute(donor.statements(made), "unit %s can't be cloned".formatted(donor.unit()));
       server.stop("");
     }
     Directories.delete(fresh);
   }
 
-  /** Whom the donor follows, the copy doesn't; its accounts have the passwords of the Secret. */
+  /** Removes the donor's replication channel from the clone, and sets the Secret's passwords. */
   private static GtidSet open(Path made, Path staging, ActionContext context) {
     Instance instance = context.instance();
     try (PrivateServer server = PrivateServer.open(instance, context.processes(), made, staging)) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A transaction in a binary log.
  *
- * @param gtid what it is called
- * @param time when it was committed, on the server where it was first
+ * @param gtid its GTID
+ * @param time its original commit time
  */
 record Committed(String gtid, Instant time) {}

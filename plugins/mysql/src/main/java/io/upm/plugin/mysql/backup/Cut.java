@@ -4,8 +4,8 @@ import io.upm.plugin.mysql.client.GtidSet;
 import java.util.function.Predicate;
 
 /**
- * Finds where a restore ends, in the transactions of a file in their order: the first that was
- * committed after the wanted time ends it, or the wanted one, which is the last. Not thread-safe.
+ * Finds where a point-in-time recovery stops, given a file's transactions in order. It stops before
+ * the first commit after the target time, or after the target transaction. Not thread-safe.
  */
 final class Cut implements Predicate<Committed> {
   private final Until until;
@@ -14,7 +14,7 @@ final class Cut implements Predicate<Committed> {
   private boolean ended;
 
   /**
-   * @param before transactions that are there already
+   * @param before the transactions that are already restored
    */
   Cut(Until until, GtidSet before) {
     this.until = until;
@@ -37,12 +37,12 @@ final class Cut implements Predicate<Committed> {
     return !ended;
   }
 
-  /** Those of the file that belong to it and are not there yet. */
+  /** Returns the file's transactions that must be replayed. */
   GtidSet wanted() {
     return wanted.set();
   }
 
-  /** Whether what follows doesn't belong to it. */
+  /** Whether the target was reached. */
   boolean ended() {
     return ended;
   }

@@ -16,24 +16,24 @@ import java.sql.SQLException;
 import java.util.stream.Collectors;
 
 /**
- * A unit whose data another one is to get.
+ * The unit that another unit is cloned from.
  *
  * @param unit its name
- * @param login where, and as whom replicas log in, who fetch a copy, too
- * @param administrator who sees what there is
- * @param recipient version of the one that is to get them
+ * @param login the replication login, which is also used to clone
+ * @param administrator the administrator's login, for checks
+ * @param recipient the recipient's version
  */
 record Donor(String unit, MysqlLogin login, MysqlLogin administrator, EngineVersion recipient) {
-  /** What a user needs there to fetch a copy (manual, 7.6.7.3). */
+  /** Checks the privilege that a clone needs on the donor (manual, 7.6.7.3). */
   private static final String MAY =
       "SELECT privilege_type AS found FROM information_schema.user_privileges"
           + " WHERE privilege_type = 'BACKUP_ADMIN'"
           + " AND grantee = CONCAT(QUOTE(?), '@', QUOTE('%'))";
 
   /**
-   * Finds it.
+   * Finds the donor among the unit's peers.
    *
-   * @throws PluginException of kind USER when it is no other unit of the set
+   * @throws PluginException of kind USER if it is not another unit of the set
    */
   static Donor find(String name, ActionContext context) {
     Instance instance = context.instance();
@@ -60,9 +60,9 @@ record Donor(String unit, MysqlLogin login, MysqlLogin administrator, EngineVers
   }
 
   /**
-   * Size of what it has.
+   * Checks that the donor can be cloned, and returns the size of its data.
    *
-   * @throws PluginException of kind USER when it can't be copied, TRANSIENT when it can't be asked
+   * @throws PluginException of kind USER if it can't be cloned, or TRANSIENT if it is unreachable
    */
   long bytes() {
     try (MysqlSession session = MysqlSession.open(administrator, ServerBeside.LIMIT)) {
@@ -72,21 +72,23 @@ record Donor(String unit, MysqlLogin login, MysqlLogin administrator, EngineVers
           .ifPresent(version -> CloneRules.checkVersion(unit, version, recipient));
       if (session.rows(MAY, login.user()).isEmpty()) {
         throw PluginException.user(
-            "user \"%s\" may not copy unit %s: GRANT BACKUP_ADMIN ON *.* TO '%s'@'%%', on the unit that"
+            ("user \"%s\" may not clone unit %s: GRANT BACKUP_ADMIN ON *.* TO '%s'@'%%',"
+                        + " on the")
                     .formatted(login.user(), unit, login.user())
-                + " takes writes");
+                + " source");
       }
       return LocalClone.bytes(session);
     } catch (SQLException e) {
       throw PluginException.retryable(
-          "unit %s can't be asked: %s".formatted(unit, MysqlFailure.sentence(e)), e);
+          "unit %s can't be queried: %s".formatted(unit, MysqlFailure.sentence(e)), e);
     }
   }
 
   /**
-   * What a server runs to get a copy. Holds the password: for its standard input only.
+   * Returns the statements that clone the donor. They contain the password, so pass them only on
+   * standard input.
    *
-   * @param target where it goes
+   * @param target the directory for the clone
    */
   String statements(Path target) {
     return """
@@ -103,7 +105,7 @@ record Donor(String unit, MysqlLogin login, MysqlLogin administrator, EngineVers
             text(target.toString()));
   }
 
-  /** As a literal; the statement takes no other form, and can't be prepared. */
+  /** Quotes a literal. CLONE accepts no other form, and can't be prepared. */
   private static String text(String value) {
     return "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
   }

@@ -5,18 +5,18 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a dump begins: with where it lies in the server's history. Pure. */
+/** Parses the log position from the header of a dump. */
 final class DumpHead {
   private static final Pattern GTIDS =
       Pattern.compile("SET @@GLOBAL\\.GTID_PURGED=(?:/\\*!80000 '\\+'\\*/ )?'([^']*)'");
 
-  /** In the words of 8.0, or of what came after it. */
+  /** Matches both the terms of 8.0 and those of later versions. */
   private static final Pattern COORDINATES =
       Pattern.compile("(?:SOURCE|MASTER)_LOG_FILE='([^']+)', (?:SOURCE|MASTER)_LOG_POS=(\\d+)");
 
   private DumpHead() {}
 
-  /** The GTID set, and file and offset of the binary log, as far as they are said. */
+  /** Returns the GTID set and the binary log coordinates, as far as the header has them. */
   static Map<String, String> position(String head) {
     var position = new LinkedHashMap<String, String>();
     Matcher gtids = GTIDS.matcher(head);

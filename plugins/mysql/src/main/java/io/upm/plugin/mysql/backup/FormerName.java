@@ -15,15 +15,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The name that a database had, in the texts of one that came back under another. A view has it
- * before each function that it calls, and is made to call the one that came back with it. What
- * routines, triggers and events mean by it only their authors know: those are told.
+ * Handles references to the old name of a database that was restored under a new one. A view
+ * qualifies each function call with the database, so views are rewritten to call the restored
+ * functions. Only the authors of routines, triggers and events know what they meant, so those are
+ * reported instead.
  */
 final class FormerName {
-  /** Of a view whose function isn't there. */
+  /** The error for a view whose function doesn't exist. */
   private static final String MISSING_ROUTINE = "ERROR 1305 ";
 
-  /** Where a name is none: in texts and comments. */
+  /** Matches string literals and comments, in which a name is no reference. */
   private static final String ELSEWHERE =
       "'(?:[^'\\\\]|\\\\.|'')*+'|/\\*.*?\\*/|(?<!\\S)(?:--\\s|#)[^\\n]*+";
 
@@ -47,15 +48,15 @@ final class FormerName {
   private final String present;
   private final MysqlSession server;
 
-  /** A call of a function of the former one, as the server writes it down. */
+  /** Matches a call of a function in the old database, as the server stores it in a view. */
   private final Pattern call;
 
-  /** The former one before a dot, as people write it. */
+  /** Matches the old name as a qualifier, as people write it. */
   private final Pattern mention;
 
   /**
-   * @param former name of the database that the backup is of
-   * @param present the one that it has now
+   * @param former the database's name in the backup
+   * @param present its new name
    */
   FormerName(String former, String present, MysqlSession server) {
     this.present = present;
@@ -75,9 +76,9 @@ final class FormerName {
   }
 
   /**
-   * Mends views.
+   * Rewrites the views.
    *
-   * @return names of what still means the former database
+   * @return the names of the objects that still refer to the old database
    */
   List<String> settle() throws SQLException {
     Set<String> functions =
@@ -105,7 +106,7 @@ final class FormerName {
         .toList();
   }
 
-  /** With all else as it is: whose rights it has, and how it compares texts. */
+  /** Keeps the view's definer and collation. */
   private void mend(String view, Set<String> functions) throws SQLException {
     Map<String, String> made =
         server
@@ -130,13 +131,13 @@ final class FormerName {
         here ? "%s.`%s`".formatted(Sql.quoted(present), function) : match.group());
   }
 
-  /** The server makes no view that calls what isn't there, and the dump has the former name. */
+  /** Explains a failed load: the dump has the old name, and a view's functions must exist. */
   static PluginException explain(PluginException failure, String former, String present) {
     String said = String.valueOf(failure.getMessage());
     return !former.equals(present) && said.contains(MISSING_ROUTINE)
         ? PluginException.user(
-            ("a view calls a function of database %s, which isn't there any more: restore it"
-                    + " without targetDatabase; that was said: %s")
+            ("a view calls a function of database %s, which no longer exists: restore it"
+                    + " without targetDatabase. The error was: %s")
                 .formatted(former, said),
             failure)
         : failure;

@@ -16,17 +16,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** A private server that has all that a full backup holds, however that was made. */
+/** Loads a logical or physical full backup into a private server. */
 final class Loaded {
   private Loaded() {}
 
   /**
-   * Makes it.
+   * Loads the backup and returns the running server.
    *
    * @param source the backup
-   * @param made data directory of the server; not there yet
-   * @param staging for it to work in
-   * @param progress told of the bytes that were loaded so far
+   * @param made the new data directory, which doesn't exist yet
+   * @param staging the working directory
+   * @param progress receives the number of bytes loaded so far
    */
   static PrivateServer open(
       FoundBackup source, Path made, Path staging, ActionContext context, LongConsumer progress)
@@ -44,7 +44,7 @@ final class Loaded {
     }
   }
 
-  /** A backup brings its server's own, which has none if an earlier UPM made it. */
+  /** The backup brings its own time zone tables, which are empty if UPM didn't load them there. */
   private static void fillTimeZones(PrivateServer server) {
     if (server.texts("CONCAT(COUNT(*))", "mysql.time_zone_name").equals(List.of("0"))) {
       server.execute(TimeZones.script(TimeZones.renewing()), "time zones can't be loaded");
@@ -61,8 +61,8 @@ final class Loaded {
       source.get(LogicalBackup.DATA, Feed.of(server.client()), progress);
       server.stop("");
     }
-    // A dump brings the tables of accounts along as the server had them that it is of, and an
-    // earlier release of the same series had other ones (manual, 3.4).
+    // A dump contains the grant tables of its server, and an earlier release of the same series may
+    // have different ones (manual, 3.4).
     return PrivateServer.openUpgrading(instance, context.processes(), made, staging);
   }
 
@@ -76,7 +76,7 @@ final class Loaded {
         PrivateServer.open(context.instance(), context.processes(), made, staging);
     try {
       checkHistory(Archived.of(source).gtids(), server.executed());
-      // What it followed is another server's.
+      // The replication channel belongs to the server that was backed up.
       server.execute("RESET REPLICA ALL;\n", "the copy can't be opened");
       return server;
     } catch (RuntimeException e) {
@@ -88,7 +88,8 @@ final class Loaded {
   private static void checkHistory(GtidSet wanted, GtidSet found) {
     if (!found.contains(wanted)) {
       throw PluginException.user(
-          "the copy has the transactions %s, and lacks some of %s, which its manifest says"
+          ("the restored data has the transactions %s, but lacks some of %s, which its"
+                  + " manifest lists")
               .formatted(found, wanted));
     }
   }

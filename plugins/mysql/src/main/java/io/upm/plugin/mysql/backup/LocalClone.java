@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
 
-/** Has the server beside copy its data into a directory while it serves. */
+/** Makes the running local server clone its data into a directory. */
 final class LocalClone {
   private static final Duration LIFE = Duration.ofDays(7);
 
@@ -23,10 +23,10 @@ final class LocalClone {
   private LocalClone() {}
 
   /**
-   * Asks a server how much there is to be copied.
+   * Returns how much data a clone of the server would copy.
    *
-   * @return size of the tablespaces
-   * @throws PluginException of kind USER when not all of it would be copied
+   * @return the size of the tablespaces
+   * @throws PluginException of kind USER if some tables would not be copied
    */
   static long bytes(MysqlSession session) throws SQLException {
     CloneRules.checkEngines(
@@ -35,11 +35,11 @@ final class LocalClone {
   }
 
   /**
-   * Copies.
+   * Runs the clone.
    *
-   * @param target not there yet; its parent is
-   * @throws PluginException of kind TRANSIENT when that failed, or the thread is interrupted: the
-   *     server doesn't write into it any more then, which nobody would remove
+   * @param target a directory that doesn't exist yet, in an existing parent
+   * @throws PluginException of kind TRANSIENT on a failure or an interrupt. The server has then
+   *     stopped writing to the directory, so it can be deleted.
    */
   static void run(Path target, ActionContext context, LongConsumer progress) {
     try (MysqlSession watcher = ServerBeside.open(context)) {
@@ -63,7 +63,7 @@ final class LocalClone {
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw PluginException.retryable("interrupted while the data were copied", e);
+      throw PluginException.retryable("the copy of the data was interrupted", e);
     }
   }
 

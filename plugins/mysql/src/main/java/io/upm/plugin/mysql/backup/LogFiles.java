@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which files hold what is not archived yet. Pure. All is decided from sets of transactions, which
- * mean the same on each unit: so it doesn't matter which of them did it before.
+ * Selects the binary log files that are not archived yet. It uses only GTID sets, which mean the
+ * same on every unit, so it doesn't matter which unit archived before.
  *
- * @param complete files that are not written any more, in their order
- * @param purged all transactions of the server that are in none of its files
- * @param reached all transactions up to the end of these
+ * @param complete the closed files, in order
+ * @param purged the server's transactions that are in none of its files
+ * @param reached all transactions up to the end of the closed files
  */
 record LogFiles(List<BinlogFile> complete, GtidSet purged, GtidSet reached) {
   LogFiles {
@@ -19,34 +19,35 @@ record LogFiles(List<BinlogFile> complete, GtidSet purged, GtidSet reached) {
   }
 
   /**
-   * Of files in their order; the server writes the last one.
+   * Creates a selection from all files in order. The last one is still being written.
    *
-   * @param purged what the server says that it has and no file holds
+   * @param purged the server's {@code gtid_purged}
    */
   static LogFiles of(List<BinlogFile> all, GtidSet purged) {
     return new LogFiles(
         all.subList(0, all.size() - 1),
-        // A file may have been removed after it was asked.
+        // A file may have been purged after gtid_purged was read.
         purged.plus(all.getFirst().previous()),
         all.getLast().previous().plus(purged));
   }
 
-  /** Whether they hold everything that is not archived. */
+  /** Whether the files contain every transaction that is not archived. */
   boolean leadOnFrom(GtidSet archived) {
     return archived.contains(purged);
   }
 
   /**
-   * The files that are needed, in their order.
+   * Returns the files to archive, in order.
    *
-   * @param archived what is archived
-   * @throws PluginException of kind USER when some of that is in no file any more
+   * @param archived the archived transactions
+   * @throws PluginException of kind USER if unarchived transactions were already purged
    */
   List<BinlogFile> beyond(GtidSet archived) {
     GtidSet gap = purged.minus(archived);
     if (!gap.isEmpty()) {
       throw PluginException.user(
-          "this unit's binary logs don't hold %s, which is not archived: have a unit do it whose do,"
+          ("this unit's binary logs lack %s, which is not archived: use a unit that"
+                      + " still has them,")
                   .formatted(gap)
               + " or take a %s or %s".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
     }

@@ -14,14 +14,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reads which transactions a file of the binary log holds, and when they were committed, to the
- * microsecond; skips all else, so memory stays flat. The layout of events is in the manual of the
- * server's source, <a
+ * Reads the GTIDs and microsecond commit times from a binary log file. It skips everything else, so
+ * its memory use is constant. The format is described in MySQL's source documentation: <a
  * href="https://dev.mysql.com/doc/dev/mysql-server/latest/page_protocol_replication_binlog_event.html">Binlog
  * Event</a> and the classes {@code Log_event_header} and {@code Gtid_event}.
  */
 final class LogScan {
-  // Flags, server, number, kind of clock, and two values of that.
+  // The times follow the flags, the UUID, the number, the clock type and two logical timestamps.
   private static final int TIMES_AT = 42;
   private static final int TIME_BYTES = 7;
   private static final int GTID_BYTES = TIMES_AT + 2 * TIME_BYTES;
@@ -31,10 +30,10 @@ final class LogScan {
   private LogScan() {}
 
   /**
-   * Tells of transactions in their order.
+   * Visits the transactions in order.
    *
-   * @param wanted told of each; whether it wants to hear of the next one
-   * @throws IOException when it can't be read, or isn't such a file
+   * @param wanted receives each transaction, and returns whether to continue
+   * @throws IOException if the file can't be read or is not a binary log
    */
   static void read(Path file, Predicate<Committed> wanted) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {

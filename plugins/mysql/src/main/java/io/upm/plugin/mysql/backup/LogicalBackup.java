@@ -27,8 +27,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consistent dump of all databases and accounts, or of one database, streamed into an object
- * store while the server serves. Its position in the server's history is that of the dump itself.
+ * Streams a consistent dump of all databases and accounts, or of one database, from a running
+ * server into an object store. The log position is taken from the dump itself.
  */
 public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
   static final String NAME = "logical-backup";
@@ -39,16 +39,16 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
       List.of("--all-databases", "--set-gtid-purged=ON", "--routines", "--events");
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param destination place of the backups
-   * @param endpoint URL of the store
-   * @param region its region
+   * @param destination the root location of the backups
+   * @param endpoint the URL of the object store
+   * @param region the region of the bucket
    * @param compression zstd, gzip or none
    * @param encryption AES256 or none
    * @param backupType full, database or table
-   * @param database the only one that is wanted
-   * @param tables those of its tables that are wanted
+   * @param database the only database to dump
+   * @param tables the only tables of that database to dump
    */
   public record Wanted(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
@@ -66,14 +66,14 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
           @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
           @Nullable String encryption,
       @JsonPropertyDescription(
-              "full (without database), database or table: what the other parameters mean, said"
-                  + " once more.")
+              "full, database or table. Optional; it must agree with the parameters"
+                  + " database and tables.")
           @Nullable String backupType,
       @JsonPropertyDescription(
-              "Only this database, which restore-database brings back into a server that runs;"
-                  + " without it, all there is, for restore.")
+              "Dumps only this database, which restore-database can load into a running"
+                  + " server. If omitted, the whole server is dumped, for restore.")
           @Nullable String database,
-      @JsonPropertyDescription("Only these tables of the database.")
+      @JsonPropertyDescription("Dumps only these tables of the database.")
           @Nullable List<String> tables) {
     private BackupParameters to() {
       return new BackupParameters(destination, endpoint, region, compression, encryption);
@@ -109,8 +109,10 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
           "backup %s is complete%s%s"
               .formatted(
                   backup.place(),
-                  told(", without views of what isn't there any more: ", facts.lost()),
-                  told("; tables without transactions may be of a later moment: ", facts.loose())),
+                  told(", without these invalid views: ", facts.lost()),
+                  told(
+                      "; these non-transactional tables may include later changes: ",
+                      facts.loose())),
           position);
     }
   }
@@ -119,7 +121,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
     return names.isEmpty() ? "" : what + String.join(", ", names);
   }
 
-  /** Returns how the dump begins. */
+  /** Stores the dump and returns its header. */
   private static String store(NewBackup backup, Feed feed, ActionContext context) {
     try (SessionDefaults defaults = SessionDefaults.forDump(context)) {
       return backup.put(
@@ -127,7 +129,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
           feed,
           bytes -> {
             if (bytes > 0) {
-              // It has begun its session, or it would say nothing.
+              // Output shows that mysqldump has opened its session.
               defaults.putBack();
             }
             context.progress(
@@ -137,12 +139,12 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
   }
 
   /**
-   * What the server is asked before.
+   * What is read from the server before the dump.
    *
-   * @param bytes what the tables take; a dump is about as large
-   * @param known what is to be known of a part
-   * @param lost views that can't be dumped
-   * @param loose tables that may be of another moment than the rest
+   * @param bytes the size of the tables, as an estimate for the dump
+   * @param known the manifest's values for a partial backup
+   * @param lost the invalid views, which can't be dumped
+   * @param loose the non-transactional tables, which may be inconsistent with the rest
    */
   private record Facts(
       long bytes, Map<String, String> known, List<String> lost, List<String> loose) {}
@@ -166,9 +168,9 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
   }
 
   /**
-   * One transaction, so that writers are held up only while it begins (<a
-   * href="https://dev.mysql.com/doc/refman/8.4/en/mysqldump.html">manual, 6.5.4</a>); the position
-   * is noted with it.
+   * Uses a single transaction, so that writers are blocked only while it starts (<a
+   * href="https://dev.mysql.com/doc/refman/8.4/en/mysqldump.html">manual, 6.5.4</a>). The log
+   * position is recorded at that moment.
    */
   private static ProcessSpec dump(Optional<Part> part, Facts facts, Instance instance) {
     var command =

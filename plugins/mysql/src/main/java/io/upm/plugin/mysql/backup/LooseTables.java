@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tables whose engine has no transactions, such as MyISAM. A dump has them as they are when it
- * comes to them, and not as they were when it began (manual, 6.5.4, {@code --single-transaction}).
+ * Finds non-transactional tables, such as MyISAM tables. A dump has their state from when it
+ * reaches them, not from when it started (manual, 6.5.4, {@code --single-transaction}).
  */
 final class LooseTables {
   private static final int MOST_TOLD = 10;
@@ -23,10 +23,10 @@ final class LooseTables {
   private LooseTables() {}
 
   /**
-   * Finds them.
+   * Lists the tables.
    *
-   * @param part what is dumped; empty for all
-   * @return names with those of their databases; of many only the first
+   * @param part the scope of the dump; empty for the whole server
+   * @return their qualified names, shortened if there are many
    */
   static List<String> of(Optional<Part> part, MysqlSession session) throws SQLException {
     List<String> all =

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Views that nobody can read, as what they refer to is gone. A dump would end at the first one; so
- * it is made without them, and tells their names.
+ * Finds invalid views, which refer to objects that no longer exist. A dump would fail at the first
+ * one, so it skips and reports them.
  */
 final class LostViews {
-  /** Of a view that refers to what isn't there. */
+  /** The error for an invalid view. */
   private static final int INVALID = 1356;
 
   private static final String VIEWS =
@@ -24,10 +24,10 @@ final class LostViews {
   private LostViews() {}
 
   /**
-   * Finds them.
+   * Lists the views.
    *
-   * @param part what is dumped; tables and views that are named there are wanted as they are
-   * @return names with those of their databases
+   * @param part the scope of the dump; explicitly named tables and views are never skipped
+   * @return their qualified names
    */
   static List<String> of(Optional<Part> part, MysqlSession session) throws SQLException {
     var lost = new ArrayList<String>();
@@ -45,7 +45,7 @@ final class LostViews {
     return lost;
   }
 
-  /** Asks what the program asks, too; any other error is that one's to meet, if it still does. */
+  /** Runs the same query as mysqldump. Other errors are left for mysqldump to report. */
   private static boolean isLost(String place, String name, MysqlSession session) {
     session.within(ServerBeside.LIMIT);
     try {

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Collects transactions one by one. Those of a server mostly follow each other, so what is kept
- * grows with the gaps between them and not with their number. Not thread-safe.
+ * Collects GTIDs one by one. A server's GTIDs are mostly consecutive, so memory use grows with the
+ * number of gaps, not of transactions. Not thread-safe.
  */
 final class MysqlGtids {
   private final Map<String, long[]> runs = new HashMap<>();

@@ -30,25 +30,25 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a backup in place of the unit's data. It is loaded into a fresh directory by a server of
- * its own, beside the present data; those are moved aside when everything was read, was what had
- * been stored, and the server has written it and stopped in order. Until then nothing is touched,
- * and afterwards nothing is deleted.
+ * Replaces the unit's data with a backup. A private server loads it into a new directory on the
+ * same volume. The current data is moved aside only after the backup was read and verified and that
+ * server has shut down cleanly. Nothing is changed before that, and nothing is deleted afterwards.
  */
 public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
   private final InstantSource clock;
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param source place of the backup
-   * @param endpoint URL of the store
-   * @param region its region
-   * @param overwrite whether the unit's data, if it has any, may be replaced
-   * @param until up to where archived binary logs are replayed
+   * @param source the location of the backup
+   * @param endpoint the URL of the object store
+   * @param region the region of the bucket
+   * @param overwrite whether existing data may be replaced
+   * @param until the target of a point-in-time recovery
    */
   public record Wanted(
-      @JsonPropertyDescription("Place of the backup, as logical-backup or physical-backup told it.")
+      @JsonPropertyDescription(
+              "Location of the backup, as reported by logical-backup or physical-backup.")
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
           String source,
@@ -60,10 +60,10 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String overwrite,
       @JsonPropertyDescription(
-              "Up to where it goes on from the backup through what binlog-backup archived: a time,"
-                  + " as in 2026-11-22T10:15:00Z, or a transaction, as in"
-                  + " 3e11fa47-71ca-11e1-9e33-c80aa9429562:23, which is the last one then. Without"
-                  + " it, the backup is all.")
+              "Target of a point-in-time recovery from the logs that binlog-backup"
+                  + " archived: a time such as 2026-11-22T10:15:00Z, or the last transaction to"
+                  + " replay, such as 3e11fa47-71ca-11e1-9e33-c80aa9429562:23. If omitted, only"
+                  + " the backup is restored.")
           @Nullable String until) {
     private SourceParameters from() {
       return new SourceParameters(source, endpoint, region);
@@ -81,7 +81,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
 
   @Override
   public String description() {
-    return "Restores a backup in place of the unit's data, which are moved aside.";
+    return "Replaces the unit's data with a backup. The old data is moved aside.";
   }
 
   @Override
@@ -114,10 +114,10 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
   }
 
   /**
-   * What is to be restored.
+   * What to restore.
    *
    * @param source the full backup
-   * @param history what goes on from it
+   * @param history the binary logs to replay after it
    */
   private record Plan(FoundBackup source, Optional<BinlogHistory> history) {
     long bytes() {
@@ -147,13 +147,13 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
         });
   }
 
-  /** Returns where what was loaded lies in the server's history. */
+  /** Loads the backup and the logs, and returns the resulting log position. */
   private static Map<String, String> load(Plan plan, Path made, Path staging, ActionContext context)
       throws IOException {
     Instance instance = context.instance();
     FoundBackup source = plan.source();
     var accounts = new AccountScript(instance, context.accounts());
-    context.progress(plan.progress(0, "makes a data directory"));
+    context.progress(plan.progress(0, "creates a data directory"));
     Map<String, String> position = source.manifest().position();
     LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loads"));
     try (PrivateServer server = Loaded.open(source, made, staging, context, loaded)) {
@@ -170,9 +170,10 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
           BinlogEvents.enable(server, IdleEvents.in(source.manifest().position()));
       if (!enabled.isEmpty()) {
         context.log(
-            "events that the replica had disabled run again: " + String.join(", ", enabled));
+            "these events, which were disabled on the replica, are enabled again: "
+                + String.join(", ", enabled));
       }
-      context.progress(plan.progress(plan.bytes(), "stops in order"));
+      context.progress(plan.progress(plan.bytes(), "shuts down cleanly"));
       server.finish(accounts.forRestored());
     }
     return position;

@@ -7,44 +7,47 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import java.util.Optional;
 
-/** What can be restored where. Pure. */
+/** Checks whether a backup can be restored on a unit. */
 final class MysqlRestoreRules {
   private MysqlRestoreRules() {}
 
   /**
-   * A full backup holds the server's own tables, too, which are those of its series.
+   * A full backup includes the system tables, so it needs the same release series and no older
+   * version.
    *
-   * @throws PluginException of kind USER when it can't be
+   * @throws PluginException of kind USER if the versions are incompatible
    */
   static void checkVersion(String backup, EngineVersion here) {
     EngineVersion from = EngineVersion.parse(backup);
     if (from.compareTo(here) > 0 || !series(from).equals(series(here))) {
       throw PluginException.user(
-          "spec.parameters.source: a backup of MySQL %s can be restored on %s and later of its"
+          ("spec.parameters.source: a backup of MySQL %s can be restored on %s and"
+                      + " later releases of its")
                   .formatted(from, from)
-              + " series, and not on %s".formatted(here));
+              + " series, but not on %s".formatted(here));
     }
   }
 
   /**
-   * A dump of users' databases alone can be read by every server that isn't older.
+   * A dump of user databases can be loaded into any server that isn't older.
    *
-   * @throws PluginException of kind USER when it can't be
+   * @throws PluginException of kind USER if the server is older
    */
   static void checkNotOlder(String backup, EngineVersion here) {
     EngineVersion from = EngineVersion.parse(backup);
     if (from.compareTo(here) > 0) {
       throw PluginException.user(
-          "spec.parameters.source: a backup of MySQL %s can be restored on %s and later, and not on"
+          ("spec.parameters.source: a backup of MySQL %s can be restored on %s and"
+                      + " later, but not on")
                   .formatted(from, from)
               + " %s".formatted(here));
     }
   }
 
   /**
-   * The others of a set would not follow a source whose history is another one than theirs.
+   * Other units of the set couldn't replicate from a source with a different history.
    *
-   * @throws PluginException of kind USER when there are others
+   * @throws PluginException of kind USER if the set has other replicating units
    */
   static void checkAlone(Instance instance) {
     if (MysqlEngine.sharesData(instance.mode()) && instance.peers().size() > 1) {

@@ -14,29 +14,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One database of a server, or some of its tables.
+ * The scope of a partial backup: one database, or some of its tables.
  *
- * @param database its name
- * @param tables names of tables; empty for all that is in the database
+ * @param database the database
+ * @param tables the table names; empty for the whole database
  */
 record Part(String database, List<String> tables) {
-  /** How a backup of it is made, as its manifest says. */
+  /** The method in the manifest of a partial backup. */
   static final String METHOD = "database-backup";
 
-  /** Of a manifest's position: the database. */
+  /** The position key for the database. */
   static final String DATABASE = "database";
 
-  /** What new tables of the database are stored as. */
+  /** The position key for the database's default character set. */
   static final String CHARACTER_SET = "characterSet";
 
   static final String COLLATION = "collation";
 
-  /** Number of its tables; there only when it isn't all of the database. */
+  /** The position key for the number of tables. It is absent for a whole database. */
   static final String TABLES = "tables";
 
-  /**
-   * Folder of such backups, beside those that a restore of a whole server begins or goes on with.
-   */
+  /** The folder for partial backups, which keeps them apart from the recovery chain. */
   private static final String FOLDER = "databases";
 
   Part {
@@ -44,9 +42,9 @@ record Part(String database, List<String> tables) {
   }
 
   /**
-   * What the parameters mean; empty when the whole server is meant.
+   * Parses the parameters. Returns empty for the whole server.
    *
-   * @throws PluginException of kind USER when they contradict each other
+   * @throws PluginException of kind USER if they contradict each other
    */
   static Optional<Part> of(
       @Nullable String type, @Nullable String database, @Nullable List<String> tables) {
@@ -65,26 +63,26 @@ record Part(String database, List<String> tables) {
   private static String allowed(String meant) {
     return switch (meant) {
       case "full" ->
-          "full, or \"database\" with the parameter database, or \"table\" with that and tables; for"
-              + " what follows on a full one there is binlog-backup";
-      case "database" -> "database, as there are no tables given";
-      default -> "table, as there are tables given";
+          "full, or \"database\" with the parameter database, or \"table\" with"
+              + " database and tables; for incremental backups use binlog-backup";
+      case "database" -> "database, because no tables are given";
+      default -> "table, because tables are given";
     };
   }
 
-  /** Where its backups are. */
+  /** Returns the folder for a set's partial backups. */
   static Place folder(Place set) {
     return set.below(FOLDER);
   }
 
   /**
-   * What is to be known of it to make it again.
+   * Returns the values that a restore needs to recreate the database.
    *
-   * @throws PluginException of kind USER when it isn't there
+   * @throws PluginException of kind USER if the database or a table doesn't exist
    */
   Map<String, String> facts(MysqlSession server) throws SQLException {
     if (database.matches(Sql.SERVERS_OWN)) {
-      throw Place.wrong("database", database, "a database that isn't the server's own");
+      throw Place.wrong("database", database, "a database that isn't a system database");
     }
     Map<String, String> schema =
         server
@@ -122,12 +120,12 @@ record Part(String database, List<String> tables) {
     }
   }
 
-  /** Whether a table is part of it. */
+  /** Whether a table is in the scope. */
   boolean holds(String place, String table) {
     return database.equals(place) && (tables.isEmpty() || tables.contains(table));
   }
 
-  /** Size of its tables; a dump is about as large. */
+  /** Returns the size of the tables, as an estimate for the dump. */
   long bytes(MysqlSession server) throws SQLException {
     long sum = 0;
     for (Map<String, String> row :
@@ -142,11 +140,14 @@ record Part(String database, List<String> tables) {
     return sum;
   }
 
-  /** What to dump, as the program's arguments. Without its name: it can come back under another. */
+  /**
+   * Returns mysqldump's arguments. The dump omits CREATE DATABASE, so it can be restored under
+   * another name.
+   */
   List<String> arguments() {
     var arguments = new ArrayList<String>();
-    // Of no use to a server with a history of its own; and without it what is loaded is written to
-    // the binary log, so that replicas have it, too.
+    // The target server has its own GTID history. Without gtid_purged, the load is also written to
+    // the binary log, so that it replicates.
     arguments.add("--set-gtid-purged=OFF");
     if (tables.isEmpty()) {
       arguments.addAll(List.of("--routines", "--events"));

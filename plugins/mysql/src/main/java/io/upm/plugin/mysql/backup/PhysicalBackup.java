@@ -21,10 +21,10 @@ import java.time.InstantSource;
 import java.util.Map;
 
 /**
- * The server's own files as of one moment, in an object store. The server copies them to a place of
- * their own on its volume while it serves, since it writes each at any offset and can't stream
- * them; from there they are streamed. Whoever restores them has a server recover them to that
- * moment: here, that would take memory which the server that serves was promised.
+ * Stores a consistent copy of the server's files in an object store. The running server first
+ * clones them to a staging folder on its volume, because a clone writes at random offsets and can't
+ * be streamed. Crash recovery of the copy is left to the restore, because it would take memory from
+ * the running server.
  */
 public final class PhysicalBackup extends BackupAction<BackupParameters> {
   static final String NAME = "physical-backup";
@@ -32,7 +32,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
 
   private static final String STAGING = ".backup-";
 
-  /** Of a manifest's position: transactions that the server had when it was copied. */
+  /** The position key for the server's GTID set at the end of the clone. */
   static final String GTIDS_AT_END = "gtidAtEnd";
 
   public PhysicalBackup(InstantSource clock) {
@@ -41,8 +41,9 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
 
   @Override
   public String description() {
-    return "Stores a copy of the server's files in an object store; of a server that replicates"
-        + " only with encryption, as they hold the password for that.";
+    return "Stores a copy of the server's files in an object store. A replicated"
+        + " server requires encryption, because the files contain the replication"
+        + " password.";
   }
 
   @Override
@@ -52,7 +53,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
         wanted.encryption(), encoding.key().isPresent(), context.instance().mode());
     BlankReplica.refuse(context);
     return FileWork.get(
-        "the copy can't be made",
+        "the copy can't be created",
         () -> {
           try (NewBackup backup = begin(wanted, context);
               StagingFolder staging =
@@ -69,13 +70,13 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
     GtidSet before = ServerBeside.ask(context, MysqlSession::executed);
     IdleEvents idle = IdleEvents.now(context);
     CloneRules.checkRoom(bytes, staging.free());
-    // All is read twice: by the server, and on the way into the store.
+    // All data is read twice: by the clone and by the upload.
     context.progress(new Progress(0, 2 * bytes, "copies"));
     LocalClone.run(
         copy,
         context,
         copied -> context.progress(new Progress(Math.min(copied, bytes), 2 * bytes, "copies")));
-    // A table may have been made meanwhile that wasn't copied.
+    // Check again, because a table that can't be cloned may have been created meanwhile.
     ServerBeside.ask(context, LocalClone::bytes);
     Map<String, String> position =
         Map.of(
@@ -83,7 +84,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
             before.toString(),
             GTIDS_AT_END,
             ServerBeside.ask(context, MysqlSession::executed).toString());
-    // Times in a manifest are whole seconds: not one in which it was still being copied.
+    // Manifest times are whole seconds, so round up to a second after the clone ended.
     Instant ended = clock().instant().plusSeconds(1);
     backup.pack(
         DATA,

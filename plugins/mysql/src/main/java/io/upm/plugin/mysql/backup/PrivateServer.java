@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A server on a data directory that is not in use yet, which nobody reaches but through a socket of
- * its own: no network, no accounts, no events, no replication, no binary log. What is done in it is
- * lost with its directory if anything fails.
+ * A temporary server on a data directory that is not in use yet. It is reachable only through its
+ * own socket, and runs without networking, grant tables, events, replication and binary log. If
+ * anything fails, its directory is discarded.
  */
 final class PrivateServer implements AutoCloseable {
   private static final Duration STARTING = Duration.ofMinutes(10);
@@ -56,18 +56,18 @@ final class PrivateServer implements AutoCloseable {
   }
 
   /**
-   * Starts one and returns when it takes connections.
+   * Starts a server and waits until it accepts connections.
    *
    * @param data its data directory
-   * @param directory for it to work in
+   * @param directory its working directory
    */
   static PrivateServer open(Instance instance, ProcessRunner processes, Path data, Path directory) {
     return start(instance, processes, directory, options(instance, data, directory));
   }
 
   /**
-   * The same, where the server's own tables may be those of an earlier release than the data
-   * directory says: it looks at them nevertheless, and makes them what it needs.
+   * Starts a server and forces an upgrade of its system tables, which may come from an earlier
+   * release than the data directory.
    */
   static PrivateServer openUpgrading(
       Instance instance, ProcessRunner processes, Path data, Path directory) {
@@ -92,11 +92,12 @@ final class PrivateServer implements AutoCloseable {
                 "--skip-grant-tables",
                 "--event-scheduler=OFF",
                 "--skip-replica-start",
-                // Data of a replica name relay logs, which it would go on with, or remove.
+                // A replica's data refers to relay logs, which this server would otherwise use or
+                // delete.
                 "--relay-log=" + directory.resolve("relay"),
-                // A large value takes more in a statement than it did in a table.
+                // A large value is longer in a statement than in a table.
                 "--max-allowed-packet=1G",
-                // Nothing is kept of a server that crashes, and a clean stop writes everything.
+                // The data is discarded after a crash, and a clean shutdown flushes everything.
                 "--innodb-flush-log-at-trx-commit=0"));
     options.addAll(OwnServer.options());
     return options;
@@ -120,14 +121,14 @@ final class PrivateServer implements AutoCloseable {
     return server;
   }
 
-  /** A client that reads statements from its standard input. */
+  /** Returns a client process that reads statements from its standard input. */
   ProcessSpec client() {
     return program("mysql", List.of("--binary-mode", "--max-allowed-packet=1G"));
   }
 
   /**
-   * Has accounts again, so that statements about accounts can be run; and one more for itself,
-   * which nobody else reaches and which is gone in the end.
+   * Loads the grant tables, so that account statements can run. It creates a temporary account for
+   * itself, which {@link #finish} drops.
    */
   void admitAccounts() {
     run(
@@ -138,29 +139,29 @@ final class PrivateServer implements AutoCloseable {
         GRANT ALL ON *.* TO %1$s WITH GRANT OPTION;
         """
             .formatted(ACCOUNT),
-        "its accounts can't be read");
+        "the grant tables can't be loaded");
     user = USER;
   }
 
-  /** All transactions that it has. */
+  /** Returns the server's executed GTID set. */
   GtidSet executed() {
     return GtidSet.parse(texts("@@GLOBAL.gtid_executed", "DUAL").getFirst());
   }
 
   /**
-   * Asks it.
+   * Runs a query for one text column.
    *
-   * @param expression a text, which may hold any character
-   * @param from where it is to be taken from
-   * @return one for each row
+   * @param expression the column, which may contain any character
+   * @param from the FROM clause
+   * @return one value per row
    */
   List<String> texts(String expression, String from) {
     String said =
         run(
             "SET NAMES utf8mb4;\nSELECT CONCAT('%s', HEX(%s)) FROM %s;\n"
                 .formatted(MARK, expression, from),
-            "it can't be asked");
-    // The client may say something itself.
+            "the private server can't be queried");
+    // The client may print warnings too.
     return said.lines()
         .filter(line -> line.startsWith(MARK))
         .map(line -> HexFormat.of().parseHex(line.substring(MARK.length())))
@@ -168,7 +169,7 @@ final class PrivateServer implements AutoCloseable {
         .toList();
   }
 
-  /** Runs statements, however long they take. */
+  /** Runs statements that may take very long. */
   void execute(String statements, String otherwise) {
     run(statements, otherwise, LIFE);
   }
@@ -184,29 +185,29 @@ final class PrivateServer implements AutoCloseable {
             statements.getBytes(StandardCharsets.UTF_8),
             limit);
     if (!done.succeeded()) {
-      // A statement may hold a password, and this error quotes it.
+      // A syntax error quotes the statement, which may contain a password.
       String said =
           done.output().contains(SYNTAX_ERROR)
-              ? "the server does not understand a statement"
+              ? "a statement has a syntax error"
               : done.output().strip();
       throw PluginException.retryable(otherwise + ": " + said, null);
     }
     return done.output();
   }
 
-  /** Has accounts again, runs statements, one a line, then stops the server in order. */
+  /** Loads the grant tables, runs statements (one per line), and shuts the server down cleanly. */
   void finish(byte[] statements) {
     var all = new ByteArrayOutputStream();
     all.writeBytes("FLUSH PRIVILEGES;\n".getBytes(StandardCharsets.UTF_8));
     all.writeBytes(statements);
     all.writeBytes(
         "\nDROP USER IF EXISTS %s;\n".formatted(ACCOUNT).getBytes(StandardCharsets.UTF_8));
-    stop(all.toByteArray(), "the restored accounts can't be set right");
+    stop(all.toByteArray(), "the restored accounts can't be updated");
   }
 
-  /** Runs statements, then stops the server in order. */
+  /** Runs statements and shuts the server down cleanly. */
   void stop(String statements) {
-    stop(statements.getBytes(StandardCharsets.UTF_8), "it can't be stopped");
+    stop(statements.getBytes(StandardCharsets.UTF_8), "the private server can't be stopped");
   }
 
   private void stop(byte[] statements, String otherwise) {
@@ -226,7 +227,7 @@ final class PrivateServer implements AutoCloseable {
     }
   }
 
-  /** Ends a server that is still there: what it has is not wanted any more. */
+  /** Kills the server if it is still running. Its data is no longer needed. */
   @Override
   public void close() {
     thread.interrupt();

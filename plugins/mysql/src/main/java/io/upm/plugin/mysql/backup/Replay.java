@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Has a private server go on from a full backup through archived binary logs. They go through two
- * programs and no file; but the one in which the restore may end is looked into before, in a file,
- * for the transactions that are wanted of it.
+ * Replays archived binary logs into a private server after a full backup. The logs are streamed
+ * through {@code mysqlbinlog} and {@code mysql}. Only files that may contain the target are
+ * downloaded first, and scanned for the transactions to include.
  */
 final class Replay {
   private final PrivateServer server;
@@ -26,8 +26,8 @@ final class Replay {
   private long done;
 
   /**
-   * @param directory for files in between
-   * @param progress told of the bytes that were replayed so far
+   * @param directory the directory for temporary files
+   * @param progress receives the number of bytes replayed so far
    */
   Replay(PrivateServer server, Path directory, LongConsumer progress) {
     this.server = server;
@@ -36,9 +36,9 @@ final class Replay {
   }
 
   /**
-   * Replays it.
+   * Replays the logs.
    *
-   * @return all transactions that the server has now, which are exactly those that it should have
+   * @return the server's GTID set, which is verified to be exactly the expected one
    */
   GtidSet run(BinlogHistory history) throws IOException {
     server.admitAccounts();
@@ -54,7 +54,7 @@ final class Replay {
     GtidSet found = server.executed();
     if (!found.equals(wanted)) {
       throw PluginException.user(
-          "the archived binary logs lead to the transactions %s, and not to %s"
+          "replaying the archived binary logs gave the transactions %s instead of %s"
               .formatted(found, wanted));
     }
     return found;

@@ -32,14 +32,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a backup of one database back into the server that takes writes, while it serves, and
- * through the binary log into its replicas. It overwrites nothing: the database must not be there,
- * or be empty; whoever wants to replace one restores it under another name first.
+ * Restores a backup of one database into the running source, from where it replicates. It
+ * overwrites nothing: the database must be absent or empty. To replace a database, restore it under
+ * another name first.
  */
 public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted> {
   private static final String NAME_OF_SET = "[a-z0-9_]{1,64}";
 
-  /** What would be in the way, or be lost. */
+  /** Lists the objects that a restore would conflict with. */
   private static final String CONTENT =
       "SELECT table_name AS name FROM information_schema.tables WHERE table_schema = ?"
           + " UNION ALL SELECT routine_name FROM information_schema.routines"
@@ -47,16 +47,17 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
           + " UNION ALL SELECT event_name FROM information_schema.events WHERE event_schema = ?";
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param source place of the backup
-   * @param endpoint URL of the store
-   * @param region its region
-   * @param targetDatabase name that it gets
+   * @param source the location of the backup
+   * @param endpoint the URL of the object store
+   * @param region the region of the bucket
+   * @param targetDatabase the name of the restored database
    */
   public record Wanted(
       @JsonPropertyDescription(
-              "Place of the backup, as logical-backup with the parameter database told it.")
+              "Location of the backup, as reported by logical-backup with the parameter"
+                  + " database.")
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
           String source,
@@ -65,8 +66,8 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
           @Nullable String endpoint,
       @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
       @JsonPropertyDescription(
-              "Name of the database that it is restored into, which must not be there or be empty;"
-                  + " the one that it had without it.")
+              "Name of the database to restore into, which must be absent or empty."
+                  + " Defaults to the original name.")
           @Nullable String targetDatabase) {}
 
   @Override
@@ -76,7 +77,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
 
   @Override
   public String description() {
-    return "Restores the backup of one database into the running source; overwrites nothing.";
+    return "Restores the backup of one database into the running source. Overwrites nothing.";
   }
 
   @Override
@@ -124,18 +125,18 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
   private static String sentence(List<String> paused) {
     return paused.isEmpty()
         ? ""
-        : "; its events are disabled, as those of the first one may run: "
+        : "; its events are disabled, because those of the original may be running: "
             + String.join(", ", paused);
   }
 
   private static String sentence(String origin, List<String> tied) {
     return tied.isEmpty()
         ? ""
-        : "; what is said there of database %s still means that one: %s"
+        : "; these objects still refer to database %s: %s"
             .formatted(origin, String.join(", ", tied));
   }
 
-  /** Returns whether it wasn't there. */
+  /** Creates the database unless it exists and is empty. Returns whether it was created. */
   private static boolean make(String target, Map<String, String> facts, MysqlSession server)
       throws SQLException {
     List<Map<String, String>> content = server.rows(CONTENT, target, target, target);
@@ -143,9 +144,10 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
       throw Place.wrong(
           "targetDatabase",
           target,
-          "the name of a database that isn't there or is empty; there are %d tables, routines and"
+          ("the name of a database that is absent or empty; this one has %d tables,"
+                      + " routines and")
                   .formatted(content.size())
-              + " events in that one");
+              + " events");
     }
     boolean there =
         !server
@@ -165,8 +167,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
     String value = facts.getOrDefault(name, "");
     if (!value.matches(NAME_OF_SET)) {
       throw PluginException.user(
-          "spec.parameters.source: the manifest says %s \"%s\", which is none"
-              .formatted(name, value));
+          "spec.parameters.source: the manifest has the invalid %s \"%s\"".formatted(name, value));
     }
     return value;
   }
@@ -174,8 +175,8 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
   private static void load(FoundBackup source, String target, ActionContext context)
       throws IOException {
     Path run = context.instance().layout().run();
-    // By standard input the program gets the dump. A fixed name: what an agent that was killed
-    // leaves is replaced by the next attempt.
+    // Standard input carries the dump, so the options need a file. Its name is fixed, so that the
+    // next attempt replaces what a killed agent left.
     Path options = run.resolve("restore-database.cnf");
     OwnerOnly.write(options, ClientOptions.of(context));
     List<String> client =
@@ -195,12 +196,14 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
     }
   }
 
-  /** What was made for it is no use to anybody half full; what was there is the user's. */
+  /**
+   * Drops a partly loaded database if this action created it. An existing one belongs to the user.
+   */
   private static PluginException undone(
       PluginException failure, String target, boolean made, ActionContext context) {
     if (!made) {
       return PluginException.user(
-          "%s; what was loaded before is in database %s: drop it before the next attempt"
+          "%s; database %s is partly loaded: drop it before the next attempt"
               .formatted(failure.getMessage(), target),
           failure);
     }

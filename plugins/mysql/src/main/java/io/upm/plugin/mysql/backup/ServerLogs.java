@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The binary log of a server that runs. */
+/** Reads and rotates the binary logs of a running server. */
 final class ServerLogs {
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
 
@@ -19,21 +19,20 @@ final class ServerLogs {
     this.session = session;
   }
 
-  /** All transactions of the server. */
+  /** Returns the server's executed GTID set. */
   GtidSet executed() throws SQLException {
     return session.executed();
   }
 
-  /** Whether it is a replica, which does not know what its source has committed meanwhile. */
+  /** Whether the server is a replica, which may not know its source's latest commits. */
   boolean follows() throws SQLException {
     return session.row("SHOW REPLICA STATUS").isPresent();
   }
 
   /**
-   * Completes the present file and lists those that are needed for what is not archived; if they
-   * can't be, all that there are.
+   * Rotates the log, and lists the files back to the archived position, or all if none reaches it.
    *
-   * @throws PluginException of kind USER when a file can't be read outside the server
+   * @throws PluginException of kind USER if a file is encrypted by the server
    */
   LogFiles flush(GtidSet archived) throws SQLException {
     session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");
@@ -49,7 +48,7 @@ final class ServerLogs {
       var file =
           new BinlogFile(name, Long.parseLong(row.getOrDefault("file_size", "0")), previous(name));
       files.addFirst(file);
-      // The last one is that which is written.
+      // The last file is still being written.
       if (files.size() > 1 && archived.contains(file.previous())) {
         break;
       }
@@ -58,8 +57,8 @@ final class ServerLogs {
   }
 
   /**
-   * What no file holds (manual, 19.1.3.3): its files were removed, or it came with a copy of
-   * another server's data or a backup. The files themselves tell only of the former.
+   * Returns {@code gtid_purged} (manual, 19.1.3.3). It covers purged files and transactions that
+   * came from a clone or a restore. The files themselves show only the former.
    */
   private GtidSet purged() throws SQLException {
     return GtidSet.parse(
@@ -71,15 +70,15 @@ final class ServerLogs {
 
   private GtidSet previous(String name) throws SQLException {
     if (!NAME.matcher(name).matches()) {
-      throw PluginException.internal("binary log \"%s\" has an odd name".formatted(name), null);
+      throw PluginException.internal(
+          "binary log \"%s\" has an unexpected name".formatted(name), null);
     }
-    // Of the events at its beginning; a file name can't be bound here.
+    // It is among the first events. The file name can't be a bound parameter here.
     return session.rows("SHOW BINLOG EVENTS IN '%s' LIMIT 3".formatted(name)).stream()
         .filter(row -> "Previous_gtids".equals(row.get("event_type")))
         .map(row -> GtidSet.parse(row.getOrDefault("info", "")))
         .findFirst()
         .orElseThrow(() ->
-            PluginException.user(
-                "binary log %s doesn't say which transactions were before it".formatted(name)));
+            PluginException.user("binary log %s has no Previous_gtids event".formatted(name)));
   }
 }

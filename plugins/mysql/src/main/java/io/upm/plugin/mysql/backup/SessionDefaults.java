@@ -9,18 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What sessions of the server's own programs begin with. Those programs can't all be told to set it
- * themselves, and a session takes the global values that are in force when it begins: so these are
- * changed until then, and the former ones put back.
+ * Temporarily overrides global variables for a client program's session. Not all programs can set
+ * them themselves, but a session inherits the global values when it starts. The previous values are
+ * restored afterwards.
  */
 final class SessionDefaults implements AutoCloseable {
   private static final String NO_LIMIT = "18446744073709551615";
 
-  /** No limit that is meant for queries of applications ends a dump, or shortens it. */
+  /** Limits for application queries must not abort or truncate a dump. */
   private static final Map<String, String> DUMP =
       Map.of("max_execution_time", "0", "max_join_size", NO_LIMIT, "sql_select_limit", NO_LIMIT);
 
-  /** The most there is: a value takes up to twice as much in a statement as in its table. */
+  /** The maximum, because a value can be twice as long in a statement as in its table. */
   private static final Map<String, String> LOAD = Map.of("max_allowed_packet", "1073741824");
 
   private final ActionContext context;
@@ -30,12 +30,12 @@ final class SessionDefaults implements AutoCloseable {
     this.context = context;
   }
 
-  /** For a program that reads all there is. */
+  /** Overrides the variables for a dump. */
   static SessionDefaults forDump(ActionContext context) {
     return new SessionDefaults(context).change(DUMP);
   }
 
-  /** For a program that writes what another one has read. */
+  /** Overrides the variables for loading a dump. */
   static SessionDefaults forLoad(ActionContext context) {
     return new SessionDefaults(context).change(LOAD);
   }
@@ -61,7 +61,10 @@ final class SessionDefaults implements AutoCloseable {
     }
   }
 
-  /** Can be called as soon as the program's session has begun, and again. */
+  /**
+   * Restores the previous values. It is idempotent, and safe once the program's session has
+   * started.
+   */
   synchronized void putBack() {
     if (former.isEmpty()) {
       return;
@@ -72,7 +75,7 @@ final class SessionDefaults implements AutoCloseable {
       }
     } catch (SQLException e) {
       context.log(
-          "variables can't be set back to %s: %s".formatted(former, MysqlFailure.sentence(e)));
+          "variables can't be restored to %s: %s".formatted(former, MysqlFailure.sentence(e)));
     }
     former.clear();
   }

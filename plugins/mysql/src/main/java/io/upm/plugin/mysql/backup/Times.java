@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** When the first and the last of some transactions were committed. Not thread-safe. */
+/** Collects the earliest and the latest commit time of transactions. Not thread-safe. */
 final class Times implements Predicate<Committed> {
   private final GtidSet before;
   private @Nullable Instant first;
   private @Nullable Instant last;
 
   /**
-   * @param before transactions that don't count
+   * @param before the transactions to ignore
    */
   Times(GtidSet before) {
     this.before = before;

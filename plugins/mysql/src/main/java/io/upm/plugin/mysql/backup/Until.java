@@ -8,9 +8,9 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Up to where a history is restored. Pure. */
+/** The target of a point-in-time recovery. */
 sealed interface Until {
-  /** All that was committed up to that time. */
+  /** Everything that was committed up to this time. */
   record Time(Instant instant) implements Until {
     @Override
     public String toString() {
@@ -18,7 +18,7 @@ sealed interface Until {
     }
   }
 
-  /** Up to that transaction, which is the last one. */
+  /** Everything up to and including this transaction. */
   record Transaction(GtidSet gtid) implements Until {
     @Override
     public String toString() {
@@ -27,9 +27,9 @@ sealed interface Until {
   }
 
   /**
-   * Reads it; empty when none is given.
+   * Parses a target. Returns empty if none is given.
    *
-   * @throws io.upm.spi.PluginException of kind USER when it is neither
+   * @throws io.upm.spi.PluginException of kind USER if it is neither a time nor a GTID
    */
   static Optional<Until> parse(@Nullable String text) {
     if (text == null || text.isBlank()) {

@@ -1,3 +1,3 @@
-/** Backups in object stores, and what comes out of them again. */
+/** Backups to object stores, restores, point-in-time recovery and cloning. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.backup;

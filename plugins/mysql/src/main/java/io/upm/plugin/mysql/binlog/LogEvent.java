@@ -1,21 +1,21 @@
 package io.upm.plugin.mysql.binlog;
 
 /**
- * An event of the binary log (<a
+ * The header of a binary log event (<a
  * href="https://dev.mysql.com/doc/dev/mysql-server/latest/page_protocol_replication_binlog_event.html">Binlog
  * Event</a>).
  *
- * @param type its number, such as {@link #GTID}
- * @param at where it begins in its file
- * @param size of what follows its header
+ * @param type the type code, such as {@link #GTID}
+ * @param at its offset in the file
+ * @param size the size of its body
  */
 public record LogEvent(int type, long at, int size) {
   public static final int GTID = 33;
 
-  /** The event that a transaction without a GTID begins with. */
+  /** The first event of a transaction without a GTID. */
   public static final int ANONYMOUS = 34;
 
-  /** The same of one whose GTID has a tag. */
+  /** The first event of a transaction with a tagged GTID. */
   public static final int TAGGED = 42;
 
   static final int QUERY = 2;

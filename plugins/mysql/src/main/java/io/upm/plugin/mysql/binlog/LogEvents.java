@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The events of a file of the binary log, one after the other; what nobody asks for is skipped, so
- * memory stays flat.
+ * Reads the events of a binary log file in order. It skips bodies that aren't requested, so its
+ * memory use is constant.
  */
 public final class LogEvents {
   /** 0xfe and "bin". */
@@ -20,7 +20,7 @@ public final class LogEvents {
   private static final int TYPE_AT = 4;
   private static final int SIZE_AT = 9;
 
-  // Of the event that a transaction begins with.
+  // These are offsets in the body of a GTID event.
   private static final int SERVER_AT = 1;
   private static final int NUMBER_AT = 17;
   private static final int NAME_BYTES = 25;
@@ -30,20 +30,20 @@ public final class LogEvents {
   private int left;
 
   /**
-   * @throws IOException when it isn't such a file
+   * @throws IOException if the stream is not a binary log
    */
   public LogEvents(InputStream in) throws IOException {
     this.in = in;
     byte[] magic = in.readNBytes(Integer.BYTES);
     if (magic.length < Integer.BYTES || littleEndian(magic).getInt() != MAGIC) {
-      throw new IOException("it is no binary log, or an encrypted one");
+      throw new IOException("it is not a binary log, or it is encrypted");
     }
   }
 
   /**
-   * The next one; empty at the end.
+   * Returns the next event, or empty at the end.
    *
-   * @throws EOFException when the file ends within an event
+   * @throws EOFException if the file ends within an event
    */
   public Optional<LogEvent> next() throws IOException {
     in.skipNBytes(left);
@@ -63,9 +63,9 @@ public final class LogEvents {
   }
 
   /**
-   * What follows the header of the last event; asked for once.
+   * Reads the body of the last event. Call it at most once per event.
    *
-   * @param most no more than that
+   * @param most the maximum number of bytes
    */
   public byte[] body(int most) throws IOException {
     int wanted = Math.min(most, left);
@@ -78,9 +78,9 @@ public final class LogEvents {
   }
 
   /**
-   * The transaction that an event of type {@link LogEvent#GTID} begins.
+   * Parses the GTID from an event of type {@link LogEvent#GTID}.
    *
-   * @param body its beginning
+   * @param body the start of the event's body
    */
   public static Name name(byte[] body) throws IOException {
     if (body.length < NAME_BYTES) {
@@ -92,7 +92,7 @@ public final class LogEvents {
         littleEndian(body).getLong(NUMBER_AT));
   }
 
-  /** A GTID: which server committed it first, and its number there. */
+  /** A GTID: the UUID of the originating server, and the transaction's number there. */
   public record Name(String server, long number) {
     @Override
     public String toString() {

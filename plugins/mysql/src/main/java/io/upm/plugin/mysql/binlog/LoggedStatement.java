@@ -8,17 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * A statement in the binary log. The layout is in the server's source, class {@code Query_event}.
+ * A statement in the binary log. The format is that of {@code Query_event} in MySQL's source.
  *
- * @param database that it names, or is run in
- * @param text its text, each byte a character
- * @param inEngine whether the server notes with it which prepared transaction of InnoDB it is: that
- *     is so for changes of tables and the like that are done as a whole or not at all
+ * @param database the database that it names or runs in
+ * @param text its text, with one character per byte
+ * @param inEngine whether the event carries the XID of a prepared InnoDB transaction, as atomic DDL
+ *     does
  */
 record LoggedStatement(String database, String text, boolean inEngine) {
   private static final int STARTED_BYTES = 2 * Integer.BYTES;
 
-  /** Each with the bytes that its value takes. */
+  /** The lengths of the status variables that have a fixed size, by code. */
   private static final Map<Integer, Integer> FIXED =
       Map.ofEntries(
           Map.entry(0, 4),
@@ -44,10 +44,10 @@ record LoggedStatement(String database, String text, boolean inEngine) {
   private static final int TOO_MANY = 254;
 
   /**
-   * Reads one.
+   * Parses a statement.
    *
-   * @param body of the event, without its checksum
-   * @throws IOException when it says something that isn't known here, or failed half-way
+   * @param body the event's body without its checksum
+   * @throws IOException if it has an unknown status variable, or the statement failed halfway
    */
   static LoggedStatement parse(byte[] body) throws IOException {
     try {
@@ -88,11 +88,13 @@ record LoggedStatement(String database, String text, boolean inEngine) {
         int names = event.get() & 0xff;
         for (int left = names == TOO_MANY ? 0 : names; left > 0; left--) {
           while (event.get() != 0) {
-            // Each ends with a zero.
+            // Each name ends with a zero byte.
           }
         }
       }
-      default -> throw new IOException("it holds a statement with something unknown: " + variable);
+      default ->
+          throw new IOException(
+              "it holds a statement with the unknown status variable " + variable);
     }
   }
 

@@ -12,23 +12,23 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * What the last file of a killed server's binary log holds beyond the knowledge of the server that
- * took over. Commits that wait for replicas are in the log, and only prepared in InnoDB, which
- * rolls back what the log doesn't have when the server starts again. So it forgets them when they
- * are cut off, if InnoDB has all that they changed.
+ * The transactions at the end of a killed source's binary log that the new source doesn't have. A
+ * commit that waits for replicas is in the log but only prepared in InnoDB, and crash recovery
+ * rolls back prepared transactions that the log lacks. So truncating the log undoes them, provided
+ * that they changed only InnoDB data.
  *
- * @param begin where the first transaction of the file begins
- * @param at where the first of them begins, which is where to cut
- * @param transactions they
- * @param databases folders of databases that they made, which nobody removes
+ * @param begin the offset of the file's first transaction
+ * @param at the offset of the tail, where the file is truncated
+ * @param transactions the transactions in the tail
+ * @param databases the databases that they created, whose directories a rollback doesn't remove
  */
 public record Tail(long begin, long at, GtidSet transactions, List<String> databases) {
-  /** As many bytes of a statement tell what it is. A longer one isn't looked at. */
+  /** A longer statement is not inspected, and prevents the truncation. */
   private static final int LONGEST_STATEMENT = 1 << 20;
 
   private static final int CHECKSUM = 4;
 
-  /** The last of a file's description: which checksum events have, and its own. */
+  /** The format description ends with the checksum algorithm and its own checksum. */
   private static final int CHECKED_FROM_END = 1 + CHECKSUM;
 
   private static final int GTID_BYTES = 25;
@@ -37,13 +37,13 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
   private static final String DATABASE = "CREATE" + SPACE + "+(?:DATABASE|SCHEMA)\\b";
   private static final Pattern MAKES_DATABASE = pattern("^" + SPACE + "*+" + DATABASE);
 
-  /** It is logged as well when the database was there, whose folder has to stay. */
+  /** Such a statement is also logged for an existing database, whose directory must stay. */
   private static final Pattern MAY_BE_THERE = pattern("\\bIF\\b|/\\*!");
 
-  /** Files come and go with these in ways that aren't looked into here. */
+  /** These statements may create or remove files in ways that this class doesn't track. */
   private static final Pattern UNSURE = pattern(DATABASE + "|\\bTABLESPACE\\b|/\\*!");
 
-  /** Names of databases whose folders are called the same. */
+  /** Database names that are used unchanged as directory names. */
   private static final Pattern PLAIN = Pattern.compile("[0-9A-Za-z_]+");
 
   private static Pattern pattern(String text) {
@@ -55,19 +55,19 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
   }
 
   /**
-   * Looks for it.
+   * Finds the tail.
    *
-   * @param file the last one of the log
-   * @param known what the server that took over has
-   * @return empty when the file has nothing beyond that
-   * @throws IOException when it can't be cut; says why
+   * @param file the last binary log file
+   * @param known the GTID set of the server that took over
+   * @return empty if the file has no other transactions
+   * @throws IOException with the reason, if the log can't be truncated safely
    */
   public static Optional<Tail> of(InputStream file, GtidSet known) throws IOException {
     var scan = new Scan(new LogEvents(file), known);
     try {
       scan.run();
     } catch (EOFException e) {
-      // The server was killed while it wrote; what is cut there was never done.
+      // The server was killed while writing, so the incomplete event was never committed.
     }
     return scan.found();
   }
@@ -112,13 +112,13 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
     private void begin(LogEvent event) throws IOException {
       LogEvents.Name name = LogEvents.name(events.body(GTID_BYTES));
       if (name.number() < 1) {
-        throw new IOException("it holds " + name + ", which no server gives");
+        throw new IOException("it holds the invalid GTID " + name);
       }
       begin = begin < 0 ? event.at() : begin;
       boolean unknown = !known.contains(name.server(), name.number());
       if (at >= 0 && !unknown) {
         throw new IOException(
-            "%s is not known, and the later %s is".formatted(names.getFirst(), name));
+            "the new source lacks %s but has the later %s".formatted(names.getFirst(), name));
       }
       if (unknown) {
         at = at < 0 ? event.at() : at;
@@ -126,7 +126,7 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
       }
     }
 
-    /** Whether InnoDB takes back what this event did. */
+    /** Throws unless InnoDB's rollback undoes this event. */
     private void judge(LogEvent event) throws IOException {
       switch (event.type()) {
         case LogEvent.XID,
@@ -136,11 +136,11 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
             LogEvent.UPDATE_ROWS,
             LogEvent.DELETE_ROWS,
             LogEvent.PARTIAL_UPDATE_ROWS,
-            // What changes tables of other engines isn't compressed.
+            // Changes to tables of other engines are never compressed.
             LogEvent.COMPRESSED -> {}
         case LogEvent.QUERY -> {
           if (event.size() > LONGEST_STATEMENT) {
-            throw new IOException("it holds a statement that is too long to be looked at");
+            throw new IOException("it holds a statement that is too long to inspect");
           }
           byte[] body = events.body(event.size());
           judge(LoggedStatement.parse(Arrays.copyOf(body, body.length - checksum)));
@@ -156,9 +156,8 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
         return;
       }
       if (!statement.inEngine()) {
-        // So a transaction on tables of other engines ends with COMMIT as a statement.
-        throw new IOException(
-            "it holds a change that isn't InnoDB's alone, or a part of an XA transaction");
+        // For example, a transaction on other engines' tables ends with a COMMIT statement.
+        throw new IOException("it holds a change outside InnoDB, or a part of an XA transaction");
       }
       if (MAKES_DATABASE.matcher(text).find() && !MAY_BE_THERE.matcher(text).find()) {
         if (!PLAIN.matcher(statement.database()).matches()) {
@@ -166,7 +165,7 @@ public record Tail(long begin, long at, GtidSet transactions, List<String> datab
         }
         databases.add(statement.database());
       } else if (UNSURE.matcher(text).find()) {
-        throw new IOException("it holds a statement that may make or remove files");
+        throw new IOException("it holds a statement that may create or remove files");
       }
     }
 

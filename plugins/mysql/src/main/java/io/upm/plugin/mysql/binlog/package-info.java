@@ -1,3 +1,3 @@
-/** Files of the binary log, as they are read and cut while no server runs. */
+/** Parses binary log files without a running server. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.binlog;

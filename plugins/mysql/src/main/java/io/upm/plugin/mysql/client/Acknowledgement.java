@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether replicas acknowledge what a server commits at this moment.
+ * Checks whether replicas currently acknowledge the server's commits.
  *
- * <p>A statement about accounts holds the lock of the accounts' cache while its commit waits for
- * them, and no login gets past that lock: neither a client's nor that of the replica whose
- * acknowledgement it waits for. Both then wait for ever, and KILL ends neither (8.0.33 and 9.7.4;
- * "Waiting for semi-sync ACK from replica" and "Waiting for acl cache lock"). Hence such a
- * statement begins only after another commit was just acknowledged.
+ * <p>An account statement holds the ACL cache lock while its commit waits for replicas. That lock
+ * blocks all logins, including that of the replica whose acknowledgement is needed. Both then wait
+ * forever, and KILL ends neither (8.0.33 and 9.7.4; "Waiting for semi-sync ACK from replica" and
+ * "Waiting for acl cache lock"). So such a statement starts only right after another commit was
+ * acknowledged.
  */
 public final class Acknowledgement {
-  /** Written to the binary log, and under no lock that anybody waits for. */
+  /** This statement is written to the binary log, and holds no lock that others wait for. */
   private static final String PROBE = "FLUSH OPTIMIZER_COSTS";
 
   private static final String STATUS = "SHOW GLOBAL STATUS LIKE 'Rpl\\_semi\\_sync\\_source\\_%'";
@@ -26,18 +26,18 @@ public final class Acknowledgement {
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private static final String CONSEQUENCE =
-      ": a change of accounts would keep everybody from logging in, replicas too";
+      ": changing accounts now would block all logins, including those of replicas";
 
   private Acknowledgement() {}
 
   /**
-   * Commits of a source.
+   * The semi-sync status of a source.
    *
-   * @param bound whether they wait for replicas; the rest is 0 when they do not
-   * @param clients replicas that are connected and acknowledge
-   * @param needed how many a commit waits for
-   * @param waiting sessions that wait now
-   * @param acknowledged commits that were acknowledged so far
+   * @param bound whether commits wait for replicas; if not, the other values are 0
+   * @param clients the connected semi-sync replicas
+   * @param needed the required acks per commit
+   * @param waiting the sessions that are waiting for an ack
+   * @param acknowledged the number of acknowledged commits so far
    */
   private record Commits(
       boolean bound, long clients, long needed, long waiting, long acknowledged) {
@@ -47,12 +47,11 @@ public final class Acknowledgement {
   }
 
   /**
-   * Sees one commit acknowledged, where commits wait for that.
+   * Verifies that a commit gets acknowledged, if semi-sync is active.
    *
-   * @param session whose limit is another one afterwards, and which is of no use any more when
-   *     something is awaited
-   * @param patience how long replicas that aren't connected are waited for
-   * @return what it waits for before accounts can be changed; empty when nothing is in the way
+   * @param session a session whose timeout this changes; it is unusable if a blocker is returned
+   * @param patience how long to wait for replicas to connect
+   * @return why accounts can't be changed now; empty if they can
    */
   public static Optional<String> awaited(MysqlSession session, Duration patience)
       throws SQLException {
@@ -77,13 +76,13 @@ public final class Acknowledgement {
             + CONSEQUENCE);
   }
 
-  /** Commits after those that wait, if any do: they are done once that is acknowledged. */
+  /** Issues another commit if some are pending, because its acknowledgement releases them too. */
   public static void followUp(MysqlSession session) throws SQLException {
     if (read(session).waiting() > 0) {
       try {
         session.run(PROBE);
       } catch (SQLException e) {
-        // It waits as the others do: for one more replica, which will come with a later one.
+        // It waits like the others for one more replica, which will trigger another such commit.
       }
     }
   }
@@ -95,7 +94,7 @@ public final class Acknowledgement {
         session.run(PROBE);
         return true;
       }
-      // Somebody's commit waits already, and tells as much; each of ours would be a session more.
+      // A pending commit shows the same, and each of our own would block another session.
       Commits now = read(session);
       while (now.bound() && now.acknowledged() == before.acknowledged()) {
         session.pause(PAUSE);

@@ -6,14 +6,14 @@ import java.util.OptionalLong;
 /**
  * The default replication channel of a server.
  *
- * @param source where it replicates from
- * @param receiver thread that fetches changes from there
- * @param applier whether the threads that apply them run
- * @param retrieved transactions received since the receiver's logs were begun
- * @param lagSeconds how far it is behind; empty when the server doesn't know
- * @param delaySeconds how old a change has to be before it is applied: SOURCE_DELAY
- * @param receiverError what stopped or hinders the receiver
- * @param applierError what stopped the applier
+ * @param source the server that it replicates from
+ * @param receiver the state of the receiver (I/O) thread
+ * @param applier whether the applier (SQL) threads run
+ * @param retrieved the transactions received since the relay log was last reset
+ * @param lagSeconds the replication lag; empty if the server doesn't know it
+ * @param delaySeconds the configured {@code SOURCE_DELAY}
+ * @param receiverError the receiver's last error
+ * @param applierError the applier's last error
  */
 public record Channel(
     Upstream source,
@@ -25,18 +25,19 @@ public record Channel(
     Error receiverError,
     Error applierError) {
 
-  /** State of the receiver thread, in the server's own words but for one. */
+  /** The state of the receiver thread. All but {@link #SILENT} are MySQL's own. */
   public enum Receiver {
     /** It is connected. */
     YES("Yes"),
     /**
-     * It is connected, and has heard nothing for several heartbeats: {@link ServerReader#SILENCE}.
-     * Stopped now it ends at once; once it tries to connect anew, only after it gave that up.
+     * It is connected, but has missed several heartbeats ({@link ServerReader#SILENCE}). In this
+     * state it stops at once. After it starts to reconnect, it stops only when that attempt times
+     * out.
      */
     SILENT("Silent"),
-    /** It runs and tries to connect. */
+    /** It is trying to connect. */
     CONNECTING("Connecting"),
-    /** It does not run. */
+    /** It is stopped. */
     NO("No");
 
     private final String word;
@@ -45,12 +46,12 @@ public record Channel(
       this.word = word;
     }
 
-    /** As in {@code SHOW REPLICA STATUS}. */
+    /** Returns the state as {@code SHOW REPLICA STATUS} spells it. */
     public String word() {
       return word;
     }
 
-    /** Whether the source has let it in. */
+    /** Whether the source has accepted its connection. */
     public boolean isConnected() {
       return this == YES || this == SILENT;
     }
@@ -64,21 +65,21 @@ public record Channel(
   }
 
   /**
-   * The other end of a channel.
+   * The source of a channel.
    *
-   * @param host as it was given
-   * @param port of the classic protocol
-   * @param user account that the receiver logs in with
-   * @param autoPosition whether it asks for what it lacks by GTID
+   * @param host the configured host
+   * @param port the port of the classic protocol
+   * @param user the account that the receiver logs in with
+   * @param autoPosition whether it uses GTID auto-positioning
    */
   public record Upstream(String host, int port, String user, boolean autoPosition) {}
 
   /**
-   * Last error of a thread; cleared by the server when the thread starts.
+   * The last error of a thread, which the server clears when the thread starts.
    *
-   * @param code the server's number for it; 0 when there is none
+   * @param code MySQL's error number; 0 if there is no error
    * @param message one short sentence
-   * @param ageSeconds when that was
+   * @param ageSeconds how long ago it happened
    */
   public record Error(int code, String message, long ageSeconds) {
     public static final Error NONE = new Error(0, "", 0);
@@ -88,8 +89,7 @@ public record Channel(
     }
 
     /**
-     * Whether a thread stops for it. None does when the other end can't be reached: the client's
-     * own errors, <a
+     * Whether the error stops the thread. Connection errors don't: they are the client errors <a
      * href="https://dev.mysql.com/doc/mysql-errors/8.0/en/client-error-reference.html">2000 to
      * 2999</a>.
      */
@@ -98,7 +98,7 @@ public record Channel(
     }
   }
 
-  /** Whether it is set up for that server. */
+  /** Whether the channel is configured for this server. */
   public boolean leadsTo(Endpoint server) {
     return source.port() == server.port() && source.host().equalsIgnoreCase(server.host());
   }
@@ -108,12 +108,12 @@ public record Channel(
     return receiver != Receiver.NO || applier;
   }
 
-  /** Whether it applies changes late on purpose. */
+  /** Whether it has a {@code SOURCE_DELAY}. */
   public boolean isDelayed() {
     return delaySeconds > 0;
   }
 
-  /** Whether it fetches and applies. */
+  /** Whether the receiver is connected and the applier runs. */
   public boolean isRunning() {
     return receiver == Receiver.YES && applier;
   }

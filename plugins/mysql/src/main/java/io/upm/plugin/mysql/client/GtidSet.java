@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A set of transactions, each named by the server that first committed it, an optional tag (from
- * 8.3 on) and a number. Immutable. Written as the server writes it, such as {@code
+ * An immutable set of GTIDs. Each consists of the originating server's UUID, an optional tag (since
+ * 8.3) and a number. The text format is MySQL's, such as {@code
  * 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5:7:mytag:1-3}.
  */
 public final class GtidSet {
@@ -21,7 +21,7 @@ public final class GtidSet {
   private static final Pattern TAG = Pattern.compile("[a-z_][a-z0-9_]{0,31}");
   private static final Pattern INTERVAL = Pattern.compile("(\\d{1,19})(?:-(\\d{1,19}))?");
 
-  /** Server and tag; the tag is empty for transactions without one, which come first. */
+  /** A server UUID and a tag. The tag is empty for untagged transactions, which sort first. */
   private record Origin(String uuid, String tag) implements Comparable<Origin> {
     private static final Comparator<Origin> ORDER =
         Comparator.comparing(Origin::uuid).thenComparing(Origin::tag);
@@ -93,7 +93,7 @@ public final class GtidSet {
     return other.minus(this).isEmpty();
   }
 
-  /** Whether it has one transaction, without a tag. */
+  /** Whether the set contains an untagged transaction. */
   public boolean contains(String uuid, long number) {
     Intervals intervals = transactions.get(new Origin(uuid, ""));
     return intervals != null && intervals.contains(number);
@@ -105,7 +105,7 @@ public final class GtidSet {
     return new GtidSet(sum);
   }
 
-  /** What is in this set and not in the other. */
+  /** Returns the transactions of this set that are not in the other. */
   public GtidSet minus(GtidSet other) {
     var rest = new TreeMap<Origin, Intervals>();
     transactions.forEach((origin, intervals) -> {
@@ -117,14 +117,14 @@ public final class GtidSet {
     return new GtidSet(rest);
   }
 
-  /** Those that were first committed on other servers than the one of this {@code server_uuid}. */
+  /** Returns the transactions that didn't originate on the server with this {@code server_uuid}. */
   public GtidSet fromOthersThan(String uuid) {
     var rest = new TreeMap<>(transactions);
     rest.keySet().removeIf(origin -> origin.uuid().equals(uuid.toLowerCase(Locale.ROOT)));
     return new GtidSet(rest);
   }
 
-  /** One by one, as {@code gtid_next} takes them. */
+  /** Returns the first GTIDs individually, in the format of {@code gtid_next}. */
   public List<String> first(int most) {
     var names = new ArrayList<String>();
     transactions.forEach((origin, intervals) -> {
@@ -140,7 +140,7 @@ public final class GtidSet {
     return names;
   }
 
-  /** How many transactions; the largest {@code long} if there are more. */
+  /** Returns the number of transactions, capped at {@link Long#MAX_VALUE}. */
   public long count() {
     long sum = 0;
     for (Intervals intervals : transactions.values()) {
@@ -164,7 +164,7 @@ public final class GtidSet {
     return transactions.hashCode();
   }
 
-  /** As the server writes it, without line breaks. */
+  /** Returns MySQL's text format, without line breaks. */
   @Override
   public String toString() {
     var text = new StringBuilder();

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Numbers as intervals in ascending order that neither overlap nor touch. */
+/** A set of numbers, stored as ascending intervals that neither overlap nor touch. */
 record Intervals(List<Interval> list) {
   static final Intervals NONE = new Intervals(List.of());
 
-  /** Both ends belong to it. */
+  /** An interval that includes both ends. */
   record Interval(long first, long last) {}
 
   Intervals {
@@ -55,7 +55,7 @@ record Intervals(List<Interval> list) {
     int from = 0;
     for (Interval mine : list) {
       long first = mine.first();
-      // Those that end before this one begins can't matter for a later one either.
+      // Intervals that end before this one starts can't affect a later one either.
       while (from < other.list.size() && other.list.get(from).last() < first) {
         from++;
       }
@@ -68,7 +68,7 @@ record Intervals(List<Interval> list) {
         }
         first = hole.last() + 1;
         if (first <= hole.last()) {
-          // The hole reached the largest number there is.
+          // The addition overflowed: the hole ends at the largest possible number.
           return new Intervals(rest);
         }
       }

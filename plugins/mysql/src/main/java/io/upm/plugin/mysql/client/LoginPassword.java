@@ -3,15 +3,15 @@ package io.upm.plugin.mysql.client;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 
-/** What a login can carry of a password. */
+/** Checks that a password is short enough for a login. */
 public final class LoginPassword {
-  /** Without TLS it is encrypted with the server's RSA key of 2048 bits. */
+  /** Without TLS, the password is encrypted with the server's 2048-bit RSA key. */
   private static final int MOST_BYTES = 213;
 
   private LoginPassword() {}
 
   /**
-   * @throws PluginException of kind USER when nobody could log in with it
+   * @throws PluginException of kind USER if a login with it would fail
    */
   public static void check(String user, Password password) {
     int bytes = password.utf8().length;

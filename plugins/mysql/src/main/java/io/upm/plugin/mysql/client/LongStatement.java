@@ -9,25 +9,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A statement that may take days, on the server beside. It has a session and a thread of its own,
- * so that the server can be told to end it when nobody wants it any more: a statement can't be
- * interrupted otherwise.
+ * Runs a statement that may take days on the local server. It gets its own session and thread, so
+ * that it can be cancelled with {@code KILL QUERY}. A statement can't be interrupted otherwise.
  */
 public final class LongStatement {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
 
   private LongStatement() {}
 
-  /** Done twice a second while it runs; what it throws ends the statement. */
+  /** Called twice a second while the statement runs. An exception cancels the statement. */
   public interface Look {
     void meanwhile() throws SQLException;
   }
 
   /**
-   * Runs it. However this ends, the server has been told to stop with it, and was waited for.
+   * Runs the statement. If this method ends early, it first kills the statement and waits for it.
    *
-   * @param longest after which it is waited for in vain
-   * @throws ExecutionException when the statement itself failed
+   * @param longest the timeout of the statement
+   * @throws ExecutionException if the statement itself failed
    */
   public static <T> T run(
       ActionContext context, Duration longest, WritableServer.Use<T> statement, Look look)
@@ -69,12 +68,12 @@ public final class LongStatement {
   private static void end(long id, Thread thread, ActionContext context) {
     boolean interrupted = Thread.interrupted();
     try (MysqlSession other = ServerBeside.open(context)) {
-      // Again until the session's limit: one that had not begun yet is not met.
+      // Repeat until the session's timeout, because KILL misses a statement that hasn't started.
       do {
         other.run("KILL QUERY " + id);
       } while (!thread.join(BETWEEN_LOOKS));
     } catch (SQLException ignored) {
-      // It has ended meanwhile; or the server has, or will.
+      // The statement has ended, or the server is going down.
     } catch (InterruptedException e) {
       interrupted = true;
     } finally {

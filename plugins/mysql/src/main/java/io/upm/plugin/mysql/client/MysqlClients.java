@@ -5,21 +5,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Connections of a server's clients; replicas are none. */
+/** Disconnects a server's clients. Replicas don't count as clients. */
 public final class MysqlClients {
   private static final Set<String> SYSTEM_USERS = Set.of("system user", "event_scheduler");
 
-  /** No such thread; not its owner; no privilege. */
+  /** The errors for an unknown thread, another user's thread and a missing privilege. */
   private static final Set<Integer> NOT_TO_BE_KILLED = Set.of(1094, 1095, 1227);
 
   private MysqlClients() {}
 
   /**
-   * Ends them, so that those who write connect anew, to whoever takes writes then. One that is gone
-   * meanwhile, or that this account must not end, is left; so is this session itself.
+   * Kills client connections, so that writers reconnect to the new source. It skips this session,
+   * and connections that are gone or that this account may not kill.
    *
-   * @param spared user whose connections stay; empty for none
-   * @return ids of those that were ended
+   * @param spared a user whose connections stay; empty for none
+   * @return the ids of the killed connections
    */
   public static Set<String> cut(MysqlSession session, String spared) throws SQLException {
     String own = session.value("SELECT CONNECTION_ID()");
@@ -39,7 +39,7 @@ public final class MysqlClients {
     return cut;
   }
 
-  /** Ends a thread; returns false if it is gone, or this account must not end it. */
+  /** Kills a thread. Returns false if it is gone, or this account may not kill it. */
   static boolean kill(MysqlSession session, long id) throws SQLException {
     try {
       session.run("KILL ?", id);

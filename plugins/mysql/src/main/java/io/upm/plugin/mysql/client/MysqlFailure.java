@@ -5,13 +5,13 @@ import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.util.Set;
 
-/** What went wrong with a server, in one short sentence without secrets. */
+/** Classifies failures of a server, and describes them in one short sentence without secrets. */
 public final class MysqlFailure {
   private static final int TOO_MANY_CONNECTIONS = 1040;
   private static final int ACCESS_DENIED = 1045;
   private static final int SERVER_SHUTDOWN = 1053;
 
-  /** {@code offline_mode}: administrators alone are let in. */
+  /** The error in {@code offline_mode}, in which only administrators can log in. */
   private static final int OFFLINE = 3032;
 
   private static final Set<Integer> PASSWORD_NOT_ALLOWED = Set.of(1819, 3638);
@@ -28,33 +28,33 @@ public final class MysqlFailure {
                 : failure.getClass().getSimpleName());
   }
 
-  /** For whoever has to ask again later. */
+  /** Returns a retryable exception for a failed query. */
   public static PluginException unanswered(SQLException failure) {
-    return PluginException.retryable("the server can't be asked: " + sentence(failure), failure);
+    return PluginException.retryable("the server can't be queried: " + sentence(failure), failure);
   }
 
-  /** Whether the server is there but does not know user or password. */
+  /** Whether the server rejected the user or the password. */
   public static boolean isAccessDenied(SQLException failure) {
     return failure.getErrorCode() == ACCESS_DENIED;
   }
 
-  /** Whether a password is against the server's own rules: too weak, or one of the last. */
+  /** Whether a password violates the server's policy, because it is weak or was used recently. */
   public static boolean isPasswordNotAllowed(SQLException failure) {
     return PASSWORD_NOT_ALLOWED.contains(failure.getErrorCode());
   }
 
-  /** Whether the server is there but has no connection left. */
+  /** Whether the server has reached its connection limit. */
   public static boolean isTooManyConnections(SQLException failure) {
     return failure.getErrorCode() == TOO_MANY_CONNECTIONS;
   }
 
-  /** Whether the server itself said no: whatever its reason is, it is there. */
+  /** Whether the server itself returned the error, which shows that it is running. */
   public static boolean isAnswer(SQLException failure) {
     return NetworkFailure.causes(failure)
         .anyMatch(cause -> cause instanceof SQLException said && said.getErrorCode() != 0);
   }
 
-  /** Whether the server lets its clients in no more: it is about to end, or was told so. */
+  /** Whether the server refuses clients because it is shutting down or in offline mode. */
   public static boolean isClosed(SQLException failure) {
     return failure.getErrorCode() == SERVER_SHUTDOWN || failure.getErrorCode() == OFFLINE;
   }
@@ -64,22 +64,22 @@ public final class MysqlFailure {
     return failure.getErrorCode() == EXECUTION_TIME_EXCEEDED;
   }
 
-  /** Whether the server was too slow, or did not answer at all. */
+  /** Whether the request timed out. */
   public static boolean isTimeout(SQLException failure) {
     return NetworkFailure.isTimeout(failure);
   }
 
-  /** Whether its host answered that nobody listens there. */
+  /** Whether the connection was refused. */
   public static boolean isRefused(Throwable failure) {
     return NetworkFailure.isRefused(failure);
   }
 
   private static String sentence(SQLException failure) {
     if (isAccessDenied(failure)) {
-      return "it refuses user or password";
+      return "it rejects the user or the password";
     }
     if (isTooManyConnections(failure)) {
-      return "it has no connection left";
+      return "it has too many connections";
     }
     String message = failure.getMessage();
     return failure.getErrorCode() == 0 || message == null
@@ -88,8 +88,8 @@ public final class MysqlFailure {
   }
 
   /**
-   * As {@link #sentence}, but of an error only its number: the server may quote a statement in its
-   * message, and with it a password.
+   * Like {@link #sentence}, but gives only the number of a server error. Its message may quote a
+   * statement with a password.
    */
   public static String withoutText(SQLException failure) {
     boolean spoken =
@@ -97,7 +97,7 @@ public final class MysqlFailure {
     return spoken ? "it answers with error " + failure.getErrorCode() : sentence(failure);
   }
 
-  /** At most 200 characters, on one line. */
+  /** Shortens a text to one line of at most 200 characters. */
   public static String shortened(String text) {
     String line = text.replaceAll("\\s+", " ").strip();
     return line.length() <= LONGEST ? line : line.substring(0, LONGEST - 1) + "…";

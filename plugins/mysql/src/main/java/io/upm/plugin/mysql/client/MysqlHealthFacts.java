@@ -4,10 +4,7 @@ import io.upm.spi.instance.Health;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A server's state as names and values: facts that stay until something happens, and gauges that
- * always move.
- */
+/** Converts a server's state to {@link Health}: facts, which rarely change, and gauges. */
 public final class MysqlHealthFacts {
   public static final String READ_ONLY = "readOnly";
   public static final String SUPER_READ_ONLY = "superReadOnly";
@@ -24,15 +21,15 @@ public final class MysqlHealthFacts {
   public static final String LAG_SECONDS = "lagSeconds";
   public static final String GTID_EXECUTED = "gtidExecuted";
 
-  /** Of a source that was killed and is kept from starting: which of its lives that ended. */
+  /** The fact with the run id of a killed source whose start is held. */
   public static final String KILLED = "killed";
 
   private MysqlHealthFacts() {}
 
   /**
-   * A server that answers.
+   * Returns the health of a server that answers.
    *
-   * @param replicates whether it is one of several, and so has a role
+   * @param replicates whether it is part of a replicated set, and so has a role
    */
   public static Health of(MysqlServerState state, boolean replicates) {
     return new Health(true, true, replicates ? role(state) : "", "", facts(state), gauges(state));
@@ -82,7 +79,7 @@ public final class MysqlHealthFacts {
     return gauges;
   }
 
-  /** The number only: the text counts retries, and a fact must not move. */
+  /** Gives only the number, because the message counts retries and a fact must be stable. */
   private static String error(Channel.Error error) {
     return "error " + error.code();
   }

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
-/** The connection to the server beside that is kept for reading its state again and again. */
+/** A persistent connection to the local server, for reading its state repeatedly. */
 public final class MysqlKeptSession extends KeptConnection<MysqlSession, SQLException> {
-  /** By how little they may do; the first that the server lets in is used. */
+  /** The accounts to try, least privileged first. */
   private static final List<Account> READERS =
       List.of(MysqlEngine.MONITOR, MysqlEngine.REPLICATION, MysqlEngine.ADMIN);
 
@@ -24,13 +24,13 @@ public final class MysqlKeptSession extends KeptConnection<MysqlSession, SQLExce
     super(SQLException.class, accounts, users);
   }
 
-  /** For what only the administrator sees. */
+  /** Returns a connection for data that only the administrator can see. */
   public static MysqlKeptSession ofAdministrator(Accounts accounts) {
     return new MysqlKeptSession(accounts, List.of(MysqlEngine.ADMIN));
   }
 
   /**
-   * @param limit how long connecting and all exchanges may take together
+   * @param limit the timeout for connecting and all queries together
    */
   public <T, X extends Exception> T use(
       Instance instance, Duration limit, Use<MysqlSession, T, SQLException, X> use)
@@ -49,7 +49,7 @@ public final class MysqlKeptSession extends KeptConnection<MysqlSession, SQLExce
     session.within(limit);
   }
 
-  /** Limits of ordinary users, and what they run at a login, may keep out the first alone. */
+  /** Per-user limits and {@code init_connect} may reject one account but not the next. */
   @Override
   protected boolean keepsOut(SQLException e) {
     return MysqlFailure.isAnswer(e)

@@ -11,28 +11,28 @@ import io.upm.spi.instance.Peer;
 import java.sql.SQLException;
 
 /**
- * Where to log in, and as whom.
+ * The address and the credentials for a login.
  *
- * @param host name or address
- * @param port of the classic protocol
- * @param user account
- * @param password its password
+ * @param host the host name or address
+ * @param port the port of the classic protocol
+ * @param user the user name
+ * @param password the password
  */
 public record MysqlLogin(String host, int port, String user, Password password) {
-  /** Tries passwords until the server takes one. */
+  /** Tries the current and then the previous passwords. */
   public static final FirstPassword<SQLException> FIRST =
       new FirstPassword<>(SQLException.class, MysqlFailure::isAccessDenied);
 
-  /** As seen from beside the server. */
+  /** Returns a login to the local server. */
   public static MysqlLogin local(Instance instance, String user, Password password) {
     return new MysqlLogin(
         "127.0.0.1", MysqlEngine.port(instance, MysqlEngine.MYSQL), user, password);
   }
 
   /**
-   * The administrator, as seen from beside the server.
+   * Returns the administrator's login to the local server.
    *
-   * @throws PluginException of kind USER when the Secret holds no password of theirs
+   * @throws PluginException of kind USER if the Secret lacks the password
    */
   public static MysqlLogin administrator(Instance instance, Accounts accounts) {
     String user = instance.user(MysqlEngine.ADMIN);
@@ -40,9 +40,9 @@ public record MysqlLogin(String host, int port, String user, Password password) 
   }
 
   /**
-   * On another unit of the same set.
+   * Returns a login to another unit of the same set.
    *
-   * @throws PluginException of kind USER when the Secret holds no password of that account
+   * @throws PluginException of kind USER if the Secret lacks the password
    */
   public static MysqlLogin at(Peer peer, Account account, Instance instance, Accounts accounts) {
     String user = instance.user(account);
@@ -54,12 +54,12 @@ public record MysqlLogin(String host, int port, String user, Password password) 
     return accounts
         .password(user)
         .orElseThrow(
-            () -> PluginException.user("the Secret holds no password of \"%s\"".formatted(user)));
+            () -> PluginException.user("the Secret has no password for \"%s\"".formatted(user)));
   }
 
   /**
-   * With TLS wherever the server can, on this machine too: one with {@code
-   * require_secure_transport} takes TCP without it nowhere.
+   * Uses TLS whenever possible, even locally, because {@code require_secure_transport} applies to
+   * all TCP connections.
    */
   String sslMode() {
     return "PREFERRED";

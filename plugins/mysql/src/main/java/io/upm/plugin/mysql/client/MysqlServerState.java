@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one server says about itself, as far as replication is concerned.
+ * The replication state that one server reports.
  *
- * @param identity who it is
- * @param readOnly whether ordinary users can't write
- * @param superReadOnly whether nobody can write
- * @param gtids the transactions it has
- * @param channel where it replicates from; empty when that was never set up
- * @param otherChannels how many further channels it has, which UPM leaves alone
- * @param semiSync its semi-synchronous plugins
+ * @param identity its identity and capabilities
+ * @param readOnly whether {@code read_only} is on
+ * @param superReadOnly whether {@code super_read_only} is on
+ * @param gtids its GTID sets
+ * @param channel its default channel; empty if none is configured
+ * @param otherChannels the number of other channels, which UPM doesn't touch
+ * @param semiSync the state of its semi-sync plugins
  */
 public record MysqlServerState(
     Identity identity,
@@ -24,13 +24,13 @@ public record MysqlServerState(
     SemiSync semiSync) {
 
   /**
-   * Who a server is.
+   * The identity and capabilities of a server.
    *
-   * @param uuid identity of its data directory
-   * @param version such as {@code 8.0.33}
-   * @param gtidMode whether it names transactions by GTID, which UPM needs
-   * @param binaryLog whether it has a binary log, without which nothing can replicate from it
-   * @param tls whether it can encrypt connections
+   * @param uuid its {@code server_uuid}, which identifies the data directory
+   * @param version its version, such as {@code 8.0.33}
+   * @param gtidMode whether {@code gtid_mode} is on, which UPM requires
+   * @param binaryLog whether it has a binary log, which a source needs
+   * @param tls whether it supports TLS
    * @param unsafeCrash the last crash after which its rows may not match its GTID set
    */
   public record Identity(
@@ -40,35 +40,35 @@ public record MysqlServerState(
       boolean binaryLog,
       boolean tls,
       Optional<UnsafeCrash> unsafeCrash) {
-    /** Of a server that had no unsafe crash. */
+    /** Creates the identity of a server without an unsafe crash. */
     public Identity(String uuid, String version, boolean gtidMode, boolean binaryLog, boolean tls) {
       this(uuid, version, gtidMode, binaryLog, tls, Optional.empty());
     }
   }
 
   /**
-   * Transactions.
+   * The GTID sets of a server.
    *
-   * @param executed all that it has committed
-   * @param purged those of them that are not in its binary logs any more
+   * @param executed all committed transactions
+   * @param purged those that are no longer in its binary logs
    */
   public record Gtids(GtidSet executed, GtidSet purged) {}
 
   /**
-   * The semi-synchronous plugins of a server.
+   * The state of a server's semi-sync plugins.
    *
-   * @param loaded whether they are there
-   * @param sourceEnabled whether its commits wait for replicas
-   * @param sourceActive whether they do so at this moment; not when it fell back to asynchronous
-   * @param clients replicas that acknowledge, as the source sees it: one that left is counted until
-   *     the source has something to send to it
-   * @param waiting sessions whose commit waits for an acknowledgement at this moment
-   * @param needed replicas whose acknowledgement a commit waits for
-   * @param endless whether it waits for them however long that takes; otherwise it may be
-   *     acknowledged to its client when no replica has it
-   * @param replicaEnabled whether it was told, since it started, to acknowledge what it receives,
-   *     which it does once its receiver has started anew
-   * @param replicaActive whether its running receiver acknowledges
+   * @param loaded whether they are loaded
+   * @param sourceEnabled whether commits are configured to wait for replicas
+   * @param sourceActive whether they do so now; false after a fallback to asynchronous replication
+   * @param clients the semi-sync replicas that the source counts; one that left is counted until
+   *     the source next sends to it
+   * @param waiting the sessions whose commit is waiting for an ack
+   * @param needed the required acks per commit
+   * @param endless whether a commit waits without a timeout; otherwise it may succeed although no
+   *     replica has it
+   * @param replicaEnabled whether acknowledgements were enabled since the server started; this
+   *     takes effect when the receiver restarts
+   * @param replicaActive whether the running receiver sends acknowledgements
    */
   public record SemiSync(
       boolean loaded,
@@ -83,26 +83,27 @@ public record MysqlServerState(
     public static final SemiSync NONE =
         new SemiSync(false, false, false, 0, 0, 1, false, false, false);
 
-    /** Whether a commit would wait for more replicas than there are. */
+    /** Whether a commit would need more replicas than are connected. */
     public boolean lacksReplicas() {
       return sourceEnabled && clients < needed;
     }
   }
 
-  /** Whether everybody with the privilege to write can do so. */
+  /** Whether all users with write privileges can write. */
   public boolean isOpen() {
     return !readOnly && !superReadOnly;
   }
 
-  /** Whether nobody can write, administrators included. */
+  /** Whether {@code super_read_only} is on, so that not even administrators can write. */
   public boolean isClosed() {
     return superReadOnly;
   }
 
   /**
-   * What none of the others has: what the writable one has, all get; without one, what any has.
+   * Returns the transactions that only this server has. It compares with the writable server if
+   * there is one, because all others get its transactions, and otherwise with all of them.
    *
-   * @param others all that could be read
+   * @param others the other reachable servers
    */
   public GtidSet aloneAmong(List<MysqlServerState> others) {
     return gtids
@@ -118,14 +119,14 @@ public record MysqlServerState(
                         .reduce(GtidSet.EMPTY, GtidSet::plus)));
   }
 
-  /** What it has committed, and what it has received and not committed yet. */
+  /** Returns the executed transactions, plus those received and not yet applied. */
   public GtidSet received() {
     return channel
         .map(present -> gtids.executed().plus(present.retrieved()))
         .orElse(gtids.executed());
   }
 
-  /** The same, having executed what was read a moment later. */
+  /** Returns a copy with a more recently read executed set. */
   public MysqlServerState withExecuted(GtidSet executed) {
     return new MysqlServerState(
         identity,

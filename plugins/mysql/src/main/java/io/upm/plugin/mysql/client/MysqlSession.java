@@ -8,21 +8,22 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * One connection to one server, every exchange on it bounded. Starts no thread and registers
- * nothing, so a class loader can be let go right after. For one thread at a time.
+ * A connection to one server, with a deadline for all statements. It starts no thread and registers
+ * nothing, so the plugin's class loader can be released. Not thread-safe.
  */
 public final class MysqlSession extends SqlSession {
   static {
-    // The driver starts a thread for connections that nobody closes, which would hold the class
-    // loader for ever; all connections here are closed.
+    // The driver's cleanup thread for unclosed connections would leak the class loader. This plugin
+    // closes all its connections.
     AbandonedConnectionCleanupThread.uncheckedShutdown();
   }
 
   /**
-   * What every exchange here relies on, whatever the server's defaults are for its users: in a
-   * {@code LIKE} a backslash escapes nothing under NO_BACKSLASH_ESCAPES (<a
+   * The settings that UPM's statements rely on, whatever the server's defaults are. With
+   * NO_BACKSLASH_ESCAPES a backslash escapes nothing in {@code LIKE} (<a
    * href="https://dev.mysql.com/doc/refman/8.4/en/string-comparison-functions.html">manual,
-   * 14.8.1</a>), {@code max_execution_time} ends any SELECT, and {@code wait_timeout} who pauses.
+   * 14.8.1</a>), {@code max_execution_time} can abort any SELECT, and {@code wait_timeout} closes
+   * an idle session.
    */
   private static final String OWN_DEFAULTS =
       "SET NAMES utf8mb4, SESSION sql_mode = '', SESSION autocommit = 1, SESSION completion_type ="
@@ -35,9 +36,9 @@ public final class MysqlSession extends SqlSession {
   }
 
   /**
-   * @param limit how long connecting and all exchanges may take together, until {@link #within}
-   *     says otherwise
-   * @throws SQLException when the server can't be reached, refuses the login, or is too slow
+   * @param limit the timeout for connecting and all statements together, until {@link #within} sets
+   *     another
+   * @throws SQLException if the server is unreachable, refuses the login, or times out
    */
   public static MysqlSession open(MysqlLogin login, Duration limit) throws SQLException {
     long deadline = System.nanoTime() + limit.toNanos();
@@ -51,8 +52,8 @@ public final class MysqlSession extends SqlSession {
     source.setConnectTimeout(millis);
     source.setSocketTimeout(millis);
     source.setSslMode(login.sslMode());
-    // Certificates are not checked yet, so there is nothing that the trust store of the host, which
-    // may have none, could add.
+    // Certificates are not verified yet, so the host's trust store, which may be missing, isn't
+    // needed.
     source.setFallbackToSystemTrustStore(false);
     source.setFallbackToSystemKeyStore(false);
     source.setAllowPublicKeyRetrieval(true);
@@ -70,8 +71,8 @@ public final class MysqlSession extends SqlSession {
   }
 
   /**
-   * The driver asks for variables before anybody can lift {@code max_execution_time}, which is the
-   * server's for all users: where that is short, a busy server interrupts it now and then.
+   * Retries a login that {@code max_execution_time} interrupted. The driver reads variables before
+   * the session can lift that limit, so a short limit on a busy server sometimes aborts it.
    */
   private static Connection connect(MysqlDataSource source, long deadline) throws SQLException {
     while (true) {
@@ -90,7 +91,7 @@ public final class MysqlSession extends SqlSession {
     run(OWN_DEFAULTS);
   }
 
-  /** Value of a variable, whose name is written into the statement as it is. */
+  /** Returns a global variable. The name is put into the statement without escaping. */
   public String global(String variable) throws SQLException {
     return value("SELECT @@GLOBAL." + variable);
   }
@@ -100,7 +101,7 @@ public final class MysqlSession extends SqlSession {
     return global("read_only").equals("0");
   }
 
-  /** All transactions that the server has. */
+  /** Returns the server's executed GTID set. */
   public GtidSet executed() throws SQLException {
     return GtidSet.parse(global("gtid_executed"));
   }

@@ -5,9 +5,9 @@ import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** The server beside an action, as its administrator. */
+/** Opens administrator sessions with the local server, for actions. */
 public final class ServerBeside {
-  /** For a session as a whole, unless it is given more. */
+  /** The default timeout for a whole session. */
   public static final Duration LIMIT = Duration.ofSeconds(60);
 
   private ServerBeside() {}
@@ -18,9 +18,10 @@ public final class ServerBeside {
   }
 
   /**
-   * Uses a session of its own. Not for statements with passwords, which an error may quote.
+   * Runs queries in a new session. Don't use it for statements with passwords, which an error may
+   * quote.
    *
-   * @throws PluginException of kind TRANSIENT when the server can't be asked
+   * @throws PluginException of kind TRANSIENT if a query fails
    */
   public static <T> T ask(ActionContext context, WritableServer.Use<T> use) {
     try (MysqlSession session = open(context)) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Reads a server's state in four exchanges, or a few more. Works with the performance schema off.
+ * Reads a server's replication state in a few queries. It works with the performance schema off.
  */
 public final class ServerReader {
   private static final String OLDEST = "8.0.26";
@@ -38,15 +38,15 @@ public final class ServerReader {
 
   private static final String SEMI_SYNC = "SHOW GLOBAL VARIABLES LIKE 'rpl\\_semi\\_sync\\_%'";
 
-  /** How often a source says something: {@code SOURCE_HEARTBEAT_PERIOD}. */
+  /** The source's heartbeat interval, {@code SOURCE_HEARTBEAT_PERIOD}. */
   public static final Duration HEARTBEAT = Duration.ofMillis(500);
 
-  /** For how long a source says nothing before a replica is told to have lost it. */
+  /** A replica is reported as having lost its source after this time without a heartbeat. */
   public static final Duration SILENCE = Duration.ofMillis(1500);
 
   /**
-   * Only while the receiver waits for the source, not when it is busy itself. What it last heard
-   * may be from before it was started, or be on its way just now.
+   * Measures the silence, but only while the receiver is waiting for the source and has run for a
+   * while. Otherwise it may be busy itself, or the timestamps may predate its start.
    */
   private static final String HEARD =
       """
@@ -65,17 +65,17 @@ public final class ServerReader {
   /** How long a receiver in the middle of a transaction must get no event to count as stalled. */
   public static final Duration STALL = Duration.ofMillis(250);
 
-  /** Where the variable that marks a replica as a witness got its value. */
+  /** Finds out how the variable that marks an in-sync replica got its value. */
   private static final String MARK =
       """
       SELECT variable_source AS origin FROM performance_schema.variables_info
       WHERE variable_name = 'rpl_semi_sync_replica_enabled'\
       """;
 
-  /** The longest that a commit can be told to wait for replicas, 49 days. */
+  /** The maximum {@code rpl_semi_sync_source_timeout}, which is 49 days. */
   private static final long ENDLESS_MILLIS = 4_294_967_295L;
 
-  /** How the server writes when an error happened, in its system time zone. */
+  /** The format of error timestamps, which are in the server's system time zone. */
   private static final DateTimeFormatter ERROR_TIME =
       DateTimeFormatter.ofPattern("yyMMdd H:mm:ss", Locale.ROOT);
 
@@ -84,18 +84,20 @@ public final class ServerReader {
 
   private ServerReader() {}
 
-  /** The server is too old, or not MySQL, for UPM to manage. */
+  /** The server is too old for UPM to manage, or is not MySQL. */
   public static final class UnsupportedServerException extends Exception {
     private static final long serialVersionUID = 1L;
 
     UnsupportedServerException(String version) {
-      super("it is MySQL %s, and replication is managed from %s on".formatted(version, OLDEST));
+      super(
+          "it runs MySQL %s, but UPM manages replication only from %s on"
+              .formatted(version, OLDEST));
     }
   }
 
   /**
-   * @throws SQLException when the server can't be asked
-   * @throws UnsupportedServerException when it is too old
+   * @throws SQLException if a query fails
+   * @throws UnsupportedServerException if the server is too old
    */
   public static MysqlServerState read(MysqlSession session)
       throws SQLException, UnsupportedServerException {
@@ -103,10 +105,10 @@ public final class ServerReader {
   }
 
   /**
-   * As {@link #read(Session)}.
+   * Like {@link #read(MysqlSession)}, with hooks for detecting a silent source.
    *
-   * @param quiet told for how long a replica has heard nothing from its source while it waits for
-   *     it; not called when it doesn't, or that can't be told
+   * @param quiet receives how long a waiting replica has had no contact with its source; it is not
+   *     called if that is unknown
    * @param knownStall gets the position of a running receiver, and says whether it is known to have
    *     stayed there for {@link #STALL}. That saves a failover the time to measure it.
    */
@@ -116,7 +118,7 @@ public final class ServerReader {
     session.run("SET SESSION time_zone = 'SYSTEM'");
     Map<String, String> self = session.row(SELF).orElseThrow();
     String version = self.getOrDefault("version", "");
-    // What follows the first dash is about the build.
+    // The text after the first dash describes the build.
     if (EngineVersion.tryParse(version.replaceFirst("-.*", ""))
         .filter(known -> known.atLeast(OLDEST))
         .isEmpty()) {
@@ -149,8 +151,8 @@ public final class ServerReader {
   }
 
   /**
-   * Whether it was told to acknowledge since it started. With SET PERSIST it would say so from its
-   * start on, whatever it lost by that.
+   * Whether acknowledgements were enabled since the server started. A persisted value doesn't
+   * count, because it survives a restart that discards the relay log.
    */
   private static boolean isMarked(MysqlSession session, Map<String, String> variables)
       throws SQLException {
@@ -242,7 +244,7 @@ public final class ServerReader {
       return Math.max(
           0, Duration.between(LocalDateTime.parse(time.strip(), ERROR_TIME), clock).toSeconds());
     } catch (DateTimeException e) {
-      // Long enough ago for whoever waits for it.
+      // An unknown age counts as old, so that a retry is due.
       return Long.MAX_VALUE;
     }
   }

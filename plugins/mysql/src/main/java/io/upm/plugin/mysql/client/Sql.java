@@ -1,20 +1,20 @@
 package io.upm.plugin.mysql.client;
 
-/** Which names may stand in statements, and how they do. */
+/** Validates and quotes the names that are used in statements. */
 public final class Sql {
-  /** The server's own databases. */
+  /** The pattern of MySQL's system databases. */
   public static final String SERVERS_OWN =
       "(?i:mysql|sys|information_schema|performance_schema|ndbinfo)";
 
-  /** A database; never one of the server's own. */
+  /** The pattern of a database name, excluding the system databases. */
   public static final String DATABASE = "(?!" + SERVERS_OWN + "$)[A-Za-z0-9_$][A-Za-z0-9_$-]{0,63}";
 
   public static final String DATABASE_WORDS =
-      "1 to 64 letters, digits, _, $ and -, and none of the server's own databases";
+      "1 to 64 letters, digits, _, $ and -, and not a system database";
 
   private Sql() {}
 
-  /** As an identifier. */
+  /** Quotes an identifier. */
   public static String quoted(String name) {
     return "`" + name.replace("`", "``") + "`";
   }

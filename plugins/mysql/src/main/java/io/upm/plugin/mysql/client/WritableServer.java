@@ -6,45 +6,45 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The server beside, as its administrator, while it takes writes. */
+/** Opens administrator sessions with the local server, and requires that it is writable. */
 public final class WritableServer {
-  /** With room for a commit that waits for replicas, and for a large database that is dropped. */
+  /** Allows for a commit that waits for replicas, and for dropping a large database. */
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** A replica that was just told its source is on its way. */
+  /** Allows for a replica that was just pointed at this source. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private WritableServer() {}
 
-  /** Exchanges on a session. */
+  /** Statements that run in a session. */
   @FunctionalInterface
   public interface Use<T> {
     T of(MysqlSession session) throws SQLException;
   }
 
   /**
-   * Uses it.
+   * Runs statements in a new session.
    *
-   * @throws PluginException of kind TRANSIENT when the server takes no writes, or can't be asked
+   * @throws PluginException of kind TRANSIENT if the server is read-only or a statement fails
    */
   public static <T> T use(ActionContext context, Use<T> use) {
     try (MysqlSession session =
         MysqlSession.open(
             MysqlLogin.administrator(context.instance(), context.accounts()), LIMIT)) {
       if (!session.isWritable()) {
-        throw PluginException.retryable("this server takes no writes now", null);
+        throw PluginException.retryable("this server is read-only", null);
       }
       return use.of(session);
     } catch (SQLException e) {
-      // Without its text: a statement with a password may be quoted there.
-      throw PluginException.retryable("the server can't do it: " + MysqlFailure.withoutText(e), e);
+      // Omit the server's message, which may quote a statement with a password.
+      throw PluginException.retryable("a statement failed: " + MysqlFailure.withoutText(e), e);
     }
   }
 
   /**
-   * To be called before the first statement about accounts, and only if there is one.
+   * Call this before the first account statement, and only if there is one.
    *
-   * @throws PluginException of kind TRANSIENT while replicas don't acknowledge what is written
+   * @throws PluginException of kind TRANSIENT while replicas don't acknowledge commits
    * @see Acknowledgement
    */
   public static void awaitReplicas(MysqlSession session) throws SQLException {

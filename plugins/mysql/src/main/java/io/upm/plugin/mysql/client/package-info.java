@@ -1,3 +1,3 @@
-/** Talking to a MySQL server, and the values that it speaks in. */
+/** Sessions with a MySQL server, and the values that it reports. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.client;

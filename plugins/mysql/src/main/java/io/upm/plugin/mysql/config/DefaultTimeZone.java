@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/**
- * What the parameter for the time zone may be, which the server itself looks at only in the end.
- */
+/** Validates the time zone parameter, which the server itself checks only late in its start. */
 public final class DefaultTimeZone {
   public static final String PARAMETER = "default_time_zone";
 
-  /** That of the container. */
+  /** The container's time zone. */
   public static final String SYSTEM = "SYSTEM";
 
   /** From -13:59 to +14:00 (manual, 7.1.15). */
@@ -28,13 +26,13 @@ public final class DefaultTimeZone {
         : List.of(new Problem("spec.parameters." + PARAMETER, value, allowed));
   }
 
-  /** Names are those of the tables that UPM fills. The server doesn't mind their case. */
+  /** Accepts the names that UPM loads into the time zone tables, in any case. */
   private static boolean isAllowed(String value) {
     return !isName(value)
         || ZoneId.getAvailableZoneIds().stream().anyMatch(value::equalsIgnoreCase);
   }
 
-  /** Whether the server has to look it up. */
+  /** Whether the value is a named zone, which the server looks up in its tables. */
   public static boolean isName(String value) {
     return !value.equalsIgnoreCase(SYSTEM) && !OFFSET.matcher(value).matches();
   }

@@ -5,11 +5,13 @@ import io.upm.spi.instance.Instance;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** What a group is called, and where its members reach each other. */
+/** Derives a group's name and its members' addresses. */
 final class GroupIdentity {
   private GroupIdentity() {}
 
-  /** A UUID that all units of a set have in common, for as long as the set has its name. */
+  /**
+   * Returns a UUID that all units of a set share. It depends only on the set's namespace and name.
+   */
   static String name(Instance.Identity identity) {
     String set = "replication group %s/%s".formatted(identity.namespace(), identity.set());
     return UUID.nameUUIDFromBytes(set.getBytes(StandardCharsets.UTF_8)).toString();

@@ -4,18 +4,17 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 
 /**
- * How the memory limit of a unit is shared out, in bytes. What is left after everything else goes
- * to the buffer pool.
+ * Divides a unit's memory limit, in bytes. The buffer pool gets what remains after everything else.
  *
- * <p>The constants are anonymous memory measured on 8.0.33 and 9.7.4 with the rendered
- * configuration, a full buffer pool and every connection in use, rounded up.
+ * <p>The constants are anonymous memory, measured on 8.0.33 and 9.7.4 with the rendered
+ * configuration, a full buffer pool and every connection in use, and rounded up.
  *
  * @param limit the container's limit
  * @param fixed the agent, and the server without buffer pool and connections
  * @param instrumentation the performance schema
  * @param connections all connections
- * @param temporary temporary tables in memory
- * @param applying changes that a replica holds until they are applied
+ * @param temporary in-memory temporary tables
+ * @param applying the applier's queue on a replica
  */
 record MemoryPlan(
     long limit, long fixed, long instrumentation, long connections, long temporary, long applying) {
@@ -23,26 +22,26 @@ record MemoryPlan(
   static final long MIB = 1L << 20;
   static final long GIB = 1L << 30;
 
-  /** With less, the server spends its time reading pages back. */
+  /** With a smaller pool, the server spends its time rereading pages. */
   static final long LEAST_BUFFER_POOL = 64 * MIB;
 
-  /** What a unit without a memory limit is sized for. */
+  /** A unit without a memory limit is sized for this much. */
   private static final long UNLIMITED = GIB;
 
-  /** Least cache that a member of a group can be given for messages that others may still need. */
+  /** The minimum size of a group member's message cache. */
   private static final long MESSAGES = 128 * MIB;
 
   private static final long AGENT = 100 * MIB;
   private static final long INSTRUMENTATION = 180 * MIB;
   private static final long PER_CONNECTION = 600 << 10;
 
-  /** Share of the limit that stays free for large statements, and for what the kernel counts. */
+  /** The share of the limit that stays free for large statements and kernel memory. */
   private static final int HEADROOM_PERCENT = 5;
 
-  /** The pool itself and what InnoDB keeps about each of its pages. */
+  /** The pool itself, plus InnoDB's control structures for its pages. */
   private static final int POOL_COST_PERCENT = 107;
 
-  /** What users may change about the plan. */
+  /** The inputs that users can change. */
   record Wishes(long connections, boolean instrumented, long temporary, long applying) {}
 
   static MemoryPlan of(EngineVersion version, Limits limits, Wishes wishes) {
@@ -55,7 +54,7 @@ record MemoryPlan(
         wishes.applying());
   }
 
-  /** The same for a member of a group, as far as that leaves the least buffer pool. */
+  /** Reserves a group member's message cache, as far as the minimum buffer pool allows. */
   MemoryPlan inGroup() {
     long spare = Math.max(0, bufferPool() - LEAST_BUFFER_POOL) * POOL_COST_PERCENT / 100;
     return new MemoryPlan(
@@ -71,13 +70,13 @@ record MemoryPlan(
     return limits.memoryBytes() == 0 ? UNLIMITED : limits.memoryBytes();
   }
 
-  /** Largest buffer pool that fits; negative when not even the rest does. */
+  /** Returns the largest buffer pool that fits. It is negative if even the rest doesn't fit. */
   long bufferPool() {
     long left = limit - headroom() - fixed - instrumentation - connections - temporary - applying;
     return left * 100 / POOL_COST_PERCENT;
   }
 
-  /** How many connections leave the least buffer pool; negative when none do. */
+  /** Returns how many connections fit with the minimum buffer pool. It is negative if none do. */
   long mostConnections() {
     long spare = bufferPool() - LEAST_BUFFER_POOL;
     return (connections + spare * POOL_COST_PERCENT / 100) / PER_CONNECTION;

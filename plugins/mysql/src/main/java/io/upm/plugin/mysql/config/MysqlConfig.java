@@ -18,10 +18,12 @@ import java.util.TreeMap;
 
 /** Renders {@code my.cnf}. */
 public final class MysqlConfig implements ConfigRenderer {
-  /** Variables that exist only once their plugin is loaded, which a check of the file does not. */
+  /**
+   * These variables exist only once their plugin is loaded, which validating the file doesn't do.
+   */
   private static final String SEMI_SYNC_VARIABLES = "rpl_semi_sync_";
 
-  /** One for each release series. */
+  /** There is one template for each release series. */
   private final ConfigTemplates templates = new ConfigTemplates(MysqlConfig.class);
 
   @Override

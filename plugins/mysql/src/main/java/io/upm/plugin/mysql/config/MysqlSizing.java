@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Values for parameters that depend on a unit's memory and cores. What the user has set stays as it
- * is, and the rest is sized around it.
+ * Computes the parameters that depend on a unit's memory and CPU. Values that the user has set are
+ * kept, and the rest is sized around them.
  */
 final class MysqlSizing {
   private static final Set<String> TRUE = Set.of("on", "1", "true");
@@ -52,7 +52,7 @@ final class MysqlSizing {
     this.plan = instance.mode().equals(MysqlEngine.GROUP_REPLICATION) ? alone.inGroup() : alone;
   }
 
-  /** Every sized value, by parameter, in the order of the file; none that the user has set. */
+  /** Returns the computed values in the order of the file, without those that the user has set. */
   Map<String, String> values() {
     var values = new LinkedHashMap<String, String>();
     memory(values);
@@ -62,7 +62,7 @@ final class MysqlSizing {
     return values;
   }
 
-  /** What does not fit into the memory limit. */
+  /** Returns the settings that don't fit into the memory limit. */
   List<Problem> problems() {
     var problems = new ArrayList<Problem>();
     long fits = plan.bufferPool();
@@ -105,13 +105,13 @@ final class MysqlSizing {
     values.put(
         "table_definition_cache", String.valueOf(400 + number("table_open_cache", tables) / 2));
     values.put("temptable_max_ram", String.valueOf(temporary()));
-    // A mapped file would be page cache of the container, so within the same limit, only slower.
+    // A mapped file would be the container's page cache: within the same limit, but slower.
     values.put("temptable_max_mmap", "0");
     values.put("replica_pending_jobs_size_max", String.valueOf(pending()));
     values.put("performance_schema", instrumented() ? "ON" : "OFF");
-    // A replica that has begun to connect anew takes 2 s to stop, so a failover is to be over by
-    // then, even if the runtime was lost too. Without the performance schema nothing else tells
-    // that the source is silent.
+    // A reconnecting replica takes 2 s to stop, so a failover should finish before this timeout,
+    // even if the runtime failed too. Without the performance schema, the timeout is the only sign
+    // of a silent source.
     values.put("replica_net_timeout", instrumented() ? "10" : "5");
   }
 
@@ -127,8 +127,8 @@ final class MysqlSizing {
   }
 
   /**
-   * As the server reckons it when it starts. A running one doesn't do so, and cuts {@code
-   * innodb_io_capacity} to the one that it has.
+   * Uses the server's own formula at startup. A running server doesn't recompute it, and caps
+   * {@code innodb_io_capacity} at the old maximum.
    */
   private long mostWrites() {
     long usual = number("innodb_io_capacity", version.atLeast("8.4") ? 10_000 : 200);
@@ -159,13 +159,15 @@ final class MysqlSizing {
     return clamp(memory / 32, 16 * MIB, 128 * MIB);
   }
 
-  /** Below 1 GiB its 180 MiB do more good as buffer pool. */
+  /** Below 1 GiB, the performance schema's 180 MiB are better spent on the buffer pool. */
   private boolean instrumented() {
     String wish = set.get("performance_schema");
     return wish == null ? memory >= GIB : TRUE.contains(wish.toLowerCase(Locale.ROOT));
   }
 
-  /** A multiple of chunk size times instances: the server would round any other value up. */
+  /**
+   * Returns a multiple of chunk size times instances, because the server rounds other values up.
+   */
   private long bufferPool() {
     if (set.containsKey(POOL)) {
       return number(POOL, 0);

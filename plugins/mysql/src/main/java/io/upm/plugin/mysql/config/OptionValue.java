@@ -1,12 +1,12 @@
 package io.upm.plugin.mysql.config;
 
-/** A value as it is written into an option file. */
+/** Quotes and unquotes values in an option file. */
 public final class OptionValue {
   private OptionValue() {}
 
   /**
-   * Quotes what the server would otherwise read as a comment, an escape or the end of the value;
-   * plain words and numbers stay as they are.
+   * Quotes a value that the server would otherwise misread as a comment, an escape or its end.
+   * Plain words and numbers stay unquoted.
    */
   static String of(String text) {
     if (text.matches("[\\w.,:/@=+*-]+")) {
@@ -15,7 +15,7 @@ public final class OptionValue {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\t", "\\t") + '"';
   }
 
-  /** The text that a written value stands for. */
+  /** Unquotes a value. */
   public static String read(String written) {
     if (written.length() < 2 || !written.startsWith("\"") || !written.endsWith("\"")) {
       return written;

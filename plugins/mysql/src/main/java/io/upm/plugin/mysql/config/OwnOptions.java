@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What users have in a my.cnf of their own and can't set here under that name. Pure. */
+/** Gives advice for common my.cnf options that users can't set here under that name. */
 public final class OwnOptions {
   private static final Set<String> OURS =
       Set.of(
@@ -45,21 +45,21 @@ public final class OwnOptions {
           "tmpdir",
           "user");
 
-  /** Plugins of the server whose options UPM sets, but for those in the catalogue. */
+  /** UPM sets the options of these server plugins, except for those in the catalog. */
   private static final Set<String> OURS_BEGIN =
       Set.of("group_replication_", "rpl_semi_sync_replica_", "rpl_semi_sync_source_");
 
   private static final Set<String> LOGIN =
       Set.of("authentication_policy", "default_authentication_plugin");
 
-  /** Beside those that only got other words for the same: slave and master. */
+  /** Renamed options, apart from those in which only "slave" or "master" was replaced. */
   private static final Map<String, String> RENAMED =
       Map.of(
           "expire_logs_days", "binlog_expire_logs_seconds",
           "innodb_log_file_size", "innodb_redo_log_capacity",
           "tx_isolation", "transaction_isolation");
 
-  /** What else has to be minded. */
+  /** Hints for replacements whose unit differs. */
   private static final Map<String, String> UNITS =
       Map.of(
           "binlog_expire_logs_seconds", ", in seconds",
@@ -67,7 +67,7 @@ public final class OwnOptions {
 
   private OwnOptions() {}
 
-  /** What to do instead; empty for a name that isn't known here. */
+  /** Returns what to do instead, or empty for an unknown name. */
   public static Optional<String> instead(String name, EngineVersion version) {
     String option = name.strip().toLowerCase(Locale.ROOT).replace('-', '_');
     ParameterCatalog catalog = MysqlParameters.of(version);
@@ -86,15 +86,16 @@ public final class OwnOptions {
         .map(found -> "write " + found + UNITS.getOrDefault(found, ""))
         .or(() ->
             OURS.contains(present) || OURS_BEGIN.stream().anyMatch(present::startsWith)
-                ? Optional.of("leave it out, as UPM sets it")
+                ? Optional.of("leave it out, because UPM sets it")
                 : Optional.empty());
   }
 
-  /** From 8.4 on the server doesn't load the older way unless told to, and 9 doesn't have it. */
+  /** {@code mysql_native_password} is disabled by default in 8.4, and removed in 9. */
   private static String login(EngineVersion version) {
     return version.before("8.4")
-        ? "leave it out; for a client that doesn't know caching_sha2_password change its user"
-            + " alone: ALTER USER … IDENTIFIED WITH mysql_native_password BY …"
-        : "leave it out; clients have to know caching_sha2_password";
+        ? "leave it out; for a client that doesn't support caching_sha2_password,"
+            + " change only its user: ALTER USER … IDENTIFIED WITH mysql_native_password"
+            + " BY …"
+        : "leave it out; clients must support caching_sha2_password";
   }
 }

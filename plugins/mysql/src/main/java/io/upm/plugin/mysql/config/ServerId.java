@@ -5,14 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
 /**
- * The {@code server_id} of a server whose data directory has none of its own, as those have that
- * were made before directories got one. It must differ between all servers that replicate from one
- * another, and must not change while a server lives, or its own transactions come back to it as
- * somebody else's.
+ * The fallback {@code server_id} for a data directory that has none of its own. It must differ
+ * between all servers that replicate from one another. It must also never change for a server, or
+ * its own transactions would come back to it as another server's.
  *
- * <p>The low ten bits are the ordinal plus one, so within a set it can't collide. The high 22 bits
- * are a hash of namespace and set, so that servers of different sets, one of which may be the
- * source of the other one day, differ too, but for one chance in four million.
+ * <p>The low ten bits are the ordinal plus one, so ids can't collide within a set. The high 22 bits
+ * are a hash of the namespace and the set. Servers of two sets, which may replicate from each other
+ * one day, collide with a chance of one in four million.
  */
 final class ServerId {
   static final int MOST_UNITS = 1023;

@@ -1,3 +1,3 @@
-/** Parameters, sizing and {@code my.cnf}. Pure. */
+/** Parameters, sizing and {@code my.cnf}. Nothing here has side effects. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.config;

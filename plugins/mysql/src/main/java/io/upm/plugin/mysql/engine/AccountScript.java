@@ -15,19 +15,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * SQL that turns a fresh data directory's only account, {@code root@localhost} without a password,
- * into the accounts of the unit.
+ * Builds the SQL that turns a new data directory's only account, {@code root@localhost} without a
+ * password, into the unit's accounts.
  *
- * <p>Names and passwords travel as hexadecimal digits and are quoted by the server itself, so any
- * character may be in them. The text holds secrets: it goes to the server's standard input and
- * nowhere else.
+ * <p>Names and passwords are passed in hexadecimal and quoted by the server, so they may contain
+ * any character. The script contains secrets, so pass it only on the server's standard input.
  */
 public final class AccountScript {
   private static final int LONGEST_USER = 32;
 
   private static final String EVERYTHING = "GRANT ALL ON *.* TO %s WITH GRANT OPTION";
 
-  /** What clones, group members and UPM's management of replication need; not SUPER. */
+  /**
+   * The privileges for clones, group members and UPM's management of replication. SUPER is not
+   * needed.
+   */
   private static final List<String> REPLICATION_GRANTS =
       List.of(
           "GRANT RELOAD, PROCESS, REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO %s",
@@ -51,9 +53,9 @@ public final class AccountScript {
   }
 
   /**
-   * One statement a line, plain ASCII.
+   * Returns the script for a new directory, in ASCII with one statement per line.
    *
-   * @throws PluginException of kind USER when a password or a name can't be used
+   * @throws PluginException of kind USER if a password or a name is invalid
    */
   byte[] utf8() {
     begin();
@@ -62,8 +64,8 @@ public final class AccountScript {
   }
 
   /**
-   * As for a fresh directory, for one whose accounts come from a backup: the unit's own are there
-   * then, with the passwords that the Secret has now.
+   * Returns the script for restored data. It creates the unit's accounts if they are missing, and
+   * sets the Secret's current passwords.
    */
   public byte[] forRestored() {
     begin();
@@ -98,9 +100,9 @@ public final class AccountScript {
   }
 
   /**
-   * At {@code localhost} for people in the container, who come through the socket, and at {@code %}
-   * for everybody else: without name resolution not even 127.0.0.1 is {@code localhost}, and
-   * administrators reach the database through its Services.
+   * Creates the administrator at {@code localhost} for the socket, and at {@code %} for everything
+   * else. Without name resolution even 127.0.0.1 is not {@code localhost}, and administrators
+   * connect through Services.
    */
   private void administrator() {
     Password password = password(MysqlEngine.ADMIN).orElseThrow();
@@ -119,7 +121,7 @@ public final class AccountScript {
       return;
     }
     String user = at(user(account), "%");
-    // Two purposes may share one user, which then has the rights of both.
+    // Two purposes may share one user, which then has the privileges of both.
     identify("CREATE USER IF NOT EXISTS %s IDENTIFIED BY ", user, password.get());
     identify("ALTER USER %s IDENTIFIED BY ", user, password.get());
     for (String grant : grants) {
@@ -153,7 +155,7 @@ public final class AccountScript {
     return user;
   }
 
-  /** SQL expression for a quoted account. */
+  /** Returns an SQL expression for a quoted account. */
   private static String at(String user, String host) {
     return "QUOTE(%s), '@', QUOTE('%s')".formatted(text(user), host);
   }
@@ -163,8 +165,7 @@ public final class AccountScript {
   }
 
   private void identify(String statement, String account, Password password) {
-    // Whatever age the server allows a password: UPM and replicas log in with it until the Secret
-    // has another one.
+    // The password must never expire, because UPM and replicas use it until the Secret changes.
     prepare(
         concatenated(statement, account)
             + ", QUOTE(%s), ' PASSWORD EXPIRE NEVER'".formatted(text(password.reveal())));

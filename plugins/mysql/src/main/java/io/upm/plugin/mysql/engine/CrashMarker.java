@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class CrashMarker {
   private static final String MARKER = "unsafe-crash";
 
-  /** Exists beside the data directory while clients can write to the server. */
+  /** This file exists next to the data directory while the server is writable. */
   private static final String WRITABLE = "writable";
 
   /** Two bytes in a MyISAM index file: not zero from the first change until the table is closed. */

@@ -12,11 +12,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 /**
- * The {@code server_id} of one data directory, which is kept in it. A replica throws away whatever
- * was written under its own id (<a
+ * The {@code server_id} of a data directory, which is stored in it. A replica discards events with
+ * its own id (<a
  * href="https://dev.mysql.com/doc/refman/8.4/en/replication-options-replica.html#option_mysqld_replicate-same-server-id">manual,
- * 19.1.6.3</a>), so a new directory under an old name would lack all rows of its predecessor if it
- * had the same one. A directory without a number of its own has the one in the option file.
+ * 19.1.6.3</a>). If a unit's new directory reused the old id, it would miss all rows that its
+ * predecessor wrote. A directory without this file uses the id in the option file.
  */
 final class DirectoryId {
   private static final String FILE = "server_id";
@@ -26,9 +26,9 @@ final class DirectoryId {
   private DirectoryId() {}
 
   /**
-   * Gives a directory one that no other has, but for one chance in four thousand million.
+   * Gives a directory a random id. The chance of a collision is one in four billion.
    *
-   * @param directory finished, and not in use yet
+   * @param directory a complete data directory that is not in use
    */
   static void make(Path directory) throws IOException {
     long id = ThreadLocalRandom.current().nextLong(1, MOST + 1);
@@ -36,9 +36,9 @@ final class DirectoryId {
   }
 
   /**
-   * The one that it was given.
+   * Returns the directory's id, if it has one.
    *
-   * @throws PluginException when it can't be read: with another one rows would be lost
+   * @throws PluginException if the id can't be read, because another id would lose rows
    */
   static Optional<String> of(Path directory) {
     Path file = directory.resolve(FILE);
@@ -51,7 +51,8 @@ final class DirectoryId {
             .strip();
     if (!NUMBER.matcher(text).matches() || Long.parseLong(text) > MOST) {
       throw PluginException.user(
-          "%s holds \"%s\", which is no server_id: write a number from 1 to %d that no other server"
+          ("%s contains \"%s\", which is not a server_id: write a number from 1 to %d"
+                      + " that no other server")
                   .formatted(file, text.length() > 20 ? text.substring(0, 20) + "…" : text, MOST)
               + " of the set has or had");
     }

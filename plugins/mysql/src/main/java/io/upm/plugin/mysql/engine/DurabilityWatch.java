@@ -54,11 +54,11 @@ final class DurabilityWatch {
       }
       CrashMarker.recordWritable(layout, writable);
     } catch (IOException e) {
-      // A server whose volume takes no file commits nothing either. The next probe tries again.
+      // A server whose volume rejects a file can't commit either. The next probe tries again.
     }
   }
 
-  /** The warnings, as facts of the server's {@link Health}. Pure. */
+  /** Returns the warnings as facts of the server's {@link Health}. */
   static Map<String, String> advice(
       Instance instance, MysqlServerState state, Map<String, String> settings) {
     var advice = new TreeMap<String, String>();

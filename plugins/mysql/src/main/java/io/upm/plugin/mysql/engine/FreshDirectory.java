@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A data directory that the server itself makes, wherever it is wanted. */
+/** Creates a data directory at any path with {@code mysqld --initialize}. */
 public final class FreshDirectory {
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -25,17 +25,17 @@ public final class FreshDirectory {
   }
 
   /**
-   * Makes it, and the directories beside it, which the server needs for that.
+   * Creates the data directory, and the other directories that the server needs.
    *
-   * @param target what is made; not there yet
-   * @param directory for the server to work in
-   * @param accounts statements, one a line
+   * @param target the data directory, which doesn't exist yet
+   * @param directory the server's working directory
+   * @param accounts the account statements, one per line
    */
   public void make(Path target, Path directory, byte[] accounts) throws IOException {
     Initialization.prepareDirectories(layout);
     var command = new ArrayList<String>();
     command.add("mysqld");
-    // What can't be changed later, such as the page size, is in the rendered file.
+    // The rendered file has the settings that can't be changed later, such as the page size.
     command.add(
         Files.isRegularFile(layout.options())
             ? "--defaults-file=" + layout.options()
@@ -60,7 +60,7 @@ public final class FreshDirectory {
     }
     if (!Files.isRegularFile(target.resolve(Initialization.DICTIONARY))) {
       throw PluginException.internal(
-          "mysqld --initialize made no " + Initialization.DICTIONARY, null);
+          "mysqld --initialize did not create " + Initialization.DICTIONARY, null);
     }
   }
 }

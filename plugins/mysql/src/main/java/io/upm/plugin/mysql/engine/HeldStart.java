@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Keeps a source that was killed from starting until it is known what it is to be. Another server
- * may take over from it meanwhile, and then it is to forget what nobody else has, which it can't
- * once it was started ({@link LogCut}). It takes no writes before it is told to, so nobody who is
- * away keeps clients waiting by this. Safe for concurrent use.
+ * Holds the start of a killed source until it is known whether another server takes over. If one
+ * does, this server must truncate its unreplicated transactions, which is possible only before it
+ * starts ({@link LogCut}). The hold doesn't delay writes if the runtime is down, because the server
+ * stays read-only until the runtime makes it writable. Thread-safe.
  */
 public final class HeldStart {
-  /** For another server to take over. Short, as there may be no runtime that sees to it. */
+  /** The time for another server to take over. It is short, because there may be no runtime. */
   private static final Duration MOST = Duration.ofSeconds(10);
 
   private final Duration most;
@@ -30,19 +30,19 @@ public final class HeldStart {
   }
 
   /**
-   * @param most after which it is started as it is
+   * @param most the time after which the server starts unchanged
    */
   HeldStart(Duration most) {
     this.most = most;
   }
 
-  /** What is told of a server that is kept from starting; empty for one that may start. */
+  /** Returns the health to report while the start is held, or empty if the server may start. */
   public synchronized Optional<Health> awaited(Instance instance) {
     if (!instance.mode().equals(MysqlEngine.SEMI_SYNC)) {
       return Optional.empty();
     }
     if (busy && !over) {
-      // The files that tell its life are being changed.
+      // The files that determine the run id are being changed.
       return Optional.of(held());
     }
     try {
@@ -57,7 +57,7 @@ public final class HeldStart {
         life = now;
       }
     } catch (IOException e) {
-      // The server itself says best what is wrong with its files.
+      // Let the server start, because it reports problems with its files best.
       return Optional.empty();
     }
     over |= !busy && System.nanoTime() - sinceNanos >= most.toNanos();
@@ -69,12 +69,12 @@ public final class HeldStart {
         .withFact(MysqlHealthFacts.KILLED, life);
   }
 
-  /** Something is done that decides it. */
+  /** Marks that a deciding action is running, during which the hold doesn't time out. */
   public synchronized void begin() {
     busy = true;
   }
 
-  /** It is decided: the server may start. */
+  /** Ends that action, and releases the start if it was about the current run. */
   public synchronized void end(String about) {
     busy = false;
     over |= about.equals(life);

@@ -16,17 +16,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * Makes a data directory with its accounts.
+ * Creates a data directory with its accounts.
  *
  * <ol>
- *   <li>remove what interrupted attempts left;
- *   <li>let the server initialise a directory beside the final one, with the accounts made in the
- *       same run from what it reads on standard input: no network, no binary log, so every fresh
- *       unit has an empty GTID set and can follow any other;
- *   <li>flush, and rename the directory into place.
+ *   <li>Remove what interrupted attempts left.
+ *   <li>Initialize a staging directory, and create the accounts from standard input in the same
+ *       run. There is no network and no binary log, so every new unit has an empty GTID set and can
+ *       replicate from any other.
+ *   <li>Flush, and rename the directory into place.
  * </ol>
  *
- * <p>Only the rename makes an instance: whatever ends earlier leaves a directory of another name.
+ * <p>Only the rename creates an instance. An earlier failure leaves a directory with another name.
  */
 final class Initialization {
   private static final String STAGING = ".init-";
@@ -47,7 +47,7 @@ final class Initialization {
   void run(Instance instance) {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
     if (!isDone(layout) && !layout.exchange().finish()) {
-      FileWork.run("the data directory can't be made", () -> make(instance, layout));
+      FileWork.run("the data directory can't be created", () -> make(instance, layout));
     }
   }
 
@@ -64,7 +64,7 @@ final class Initialization {
     }
   }
 
-  /** Directories beside the data directory; repeated before each start. */
+  /** Creates the directories next to the data directory. This is repeated before each start. */
   static void prepareDirectories(MysqlDataLayout layout) throws IOException {
     for (Path directory :
         List.of(layout.binaryLogs(), layout.relayLogs(), layout.temporary(), layout.logs())) {
@@ -81,7 +81,8 @@ final class Initialization {
     try (DirectoryStream<Path> content = Files.newDirectoryStream(server)) {
       if (content.iterator().hasNext()) {
         throw PluginException.user(
-            "%s holds files but is no data directory of MySQL 8.0 or later; nothing was changed"
+            ("%s contains files but is not a data directory of MySQL 8.0 or later;"
+                    + " nothing was changed")
                 .formatted(server));
       }
     }

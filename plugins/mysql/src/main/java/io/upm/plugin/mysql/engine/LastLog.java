@@ -12,27 +12,27 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The file of the binary log that a server wrote last. Each start of a server begins a new one, so
- * it stands for one life of the server.
+ * The binary log file that a server wrote last. Each start begins a new file, so it identifies one
+ * run of the server.
  *
- * @param file where it is
- * @param server {@code server_uuid} of its data directory
+ * @param file its path
+ * @param server the {@code server_uuid} of its data directory
  */
 record LastLog(Path file, String server) {
   private static final String INDEX = "binlog.index";
   private static final String IDENTITY = "auto.cnf";
   private static final String UUID = "server-uuid=";
 
-  /** In the header of the first event, which follows the magic number. */
+  /** The offset of the flags in the first event's header, which follows the magic number. */
   private static final int FLAGS_AT = 4 + 17;
 
   private static final int IN_USE = 1;
   private static final int BUFFER = 64 << 10;
 
-  /** The agent can do nothing else meanwhile. */
+  /** The scan is short, because the agent can do nothing else meanwhile. */
   private static final Duration MOST = Duration.ofSeconds(1);
 
-  /** Empty when there is none, or its server has no name yet. */
+  /** Returns empty if there is no binary log, or the server has no UUID yet. */
   static Optional<LastLog> of(MysqlDataLayout layout) throws IOException {
     Path identity = identity(layout);
     if (!Files.exists(identity)) {
@@ -47,7 +47,7 @@ record LastLog(Path file, String server) {
     return server.flatMap(uuid -> file.map(last -> new LastLog(last, uuid)));
   }
 
-  /** The file alone. */
+  /** Returns only the path of the last file. */
   static Optional<Path> file(MysqlDataLayout layout) throws IOException {
     Path index = layout.binaryLogs().resolve(INDEX);
     return Files.exists(index)
@@ -71,20 +71,22 @@ record LastLog(Path file, String server) {
     }
   }
 
-  /** By this file a data directory keeps its {@code server_uuid}; without it, it gets a new one. */
+  /**
+   * Returns the file that stores the {@code server_uuid}. Without it, the server generates a new
+   * one.
+   */
   static Path identity(MysqlDataLayout layout) {
     return layout.server().resolve(IDENTITY);
   }
 
-  /** The same for as long as nothing but this life's end has happened. */
+  /** Returns an id that stays the same until the server starts again or its data is replaced. */
   String life() {
     return server + "/" + file.getFileName();
   }
 
   /**
-   * Whether it is that of a server which was killed after it had committed something that was its
-   * own, as a source does. Where that takes long to find out it is taken for one: it is only told
-   * to start a little later, then.
+   * Whether the server was killed after committing transactions of its own, as a source does. If
+   * the scan times out, this assumes so, which only delays the start a little.
    */
   boolean isOfKilledSource() throws IOException {
     try (InputStream in = open()) {

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds out whether a server that has ended may have acknowledged commits before they were on disk.
- * After a crash, InnoDB and the binary log of such a server may disagree, so its log isn't cut
- * ({@link LogCut}) and its data aren't trusted ({@link CrashMarker}). {@code SET GLOBAL} leaves no
- * trace in any file, so the probe records it in a file of its own.
+ * Finds out whether a stopped server may have acknowledged commits before they were on disk. After
+ * a crash, InnoDB and the binary log of such a server may disagree, so its log isn't truncated
+ * ({@link LogCut}) and its data isn't trusted ({@link CrashMarker}). {@code SET GLOBAL} leaves no
+ * trace in any file, so the probe records it in a marker file.
  */
 final class LateWrites {
   /** Each commit is flushed only while both are 1. */

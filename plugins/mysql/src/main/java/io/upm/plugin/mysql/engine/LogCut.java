@@ -21,30 +21,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Cuts off what a killed source had in its binary log and nobody else has, so that it starts
- * without it ({@link Tail}).
+ * Truncates the unreplicated {@link Tail} of a killed source's binary log, so that crash recovery
+ * rolls those transactions back.
  *
  * <ol>
- *   <li>keep what is cut off beside the data;
- *   <li>note on disk what is to be cut, and where;
- *   <li>cut, remove what nobody else removes, and strike the note.
+ *   <li>Save a copy of the tail on the data volume.
+ *   <li>Write a journal that says which file to truncate, and where.
+ *   <li>Truncate it, remove the directories of rolled-back databases, and delete the journal.
  * </ol>
  *
- * <p>A start goes on from the note ({@link #finish}), so that a crash leaves nothing half done. Its
- * numbers must not be given out again, as somebody may still have transactions of that name: so the
- * server is another one from then on, with a {@code server_uuid} and a {@code server_id} of its
- * own.
+ * <p>Each start first completes the journal ({@link #finish}), so a crash leaves nothing half done.
+ * The truncated GTIDs must not be reused, because another server or a consumer may still have them.
+ * So the server gets a new {@code server_uuid} and {@code server_id}.
  */
 public final class LogCut {
-  /** Beginning of the names of what was cut off. */
+  /** The name prefix of the directory with the saved tail. */
   public static final String ASIDE = "cut-";
 
   private static final String NOTE = "cut";
 
-  /** InnoDB locks it while it runs. */
+  /** InnoDB locks this file while it runs. */
   private static final String LOCKED = "ibdata1";
 
-  /** A server that was told otherwise may lack in one place what it has in the other. */
+  /** With other settings, the binary log and InnoDB may disagree after a crash. */
   private static final Map<String, String> NEEDED =
       Map.of(
           "sync_binlog", "1",
@@ -52,10 +51,10 @@ public final class LogCut {
           "rpl_semi_sync_source_wait_point", "AFTER_SYNC");
 
   /**
-   * What was done.
+   * The result of a truncation.
    *
-   * @param transactions that are cut off
-   * @param kept name of the directory, beside the data directory, that they are in
+   * @param transactions the truncated transactions
+   * @param kept the name of the directory on the data volume that has their copy
    */
   public record Done(GtidSet transactions, String kept) {}
 
@@ -68,12 +67,12 @@ public final class LogCut {
   }
 
   /**
-   * Cuts.
+   * Truncates the log.
    *
-   * @param life of the server, whose end this is about
-   * @param known transactions of the server that took over
-   * @return empty when there is nothing that it lacks
-   * @throws IOException when that can't be done; says why, and nothing is changed
+   * @param life the id of the killed run
+   * @param known the GTID set of the server that took over
+   * @return empty if there is nothing to truncate
+   * @throws IOException with the reason if the truncation isn't possible; nothing is changed then
    */
   public static Optional<Done> run(MysqlDataLayout layout, String life, GtidSet known, Instant now)
       throws IOException {
@@ -85,12 +84,12 @@ public final class LogCut {
                 StandardOpenOption.WRITE);
         FileLock lock = data.tryLock()) {
       if (lock == null) {
-        throw new IOException("the server runs");
+        throw new IOException("the server is running");
       }
       LastLog log =
           LastLog.of(layout)
               .filter(one -> one.life().equals(life))
-              .orElseThrow(() -> new IOException("the server was started since"));
+              .orElseThrow(() -> new IOException("the server has been started since"));
       cut.checkSettings();
       Optional<Tail> tail;
       try (InputStream in = log.open()) {
@@ -100,7 +99,7 @@ public final class LogCut {
     }
   }
 
-  /** Whether the server ran with settings by which a cut does what it should. */
+  /** Whether the server ran with the settings that make a truncation safe. */
   static boolean isAllowed(MysqlDataLayout layout) {
     try {
       new LogCut(layout).checkSettings();
@@ -111,9 +110,9 @@ public final class LogCut {
   }
 
   /**
-   * Has a server start with all that it has, unless the cut has begun.
+   * Cancels a pending truncation, unless it has already changed the data directory.
    *
-   * @param life of the server, whose end this is about
+   * @param life the id of the killed run
    */
   public static void forget(MysqlDataLayout layout, String life) throws IOException {
     if (LastLog.of(layout).filter(log -> log.life().equals(life)).isPresent()) {
@@ -123,7 +122,7 @@ public final class LogCut {
 
   private void checkSettings() throws IOException {
     if (!Files.exists(layout.options())) {
-      throw new IOException("its configuration isn't there");
+      throw new IOException("its configuration is missing");
     }
     OptionFile options = OptionFile.in(layout.options().resolveSibling(""));
     Path persisted = layout.server().resolve(LateWrites.PERSISTED);
@@ -140,14 +139,14 @@ public final class LogCut {
       }
     }
     if (LateWrites.wereSeen(layout)) {
-      throw new IOException("what it committed wasn't always on disk");
+      throw new IOException("its commits were not always flushed to disk");
     }
   }
 
   private Done run(LastLog log, Tail tail, Instant now) throws IOException {
     for (String database : tail.databases()) {
       if (!isEmpty(layout.server().resolve(database))) {
-        throw new IOException("the folder of database %s isn't empty".formatted(database));
+        throw new IOException("the directory of database %s isn't empty".formatted(database));
       }
     }
     String kept = keep(log, tail, now);
@@ -168,17 +167,18 @@ public final class LogCut {
     }
   }
 
-  /** As a file that {@code mysqlbinlog} reads: with what each begins with. */
+  /** Saves the tail with the file's header, so that {@code mysqlbinlog} can read it. */
   private String keep(LastLog log, Tail tail, Instant now) throws IOException {
     Directories.deleteAll(root, ASIDE);
     long needed = Files.size(log.file()) - tail.at();
     if (Files.getFileStore(root).getUsableSpace() < 2 * needed) {
-      throw new IOException("there is no room to keep %d bytes of it".formatted(needed));
+      throw new IOException(
+          "there isn't enough disk space to save %d bytes of it".formatted(needed));
     }
     try {
       return copy(log, tail, DataExchange.asideName(ASIDE, now));
     } catch (IOException e) {
-      // The server needs the room for its start.
+      // The server needs the disk space to start.
       Directories.deleteAll(root, ASIDE);
       throw e;
     }
@@ -201,12 +201,12 @@ public final class LogCut {
   }
 
   /**
-   * What is being cut.
+   * The journal of a truncation.
    *
-   * @param log name of the file
-   * @param at where it is to end
-   * @param size that it had
-   * @param databases whose folders are to go
+   * @param log the file name
+   * @param at the new size
+   * @param size the original size
+   * @param databases the databases whose directories must be removed
    */
   private record Note(String log, long at, long size, List<String> databases) {
     static Note read(Path file) throws IOException {
@@ -222,7 +222,7 @@ public final class LogCut {
       return "%s\n%d\n%d\n%s".formatted(log, at, size, String.join("\n", databases));
     }
 
-    /** Whether the server has not been started since by somebody who didn't see it. */
+    /** Whether the server has not been started since by an agent that ignored the journal. */
     boolean holds(Optional<Path> last) throws IOException {
       if (last.filter(file -> file.getFileName().toString().equals(log)).isEmpty()) {
         return false;
@@ -232,7 +232,10 @@ public final class LogCut {
     }
   }
 
-  /** Should it end half-way and nobody go on with it, the rest is seen to be another server's. */
+  /**
+   * The identity changes first. If this is interrupted and never resumed, the remaining
+   * transactions are then recognized as errant.
+   */
   private void apply(Note note) throws IOException {
     DirectoryId.make(layout.server());
     Files.deleteIfExists(LastLog.identity(layout));
@@ -253,7 +256,7 @@ public final class LogCut {
     Directories.flush(root);
   }
 
-  /** Goes on with what a crash interrupted. */
+  /** Completes a truncation that a crash interrupted. */
   static void finish(MysqlDataLayout layout) throws IOException {
     var cut = new LogCut(layout);
     Path file = cut.root.resolve(NOTE);

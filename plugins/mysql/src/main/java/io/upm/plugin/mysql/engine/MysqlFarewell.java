@@ -13,15 +13,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /**
- * How a server is told to stop. One whose commits wait for replicas tells the clients of those that
- * still wait that they are committed when it shuts down in order ("Forced shutdown. Some updates
- * might not be replicated"; 8.0.33 and 9.7.4), and another server may have taken over without them.
- * So it is closed first, which waits for such commits, and ended at once when that is in vain:
- * their clients then see a broken connection, and know that they don't know.
+ * Chooses a safe way to stop a server. In a normal shutdown, a semi-sync source reports pending
+ * commits as successful ("Forced shutdown. Some updates might not be replicated"; 8.0.33 and
+ * 9.7.4), although another server may have taken over without them. So this sets {@code
+ * super_read_only} first, which waits for pending commits. If that times out, the server is killed,
+ * so that clients get an error and not a false success.
  *
- * <p>Closing waits for statements that run long, too. As long as replicas acknowledge, these are
- * ended with their connections, and it is closed after all. An open server is never told to shut
- * down: it lets its replicas go after some seconds, whoever still commits.
+ * <p>{@code super_read_only} also waits for long statements. If replicas still acknowledge, their
+ * clients are disconnected and it is tried again. A writable semi-sync source is never shut down
+ * normally, because it disconnects its replicas after some seconds while clients still commit.
  */
 final class MysqlFarewell {
   private static final Duration LIMIT = Duration.ofSeconds(8);
@@ -45,7 +45,7 @@ final class MysqlFarewell {
                   && isClosedWithoutClients(session);
       return safe ? Signal.TERM : Signal.KILL;
     } catch (SQLException e) {
-      // One that nobody listens at is starting, and has no clients.
+      // A server that refuses connections is starting, and has no clients.
       return MysqlFailure.isRefused(e) ? Signal.TERM : Signal.KILL;
     }
   }
@@ -56,7 +56,7 @@ final class MysqlFarewell {
     return isClosed(session);
   }
 
-  /** Closes it; returns whether nothing held that up. */
+  /** Sets {@code super_read_only}. Returns false if that timed out. */
   private static boolean isClosed(MysqlSession session) throws SQLException {
     session.run("SET SESSION lock_wait_timeout = " + LOCK_WAIT_SECONDS);
     try {

@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a MySQL server is initialised, started, stopped and probed. */
+/** Initializes, starts, stops and probes a MySQL server. */
 public final class MysqlLifecycle implements EngineLifecycle {
   private static final Duration REOPEN = Duration.ofSeconds(3);
 
@@ -60,9 +60,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     this.logins = new LoginWatch(context.accounts(), context.clock());
   }
 
-  /**
-   * Data that a crash kept from taking their place take it now: else they would be held for lost.
-   */
+  /** First completes an interrupted data swap, whose data would otherwise be considered lost. */
   @Override
   public boolean isInitialized(Instance instance) {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
@@ -75,7 +73,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     initialization.run(instance);
   }
 
-  /** The server looks whether its directories are there, so they are, even before it has data. */
+  /** The server checks that its directories exist, so they are created even before it has data. */
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
     prepareDirectories(instance);
@@ -100,13 +98,13 @@ public final class MysqlLifecycle implements EngineLifecycle {
     layout.exchange().finish();
     prepareDirectories(instance);
     FileWork.run("a socket can't be removed", () -> removeLeftovers(layout));
-    FileWork.run("the binary log can't be cut", () -> LogCut.finish(layout));
+    FileWork.run("the binary log can't be truncated", () -> LogCut.finish(layout));
     FileWork.run("the last shutdown can't be checked", () -> checkLastRun(instance, layout));
     certificate.forget();
     return new ProcessSpec(command(instance), Map.of(), instance.layout().data());
   }
 
-  /** A single server has no other copy that its data could differ from. */
+  /** A standalone server has no other copy that its data could differ from. */
   private static void checkLastRun(Instance instance, MysqlDataLayout layout) throws IOException {
     if (MysqlEngine.sharesData(instance.mode())) {
       CrashMarker.recordLastRun(layout);
@@ -128,9 +126,9 @@ public final class MysqlLifecycle implements EngineLifecycle {
   }
 
   /**
-   * After a crash the socket's lock file names a process that may be another one by now, with few
-   * process ids in a container; the server would take it for itself, still running. That it does
-   * not run twice is ensured by the lock on its data files.
+   * After a crash, the socket's lock file names a PID that another process may have by now, because
+   * a container uses few PIDs. The server would then refuse to start. The lock on its data files
+   * still keeps it from running twice.
    */
   private static void removeLeftovers(MysqlDataLayout layout) throws IOException {
     for (Path socket : List.of(layout.socket(), layout.socketX())) {
@@ -141,11 +139,11 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   private static void prepareDirectories(Instance instance) {
     FileWork.run(
-        "a directory can't be made",
+        "a directory can't be created",
         () -> Initialization.prepareDirectories(MysqlDataLayout.of(instance)));
   }
 
-  /** The server ends its connections and flushes as much as it has to; that may take minutes. */
+  /** The server closes its connections and flushes its data, which may take minutes. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
     return new StopRequest(MysqlFarewell.of(instance, accounts), budget);

@@ -24,14 +24,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 
-/** Asks the server how it is, over one connection that is kept. */
+/** Probes the server's health over a persistent connection. */
 final class MysqlProbe implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
-  /** By how much a heartbeat may be late. */
+  /** How late a heartbeat may be. */
   private static final Duration LATE = Duration.ofMillis(150);
 
-  /** Between probes while a failover may need a {@link PartialTransaction} rolled back. */
+  /** The probe interval while a failover may need a {@link PartialTransaction} rolled back. */
   private static final Duration SOON = Duration.ofMillis(100);
 
   private final Accounts accounts;
@@ -108,10 +108,10 @@ final class MysqlProbe implements AutoCloseable {
   }
 
   /**
-   * Waits until a replica that missed a heartbeat at the last probe has missed enough of them to be
-   * told as {@linkplain ServerReader#SILENCE without its source}, unless it hears one by then.
+   * If the replica missed a heartbeat at the last probe, waits until it would count as {@linkplain
+   * ServerReader#SILENCE having lost its source}, so that the next probe reports that at once.
    *
-   * @return false at once when it missed none
+   * @return false immediately if it missed none
    */
   boolean awaitSilence(Duration limit) {
     Duration left = probeSoon ? SOON : untilSilence(quiet);
@@ -128,8 +128,8 @@ final class MysqlProbe implements AutoCloseable {
   }
 
   /**
-   * @param quiet how long ago it heard its source
-   * @return nothing when it needn't be looked at before the usual time
+   * @param quiet the time since the last contact with the source
+   * @return zero if no early probe is needed
    */
   static Duration untilSilence(Duration quiet) {
     return quiet.compareTo(ServerReader.HEARTBEAT.plus(LATE)) > 0
@@ -145,8 +145,8 @@ final class MysqlProbe implements AutoCloseable {
   }
 
   /**
-   * A server that refuses the probe serves its clients none the less, so it stays ready: an
-   * observer that can't look must not take a database away from those who use it.
+   * A server that rejects the probe still serves its clients, so it stays ready. A failed
+   * observation must not take a database out of service.
    */
   static Health unanswered(SQLException failure) {
     String reason = MysqlFailure.sentence(failure);

@@ -3,10 +3,9 @@ package io.upm.plugin.mysql.engine;
 import java.util.List;
 
 /**
- * What each server that UPM starts for itself relies on. It reads the unit's option file, for what
- * the data directory depends on; but that is written for applications, and any of its parameters
- * may keep statements of UPM's or of a backup from being run. An option on the command line counts
- * more than the file.
+ * The options for every private server that UPM starts. Such a server reads the unit's option file,
+ * because the data directory depends on it. But that file is tuned for applications, and its
+ * parameters could break UPM's statements or a restore. Command-line options override it.
  */
 public final class OwnServer {
   private static final List<String> OPTIONS =
@@ -16,26 +15,26 @@ public final class OwnServer {
           "--read-only=OFF",
           "--general-log=OFF",
           "--slow-query-log=OFF",
-          // What sessions begin with.
+          // These are the defaults of each session.
           "--autocommit=ON",
           "--sql-mode=",
           "--init-connect=",
-          // A name is in tables that may not be there yet, and then it would not start.
+          // A named zone would prevent the start if the time zone tables aren't loaded yet.
           "--default-time-zone=SYSTEM",
           "--max-execution-time=0",
           "--max-join-size=18446744073709551615",
-          // A table that was made before these were set is none the worse.
+          // Tables that were created before these were enabled must still load.
           "--sql-require-primary-key=OFF",
           "--innodb-strict-mode=OFF",
           // Accounts are created with PREPARE.
           "--max-prepared-stmt-count=16382",
-          // The passwords of the Secret are given again, and are to be taken.
+          // The Secret's passwords are set again, and must be accepted.
           "--password-history=0",
           "--password-reuse-interval=0");
 
   private OwnServer() {}
 
-  /** Options after all others. */
+  /** Returns the options, which must come after all others. */
   public static List<String> options() {
     return OPTIONS;
   }

@@ -7,17 +7,17 @@ import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.spi.action.ActionResult;
 import java.time.InstantSource;
 
-/** Has the data of a backup, or of another server, take the place of a unit's own. */
+/** Replaces a unit's data with a restored backup or a clone. */
 public final class Replacement {
-  /** Beginning of the names of what was moved aside of a former source, and that nobody misses. */
+  /** The name prefix for an old source's disposable data after it was moved aside. */
   public static final String DIVERGED = "diverged-";
 
-  /** Where former builds made a clone. */
+  /** The staging prefix that older versions of the plugin used for clones. */
   private static final String FORMER_STAGING = ".clone-";
 
   private Replacement() {}
 
-  /** As {@link DataExchange#replace}; the new data get a {@link DirectoryId} of their own. */
+  /** Like {@link DataExchange#replace}, and gives the new data its own {@link DirectoryId}. */
   public static ActionResult run(
       MysqlDataLayout layout,
       String aside,
@@ -27,7 +27,7 @@ public final class Replacement {
     DataExchange exchange = layout.exchange();
     exchange.finish();
     FileWork.run(
-        "an earlier clone can't be cleared",
+        "an earlier clone can't be deleted",
         () -> Directories.deleteAll(layout.server().resolveSibling(""), FORMER_STAGING));
     return exchange.replace(
         aside,

@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The certificate that a UnitSet gives its servers, in place of the one that MySQL makes for
- * itself. A running server is given it, so one that can't be used keeps none from starting: it goes
- * on with the former one (MySQL 8.0 reference manual, 15.1.5, "RELOAD TLS").
+ * Loads the UnitSet's certificate in place of MySQL's self-signed one. It is loaded into the
+ * running server, so an unusable certificate can't prevent a start: the server keeps its previous
+ * one (MySQL 8.0 reference manual, 15.1.5, "RELOAD TLS").
  */
 final class ServerCertificate {
-  /** Part of what a server says of itself. */
+  /** The health fact that says why the certificate is not loaded. */
   static final String FACT = "certificate";
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
-  /** A server that refuses one says so in its log each time. */
+  /** Retries are rare, because the server logs each rejected certificate. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
   private static final String FORMER =
@@ -41,12 +41,12 @@ final class ServerCertificate {
     this.renewal = new CertificateRenewal(context.clock(), PAUSE, this::load);
   }
 
-  /** A server that starts knows only its own. */
+  /** A server that has just started has only its self-signed certificate. */
   void forget() {
     renewal.forget();
   }
 
-  /** Has the server use the files if they are others than the last time. */
+  /** Loads the files if they have changed. */
   Health refresh(Instance instance, Health health) {
     return renewal
         .refresh(instance)
@@ -68,7 +68,7 @@ final class ServerCertificate {
         session.run("ALTER INSTANCE RELOAD TLS");
         return Optional.empty();
       } catch (SQLException e) {
-        // Group replication goes by the variables, and not by what is in force.
+        // Restore the variables, because Group Replication uses them and not the active context.
         set(
             session,
             former.getOrDefault("chain_file", ""),

@@ -2,11 +2,11 @@ package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.mysql.client.MysqlFailure;
 
-/** What the server writes to its error log. */
+/** Parses the server's error log. */
 public final class ServerLog {
   private ServerLog() {}
 
-  /** The first error in some output: later ones follow from it. */
+  /** Returns the first error in some output. Later errors are usually its consequences. */
   public static String firstError(String output) {
     return output
         .lines()
@@ -15,6 +15,6 @@ public final class ServerLog {
         .or(() -> output.lines().filter(line -> !line.isBlank()).reduce((first, last) -> last))
         .map(line -> line.replaceFirst("^\\S+ \\d+ ", ""))
         .map(MysqlFailure::shortened)
-        .orElse("it said nothing");
+        .orElse("it printed nothing");
   }
 }

@@ -12,20 +12,22 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The world's time zones as rows of the server's own tables, without which it knows none by name
- * (<a href="https://dev.mysql.com/doc/refman/8.4/en/time-zone-support.html">manual, 7.1.15</a>).
+ * Generates the rows of MySQL's time zone tables, without which it has no named zones (<a
+ * href="https://dev.mysql.com/doc/refman/8.4/en/time-zone-support.html">manual, 7.1.15</a>).
  *
- * <p>They are those of Java, which each agent brings along: not every image has files of time
- * zones, and the program that reads them says more than a {@code ProcessRunner} keeps.
+ * <p>The rules come from the agent's JVM. Not every image has zoneinfo files, and the output of
+ * {@code mysql_tzinfo_to_sql} is larger than a {@code ProcessRunner} keeps.
  */
 public final class TimeZones {
-  /** Nothing that lies before is converted (manual, 14.7, CONVERT_TZ). */
+  /** MySQL converts no earlier times (manual, 14.7, CONVERT_TZ). */
   private static final Instant BEGINNING = Instant.EPOCH;
 
-  /** As far as the files of systems go. */
+  /** The same horizon as in the zoneinfo files of operating systems. */
   private static final int LAST_YEAR = 2037;
 
-  /** One that is being initialised takes no statement of 20,000 characters (sql_bootstrap.h). */
+  /**
+   * During initialization, a statement must be shorter than 20,000 characters (sql_bootstrap.h).
+   */
   private static final int LONGEST = 15_000;
 
   private static final List<String> TABLES =
@@ -52,10 +54,10 @@ public final class TimeZones {
     }
   }
 
-  /** What a clock shows from a moment on. */
+  /** The UTC offset and daylight saving flag after a transition. */
   private record Clock(int offset, boolean summer) {}
 
-  /** The first kind of time is that of the beginning, whatever the season was. */
+  /** Type 0 is the offset at the epoch, whatever the season was. */
   private void describe(int id, ZoneRules rules) {
     var clocks = new LinkedHashMap<Clock, Integer>();
     clocks.put(new Clock(rules.getOffset(BEGINNING).getTotalSeconds(), false), 0);
@@ -82,14 +84,14 @@ public final class TimeZones {
     return all;
   }
 
-  /** Statements that fill the tables, which are empty. */
+  /** Returns statements that fill empty tables. */
   public static List<String> filling() {
     return new TimeZones().all();
   }
 
   /**
-   * Statements that fill them whatever they hold. Replicas may hold something else; so they are
-   * emptied by a statement that is written to the binary log as such.
+   * Returns statements that replace the tables' content. They use TRUNCATE, which replicates as a
+   * statement, because replicas may have different rows.
    */
   public static List<String> renewing() {
     var all = new ArrayList<String>();
@@ -98,12 +100,12 @@ public final class TimeZones {
     return all;
   }
 
-  /** Statements as a client or a server reads them, one a line. */
+  /** Joins statements into a script, one per line. */
   public static String script(List<String> statements) {
     return String.join(";\n", statements) + ";\n";
   }
 
-  /** The same after others, for a server that is being made. */
+  /** Appends the insert statements to the initialization script of a new server. */
   static byte[] after(byte[] script) {
     var all = new ByteArrayOutputStream();
     all.writeBytes(script);
@@ -111,7 +113,7 @@ public final class TimeZones {
     return all.toByteArray();
   }
 
-  /** Rows of one table, in as few statements as may be. */
+  /** The rows of one table, in as few statements as possible. */
   private static final class Rows {
     private final String table;
     private final List<StringBuilder> statements = new ArrayList<>();

@@ -1,3 +1,3 @@
-/** Beside the database: initialising, starting, stopping and probing one instance. */
+/** The agent's side of one instance: initializing, starting, stopping and probing it. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.engine;

@@ -23,25 +23,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the events of a server that took over run there: as its replica it had all of them disabled.
- * Done by the topology, after the server was opened. May be repeated; one that takes no writes is
- * left alone.
+ * Enables scheduled events on a server that took over, because a replica has all of them disabled.
+ * The topology calls it after the server became writable. It is idempotent, and changes nothing on
+ * a read-only server.
  */
 public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
   static final String NAME = "enable-events";
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param disabled names of those that stay disabled
-   * @param former unit that took writes before
-   * @param formerUuid its {@code server_uuid}
+   * @param disabled the names of the events that stay disabled
+   * @param former the unit that was the source before
+   * @param formerUuid that unit's {@code server_uuid}
    */
   public record Wanted(
-      @JsonPropertyDescription("Events that stay disabled, as in shop.purge,shop.report.")
+      @JsonPropertyDescription("Events that stay disabled, such as shop.purge,shop.report.")
           @Nullable String disabled,
       @JsonPropertyDescription(
-              "Unit that took writes before: if it answers, what is disabled there counts.")
+              "Unit that was the source before. If it is reachable, its disabled events"
+                  + " are used instead.")
           @Nullable String former,
       @JsonPropertyDescription("The server_uuid that this unit had.")
           @Nullable String formerUuid) {}
@@ -70,8 +71,9 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
             .orElseGet(() -> EventNames.split(Objects.requireNonNullElse(wanted.disabled(), "")));
     if (disabled.contains(EventNames.TOO_MANY)) {
       throw PluginException.user(
-          "more events were disabled than could be remembered, and the server that knows them"
-              + " doesn't answer, so none is enabled: ALTER EVENT … ENABLE those that are to run");
+          "no event was enabled, because too many were disabled to record, and the"
+              + " old source is unreachable: run ALTER EVENT … ENABLE for those that should"
+              + " run");
     }
     ActionResult done = WritableServer.use(context, server -> restore(disabled, server));
     news.awaitLook();
@@ -87,7 +89,7 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
         .map(login -> new FormerSource(login, Objects.requireNonNullElse(wanted.formerUuid(), "")));
   }
 
-  /** One that can't be altered keeps no other from running. */
+  /** A failure on one event doesn't keep the others from being enabled. */
   private static ActionResult restore(Set<String> disabled, MysqlSession server)
       throws SQLException {
     var running = new ArrayList<String>();
@@ -117,7 +119,7 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
 
   private static String sentence(List<String> running) {
     return running.isEmpty()
-        ? "there is no event to be enabled"
-        : MysqlFailure.shortened("events run here again: " + String.join(", ", running));
+        ? "no event needs to be enabled"
+        : MysqlFailure.shortened("these events are enabled again: " + String.join(", ", running));
   }
 }

@@ -9,18 +9,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Names of events as one short text, which is kept in status and given to an action: such as {@code
+ * Encodes event names as one short text for the status and for action parameters, such as {@code
  * shop.purge,shop.report}.
  */
 final class EventNames {
-  /** Stands for more than can be kept. */
+  /** Stands for a list that is too long to store. */
   static final String TOO_MANY = "*";
 
   private static final int LONGEST = 8000;
 
   private EventNames() {}
 
-  /** One of them; characters that mean something are encoded as in a URL. */
+  /** Encodes one name. Special characters are URL-encoded. */
   static String of(String database, String event) {
     return encoded(database) + "." + encoded(event);
   }

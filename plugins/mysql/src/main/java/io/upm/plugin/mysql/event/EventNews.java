@@ -3,8 +3,8 @@ package io.upm.plugin.mysql.event;
 import java.time.Duration;
 
 /**
- * Has whoever altered events wait until they were looked at once more: a topology that hears first
- * that it is done, and only then what is so, would ask for it again. Safe for concurrent use.
+ * Lets an action that altered events wait until the probe has read them again. Otherwise the
+ * topology would see the finished action with the old state, and call it again. Thread-safe.
  */
 public final class EventNews {
   private static final Duration LIMIT = Duration.ofSeconds(3);
@@ -21,7 +21,7 @@ public final class EventNews {
     notifyAll();
   }
 
-  /** Until the next look but one: the next may have begun before. */
+  /** Waits for two checks, because the next one may have started before the change. */
   synchronized void awaitLook() {
     wanted = looks + 2;
     long end = System.nanoTime() + LIMIT.toNanos();

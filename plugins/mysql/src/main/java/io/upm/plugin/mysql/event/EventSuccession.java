@@ -12,48 +12,51 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Has events run on the server that takes the writes. Pure.
+ * Keeps scheduled events running on the source or primary.
  *
  * <ol>
- *   <li>While it lives, the names of those that are disabled there are remembered: its replicas
- *       can't tell them from the others.
- *   <li>When another server took over, and was opened for writes, its agent enables the others
+ *   <li>While it is healthy, the names of its disabled events are persisted, because replicas can't
+ *       distinguish them from the others.
+ *   <li>After another server has taken over and is writable, its agent enables the other events
  *       ({@link EnableEvents}).
- *   <li>Then its own disabled ones are remembered.
+ *   <li>Then the new source's disabled events are persisted.
  * </ol>
  *
- * Where nobody has ever asked a source, as under an earlier build, events stay as they are. Nothing
- * waits for this: it is tried a few times for a moment, and the rest is the user's.
+ * <p>If no source's events were ever recorded, the events stay as they are. Nothing waits for this:
+ * it is tried a few times, and the rest is left to the user.
  *
- * @param memory of the topology
- * @param at when the servers were read
- * @param source name of the server that takes writes
- * @param seen what its agent tells
+ * @param memory the topology's persisted state
+ * @param at the time of the observation
+ * @param source the name of the writable server
+ * @param seen what its agent reports
  */
 public record EventSuccession(Memory memory, Instant at, String source, SeenEvents seen) {
-  /** Key in memory: which server was asked last, and what is disabled there. */
+  /** The key for the server whose events were last recorded, with its disabled events. */
   static final String KNOWN = "events";
 
-  /** Key in memory: on which server they were tried to be enabled, how often, and when last. */
+  /** The key for the attempts to enable events: the server, their number, and the last time. */
   static final String TRIED = "eventsTried";
 
-  /** Long enough for a look at slow servers; once the action was begun, it goes on by itself. */
+  /**
+   * Long enough for one observation of slow servers. Once started, the action continues by itself.
+   */
   private static final Duration ATTEMPT = Duration.ofSeconds(15);
 
   private static final Duration PAUSE = Duration.ofMinutes(1);
   private static final int MOST = 4;
 
-  /** What the user can do when all attempts were in vain. */
+  /** What the user can do after all attempts have failed. */
   public static final String UNBLOCK =
-      "see the GrpcCalls of the action %s; ALTER EVENT … ENABLE has one run again"
+      ("see the GrpcCalls of the action %s; to enable an event manually, run ALTER"
+              + " EVENT … ENABLE")
           .formatted(EnableEvents.NAME);
 
   /**
-   * A server whose disabled events are known.
+   * A server whose disabled events are recorded.
    *
    * @param uuid its {@code server_uuid}
-   * @param name of the node
-   * @param disabled {@link EventNames}
+   * @param name its name
+   * @param disabled the events, encoded by {@link EventNames}
    */
   private record Known(String uuid, String name, String disabled) {
     static Optional<Known> in(Memory memory) {
@@ -69,7 +72,7 @@ public record EventSuccession(Memory memory, Instant at, String source, SeenEven
     }
   }
 
-  /** Attempts on one server. */
+  /** The attempts on one server. */
   private record Tried(int count, Instant last) {
     static Tried on(String server, Memory memory) {
       String[] parts = memory.facts().getOrDefault(TRIED, "").split(" ", -1);
@@ -87,13 +90,13 @@ public record EventSuccession(Memory memory, Instant at, String source, SeenEven
     }
   }
 
-  /** What is to be remembered, or done now. */
+  /** Returns what to persist or call next. */
   public Optional<Decision> next() {
     Optional<Known> former = former();
     return former.isPresent() ? enable(former.get()) : note();
   }
 
-  /** What is left to the user; empty when all is well, or being done. */
+  /** Returns the awaited state once all attempts have failed, and otherwise empty. */
   public Optional<String> problem() {
     Tried tried = Tried.on(seen.server(), memory);
     return former()
@@ -102,8 +105,8 @@ public record EventSuccession(Memory memory, Instant at, String source, SeenEven
   }
 
   /**
-   * The server whose events are to be had run here. It may be this one, once attempts were made on
-   * another: what that one enabled is disabled by replication here.
+   * Returns the server whose events should run here. It may be this server itself after attempts on
+   * another one, because replication disables here what that one enabled.
    */
   private Optional<Known> former() {
     return seen.left()
@@ -133,7 +136,7 @@ public record EventSuccession(Memory memory, Instant at, String source, SeenEven
     }
     return remember(
         Map.of(TRIED, "%s %d %s".formatted(seen.server(), tried.count() + 1, at)),
-        "the events of %s are to run on %s".formatted(former.name(), source));
+        "the events of %s will be enabled on %s".formatted(former.name(), source));
   }
 
   private Optional<Decision> note() {
@@ -141,10 +144,10 @@ public record EventSuccession(Memory memory, Instant at, String source, SeenEven
         Map.of(KNOWN, new Known(seen.server(), source, seen.idle()).toString()),
         seen.idle().isEmpty()
             ? "no event of %s is disabled".formatted(source)
-            : "events of %s are disabled".formatted(source));
+            : "some events of %s are disabled".formatted(source));
   }
 
-  /** An attempt is forgotten with what it was about. */
+  /** Replaces the recorded attempts along with the entries. */
   private Optional<Decision> remember(Map<String, String> entries, String reason) {
     var facts = new HashMap<>(memory.facts());
     facts.remove(TRIED);

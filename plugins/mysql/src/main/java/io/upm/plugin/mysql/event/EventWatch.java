@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Looks now and then which events are disabled on the server beside, while that takes writes. Its
- * replicas have all of them disabled, so nobody else can tell once it is lost; and only who may
- * alter events sees them.
+ * Periodically reads which events are disabled on the local server while it is writable. Replicas
+ * have all events disabled, so this can't be found out after the source has failed. Only an account
+ * that may alter events can see them.
  */
 public final class EventWatch implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
-  /** While they are about to be enabled. */
+  /** The interval while events are about to be enabled. */
   private static final Duration SHORT_PAUSE = Duration.ofSeconds(1);
 
   private static final Duration LIMIT = Duration.ofMillis(1500);
@@ -42,9 +42,9 @@ public final class EventWatch implements AutoCloseable {
   }
 
   /**
-   * The same with what is known of its events.
+   * Adds the facts about events to a server's health.
    *
-   * @param patience how long that may take; with too little of it nobody looks
+   * @param patience the time available; the check is skipped if it is too short
    */
   public synchronized Health with(
       Health health, MysqlServerState state, Instance instance, Duration patience) {
@@ -72,7 +72,7 @@ public final class EventWatch implements AutoCloseable {
       pause = SeenEvents.areLeft(facts) ? SHORT_PAUSE : PAUSE;
       news.looked();
     } catch (SQLException e) {
-      // What was seen last is still the best that is known; nobody is less well for it.
+      // Keep the last result. A failed check doesn't make the server unhealthy.
     }
     due = System.nanoTime() + pause.toNanos();
   }
@@ -87,9 +87,9 @@ public final class EventWatch implements AutoCloseable {
   }
 
   /**
-   * {@link EventNames} of those that don't run by their users' will.
+   * Returns the {@link EventNames} of the events that users disabled.
    *
-   * @return empty when replication disabled some, so that nobody can tell any more
+   * @return empty if replication disabled some, so that this can't be determined
    */
   static Optional<List<String>> disabled(MysqlSession session) throws SQLException {
     List<Map<String, String>> rows = session.rows(DISABLED);

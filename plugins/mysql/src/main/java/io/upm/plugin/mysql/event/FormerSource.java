@@ -8,20 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The server that took writes before, which knows best what is disabled, as long as it lives. It
- * follows the new one by now, and its own events stay as they were until they are altered there.
+ * Reads the disabled events from the previous source, which has the most recent state if it is
+ * reachable. It is a replica by now, but its own events keep their state until the new source
+ * alters them.
  *
- * @param administrator login there
+ * @param administrator the login for it
  * @param uuid its {@code server_uuid}
  */
 public record FormerSource(MysqlLogin administrator, String uuid) {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
   /**
-   * Asks it.
+   * Queries the server.
    *
-   * @return {@link EventNames} of what is disabled; empty when it is away, another server, or got
-   *     changes of its events from a later source
+   * @return the {@link EventNames} of its disabled events; empty if it is unreachable, was
+   *     replaced, or has replicated event changes from a later source
    */
   public Optional<Set<String>> disabled() {
     try (MysqlSession session = MysqlSession.open(administrator, LIMIT)) {

@@ -13,36 +13,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Events that don't run by their users' will, as a backup says it. A replica has all of them
- * disabled, and so has a backup of it; which ones are to run only the server knows that takes the
- * writes, so that is asked when the backup is made.
+ * The events that users disabled, as recorded in a backup. A replica and its backup have all events
+ * disabled. Only the source knows which ones should run, so it is asked when the backup is taken.
  *
- * @param names {@link EventNames} in one text; {@link EventNames#TOO_MANY} when nobody can tell
+ * @param names the {@link EventNames}, or {@link EventNames#TOO_MANY} if they are unknown
  */
 public record IdleEvents(String names) {
-  /** Of a manifest's position. */
+  /** The key in a manifest's position. */
   private static final String IDLE = "idleEvents";
 
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
-  /** Those of a backup. */
+  /** Reads the events from a backup's position. */
   public static IdleEvents in(Map<String, String> position) {
     return new IdleEvents(position.getOrDefault(IDLE, EventNames.TOO_MANY));
   }
 
-  /** A position that says it, too. */
+  /** Returns the position with these events added. */
   public Map<String, String> with(Map<String, String> position) {
     var all = new LinkedHashMap<>(position);
     all.put(IDLE, names);
     return all;
   }
 
-  /** Whether an event is to stay disabled; none is when nobody can tell. */
+  /** Whether an event must stay disabled. If the list is unknown, none does. */
   public boolean contains(String database, String event) {
     return EventNames.split(names).contains(EventNames.of(database, event));
   }
 
-  /** Those of a unit's set. No backup fails for want of them. */
+  /** Reads the disabled events of a unit's set. A failure to read them never fails the backup. */
   public static IdleEvents now(ActionContext context) {
     return new IdleEvents(
         disabled(MysqlLogin.administrator(context.instance(), context.accounts()), false)
@@ -60,8 +59,8 @@ public record IdleEvents(String names) {
   }
 
   /**
-   * @param writable whether only a server that takes writes is asked
-   * @return empty when replication has disabled some there, so that it can't tell
+   * @param writable whether to ignore a read-only server
+   * @return empty if replication has disabled some there, so that it can't be determined
    */
   private static Optional<List<String>> disabled(MysqlLogin login, boolean writable) {
     try (MysqlSession session = MysqlSession.open(login, LIMIT)) {

@@ -6,34 +6,34 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An event that can be enabled or disabled, and stays as it is otherwise. Who alters an event
- * becomes its definer, and the session's SQL mode and character set may become the event's, unless
- * they are said to be what they were (manual, 15.1.3).
+ * Enables or disables an event without changing anything else. {@code ALTER EVENT} would otherwise
+ * make the current user the definer, and may apply the session's SQL mode and character set
+ * (manual, 15.1.3).
  *
- * @param database that it is in
+ * @param database the event's database
  * @param name its name
- * @param session statement that makes a session like the one that the event was made in
- * @param statement that alters it, but for what is to be altered
+ * @param session the statement that restores the session settings that the event was created with
+ * @param statement the start of the ALTER statement, without ENABLE or DISABLE
  */
 public record ScheduledEvent(String database, String name, String session, String statement) {
   /**
-   * Condition: disabled by replication, in the words of 8.0 and of what came after it. A replica
-   * keeps each event so, as its source runs it (manual, 19.5.1.16).
+   * The condition for events that are disabled on a replica, in the terms of 8.0 and of later
+   * versions (manual, 19.5.1.16).
    */
   public static final String OF_A_REPLICA =
       "status IN ('SLAVESIDE_DISABLED', 'REPLICA_SIDE_DISABLED')";
 
-  /** The same, where nobody said so on this very server. */
+  /** Like {@link #OF_A_REPLICA}, without events that were given that status on this server. */
   static final String LEFT_BY_REPLICATION = OF_A_REPLICA + " AND originator <> @@GLOBAL.server_id";
 
-  /** Names as they are quoted in any SQL mode. */
+  /** Quotes an identifier in a way that works in any SQL mode. */
   private static final String QUOTED = "CONCAT('`', REPLACE(%s, '`', '``'), '`')";
 
   private static final String HOST = "SUBSTRING_INDEX(definer, '@', -1)";
   private static final String USER =
       "LEFT(definer, CHAR_LENGTH(definer) - CHAR_LENGTH(%s) - 1)".formatted(HOST);
 
-  /** What follows is read in that character set, which has no other letters than ASCII for sure. */
+  /** The event's own client character set, unless that may not represent its non-ASCII names. */
   private static final String CLIENT =
       "IF(character_set_client LIKE 'utf8%' OR LENGTH(CONCAT(definer, event_schema, event_name))"
           + " = CHAR_LENGTH(CONCAT(definer, event_schema, event_name)), character_set_client,"
@@ -62,9 +62,9 @@ public record ScheduledEvent(String database, String name, String session, Strin
           + " AS statement FROM information_schema.events WHERE ";
 
   /**
-   * Expression for the statements that alter it, for a client that reads them as text.
+   * Returns an expression for the statements that alter an event, for a command-line client.
    *
-   * @param verb another expression, for {@code ENABLE} or {@code DISABLE}
+   * @param verb an expression that gives {@code ENABLE} or {@code DISABLE}
    */
   public static String altering(String verb) {
     return "CONCAT(%s, ';\\n', %s, %s, ';\\n%s;\\n')"
@@ -72,9 +72,9 @@ public record ScheduledEvent(String database, String name, String session, Strin
   }
 
   /**
-   * Finds those of one database.
+   * Finds the matching events of one database.
    *
-   * @param condition about columns of {@code information_schema.events}
+   * @param condition a condition on {@code information_schema.events}
    */
   public static List<ScheduledEvent> of(String database, String condition, MysqlSession server)
       throws SQLException {
@@ -82,7 +82,7 @@ public record ScheduledEvent(String database, String name, String session, Strin
         server.rows(FOUND + condition + " AND event_schema = ? ORDER BY event_name", database));
   }
 
-  /** The same, in all databases. */
+  /** Finds the matching events of all databases. */
   static List<ScheduledEvent> all(String condition, MysqlSession server) throws SQLException {
     return events(server.rows(FOUND + condition + " ORDER BY event_schema, event_name"));
   }
@@ -98,12 +98,10 @@ public record ScheduledEvent(String database, String name, String session, Strin
         .toList();
   }
 
-  /** Has it run. */
   public void enable(MysqlSession server) throws SQLException {
     alter("ENABLE", server);
   }
 
-  /** Has it run no more. */
   public void disable(MysqlSession server) throws SQLException {
     alter("DISABLE", server);
   }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the agent beside a server that takes writes tells of its events.
+ * What the agent of a writable server reports about its events.
  *
- * @param server its {@code server_uuid}
- * @param left whether some are only disabled because the server was a replica when they came
- * @param idle {@link EventNames} of all that are disabled for any reason
+ * @param server the server's {@code server_uuid}
+ * @param left whether some are disabled only because they arrived by replication
+ * @param idle the {@link EventNames} of all disabled events
  */
 public record SeenEvents(String server, boolean left, String idle) {
   private static final String EVENTS = "events";
@@ -22,7 +22,7 @@ public record SeenEvents(String server, boolean left, String idle) {
   private static final String OWN = "own";
   private static final String LEFT = "leftByReplication";
 
-  /** By the names of the servers whose agents are heard and could ask them. */
+  /** Returns the reports of the connected agents, by server name. */
   public static Map<String, SeenEvents> of(Nodes nodes) {
     var all = new HashMap<String, SeenEvents>();
     nodes
@@ -42,7 +42,7 @@ public record SeenEvents(String server, boolean left, String idle) {
                 facts.getOrDefault(IDLE, "")));
   }
 
-  /** The facts that it is told by. */
+  /** Encodes a report as health facts. */
   static Map<String, String> facts(boolean left, String idle) {
     var facts = new TreeMap<String, String>();
     facts.put(EVENTS, left ? LEFT : OWN);

@@ -1,3 +1,3 @@
-/** Scheduled events: where they run, and that they go on when another server takes over. */
+/** Keeps scheduled events running when another server becomes the source. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.event;

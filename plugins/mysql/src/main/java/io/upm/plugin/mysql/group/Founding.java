@@ -21,19 +21,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Begins a group where none can commit: at first, and after an outage of most members. Pure.
+ * Bootstraps a group when none can commit: at the first start, and after most members have failed.
  *
  * <ol>
- *   <li>Every server must have been seen, and each that was in the last group with the data it had
- *       then: whoever is away may be serving, or hold what the others lack.
- *   <li>Members that are left of a group go on without those that left it, if none of these has
- *       more.
- *   <li>The server that has every transaction is remembered as the founder, at a new epoch, and
- *       only then begins the group. Until it was seen in one, or all were seen again, it stays the
- *       founder, so that a runtime killed anywhere begins no second group.
+ *   <li>Every server must be reachable, and each member of the last group must still have its data.
+ *       An unreachable server may be serving clients, or have transactions that the others lack.
+ *   <li>The remaining members of a group continue without those that left, if none of those has
+ *       more transactions.
+ *   <li>The server that has every transaction is recorded in an intent, at a new epoch, and only
+ *       then bootstraps the group. It stays the choice until it is observed in a group or all
+ *       servers were observed again, so a runtime that is killed at any point never bootstraps a
+ *       second group.
  * </ol>
  *
- * A user may go on without the first point ({@code spec.promotion}), once for each epoch.
+ * <p>The user can override the first rule with {@code spec.promotion}, once per epoch.
  */
 final class Founding {
   private static final String FOUNDING = "found-group";
@@ -62,11 +63,11 @@ final class Founding {
     Optional<String> missing = GroupRecollection.missing(situation);
     if (missing.isPresent()) {
       return intent.isPresent()
-          ? new Remember(memory.withoutIntent(), "no group is begun: " + missing.get())
+          ? new Remember(memory.withoutIntent(), "the bootstrap is abandoned: " + missing.get())
           : incomplete(missing.get());
     }
     if (intent.filter(begun -> !situation.at().isBefore(begun.deadline())).isPresent()) {
-      return new Remember(memory.withoutIntent(), "the group was not begun in time");
+      return new Remember(memory.withoutIntent(), "the group was not bootstrapped in time");
     }
     return unfit()
         .or(this::leftover)
@@ -80,23 +81,22 @@ final class Founding {
             && situation.known().stream().allMatch(server -> server.state().received().isEmpty());
     if (nobodyHasData) {
       return situation.waitFor(
-          "a server has the data of the group; the data directory of each is a new one",
-          "restore a backup into another UnitSet (spec.restoreFrom); or, to begin anew without"
-              + " data: "
+          "a server has the group's data. Every data directory is new",
+          "restore a backup into another UnitSet (spec.restoreFrom); or, to start"
+              + " again without data: "
               + order(situation.spec().preferred()));
     }
     boolean alone = situation.any(server -> !server.state().isOut());
     return situation.waitFor(
         MysqlFailure.shortened(
             (alone
-                    ? "the group has lost its majority and takes no writes until every member was"
-                        + " seen; "
-                    : "every member is seen before the group is begun; ")
+                    ? "every member is back. The group has lost its majority and is read-only: "
+                    : "every member is available, so that the group can be bootstrapped: ")
                 + missing),
         situation.known().isEmpty()
-            ? "bring them back; nothing needs to be done while they start"
-            : "bring them back; if they are lost for good, and surely stopped, go on with the data of"
-                + " one member: "
+            ? "bring the members back. If they are starting, nothing needs to be done"
+            : "bring the members back; if they are permanently lost and certainly"
+                + " stopped, continue with the data of one member: "
                 + order(fullest()));
   }
 
@@ -106,7 +106,7 @@ final class Founding {
         + " acceptDataLoss: true}";
   }
 
-  /** Whom users would take if they had to choose. */
+  /** Returns the server with the most transactions, as the suggestion for the user. */
   private String fullest() {
     return situation.known().stream()
         .max(Comparator.comparingLong(server -> server.state().received().count()))
@@ -121,7 +121,7 @@ final class Founding {
         .map(stuck -> stuck.await("every server can join"));
   }
 
-  /** Members without a majority, while all others were seen. */
+  /** Handles members that remain without a majority, when all other servers are reachable. */
   private Optional<Decision> leftover() {
     List<Known> left = situation.where(server -> !server.state().isOut());
     if (left.isEmpty()) {
@@ -135,9 +135,9 @@ final class Founding {
     if (!left.stream().map(Known::uuid).allMatch(reached::contains)) {
       return Optional.of(
           situation.waitFor(
-              "the members reach each other; %s has no majority with it".formatted(first.name()),
-              "nothing needs to be done if that passes; otherwise see to the network between them,"
-                  + " at %s".formatted(first.state().group().settings().address())));
+              "the members reach each other. Currently %s has no majority".formatted(first.name()),
+              "wait a moment; if this lasts, check the network between the members, at %s"
+                  .formatted(first.state().group().settings().address())));
     }
     GtidSet theirs = Known.received(left);
     boolean complete =
@@ -149,11 +149,12 @@ final class Founding {
                     situation,
                     first,
                     false,
-                    "all others have left the group, and none has more than %s"
+                    "all other members have left the group, and none has more transactions than %s"
                         .formatted(Respondent.names(left, " and ")))
                 : GroupSteps.leave(
                     first,
-                    "%s lacks what a server has that left its group".formatted(first.name()))));
+                    "%s lacks transactions of a server that has left its group"
+                        .formatted(first.name()))));
   }
 
   private static Set<String> reached(Known server) {
@@ -163,7 +164,7 @@ final class Founding {
         .collect(Collectors.toSet());
   }
 
-  /** It has just begun a group, or has not noticed yet that the others left. */
+  /** The server has just bootstrapped a group, or hasn't noticed yet that the others left. */
   private Decision soon(Known server) {
     return situation.waitShortly(
         "%s is online, or notices that others have left its group".formatted(server.name()));
@@ -174,10 +175,15 @@ final class Founding {
         .first(server -> server.state().own() == State.ERROR)
         .map(server ->
             new Perform(
-                GroupSteps.leave(server, "%s fell out of its group".formatted(server.name()))));
+                GroupSteps.leave(
+                    server,
+                    "%s has dropped out of its group with an error".formatted(server.name()))));
   }
 
-  /** Who has every transaction; of several the one that was chosen already, or is preferred. */
+  /**
+   * Returns a server with every transaction. It prefers the one already chosen, then the preferred
+   * primary, then the last primary.
+   */
   private Optional<Known> founder() {
     List<String> order =
         List.of(
@@ -205,7 +211,8 @@ final class Founding {
             begin(
                 FOUNDING,
                 founder,
-                "%s is to begin the group: no server is in one, and none has more"
+                ("%s will bootstrap the group: no server is in a group, and none has more"
+                        + " transactions")
                     .formatted(founder.name())));
   }
 
@@ -222,11 +229,11 @@ final class Founding {
   private String loss(Known founder) {
     GtidSet known = Known.received(situation.known()).minus(founder.state().received());
     return MysqlFailure.shortened(
-        "what only others had; %s lacks %s of theirs; %s"
+        "the transactions that only other members had; of those, %s lacks %s; %s"
             .formatted(
                 founder.name(),
-                known.isEmpty() ? "nothing that is known" : known,
-                GroupRecollection.missing(situation).orElse("every member was seen")));
+                known.isEmpty() ? "none that UPM knows of" : known,
+                GroupRecollection.missing(situation).orElse("every member was reachable")));
   }
 
   private Decision diverged() {
@@ -234,12 +241,12 @@ final class Founding {
     GtidSet lacks = Known.received(situation.known()).minus(fullest.state().received());
     return situation.waitFor(
         MysqlFailure.shortened(
-            "one server has every transaction; %s, which has most, lacks %s"
+            "one server has every transaction. Currently %s has the most, but lacks %s"
                 .formatted(fullest.name(), lacks)),
-        "decide whose data counts: " + order(fullest.name()));
+        "decide which data to keep: " + order(fullest.name()));
   }
 
-  /** What the user has decided: at this epoch, or at the one before and it is under way. */
+  /** Starts or continues a recovery that the user requested with {@code acceptDataLoss}. */
   private Optional<Decision> recovery() {
     if (intent.filter(begun -> begun.kind().equals(RECOVERY)).isPresent()) {
       return Optional.of(recover(intent.get()));
@@ -256,7 +263,8 @@ final class Founding {
             begin(
                 RECOVERY,
                 server,
-                "the user wants to go on with the data of %s alone".formatted(server.name())));
+                "the user requested to continue with the data of %s only"
+                    .formatted(server.name())));
   }
 
   private Decision recover(Intent begun) {
@@ -264,9 +272,9 @@ final class Founding {
     if (founder.isEmpty() || !situation.at().isBefore(begun.deadline())) {
       return new Remember(
           memory.withoutIntent(),
-          "the group is not begun by %s: it %s"
+          "the bootstrap on %s is abandoned: it %s"
               .formatted(
-                  begun.target(), founder.isEmpty() ? "can't be reached" : "was not done in time"));
+                  begun.target(), founder.isEmpty() ? "is unreachable" : "did not finish in time"));
     }
     Known target = founder.get();
     if (!target.state().isOut()) {
@@ -277,7 +285,8 @@ final class Founding {
                   situation,
                   target,
                   true,
-                  "%s goes on, as the user wants".formatted(target.name())));
+                  "%s continues without the others, as the user requested"
+                      .formatted(target.name())));
     }
     return situation
         .first(server -> server.state().own() != State.OFFLINE)
@@ -285,12 +294,15 @@ final class Founding {
         .orElseGet(() -> found(target));
   }
 
-  /** One with a majority is with somebody who can't be seen from here, and may serve. */
+  /**
+   * A member with a majority is never stopped: it is with members that UPM can't see, and may
+   * serve.
+   */
   private Decision makeWay(Known server, Known founder) {
     return !server.state().isOut() && server.state().group().hasMajority()
         ? soon(server)
         : new Perform(
             GroupSteps.leave(
-                server, "%s goes on alone, as the user wants".formatted(founder.name())));
+                server, "%s continues alone, as the user requested".formatted(founder.name())));
   }
 }

@@ -20,17 +20,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Carries out one step, after a look at whether what it was decided on still holds. */
+/** Runs one step, after checking that the conditions of the decision still hold. */
 final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** Within the limit, so that what is wrong can still be told. */
+  /** Shorter than the step's timeout, so that the cause of a failure can still be reported. */
   private static final Duration SESSION = Duration.ofSeconds(25);
 
-  /** A server that joins goes on by itself; others may need to be looked after meanwhile. */
+  /** A joining server continues by itself, and other servers may need attention meanwhile. */
   private static final Duration JOINING = Duration.ofSeconds(4);
 
-  /** Clients whose transactions aren't done by then are cut off when the primary changes. */
+  /** When the primary changes, clients whose transactions run longer than this are disconnected. */
   private static final int HANDOVER_SECONDS = 10;
 
   private final Credential management;
@@ -78,8 +78,8 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
   }
 
   /**
-   * Arms the server before the last look at the others: of two runtimes that are about to begin a
-   * group at the same time, each on another server, at least one sees what the other is up to.
+   * Sets the bootstrap flag before the last check of the other servers. If two runtimes are about
+   * to bootstrap on different servers, at least one of them sees the other's flag.
    */
   private void found() {
     Credential login = nodes.credential(MysqlLogins.REPLICATION);
@@ -98,7 +98,10 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     session.run("SET GLOBAL group_replication_bootstrap_group = ON");
   }
 
-  /** A server that is in a group by now may be serving, and is about to be closed. */
+  /**
+   * A server that has joined a group since the decision may be serving, and must not be made
+   * read-only.
+   */
   private void requireOffline(GroupMemberState state) {
     if (state.own() != State.OFFLINE) {
       throw changed("it is %s".formatted(state.own()));
@@ -112,7 +115,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
         throw changed("%s is %s".formatted(name, state.own()));
       }
       if (state.group().settings().founds() && !name.equals(step.node())) {
-        throw changed("%s is about to begin a group".formatted(name));
+        throw changed("%s is about to bootstrap a group".formatted(name));
       }
       if (!flag(GroupSteps.WITHOUT_OTHERS) && !founder.contains(state.received())) {
         throw changed("%s has more transactions".formatted(name));
@@ -120,7 +123,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     });
   }
 
-  /** Those that are to go on count by their addresses; all others must have left. */
+  /** Requires that every server whose address is not in the new membership has left the group. */
   private void requireOthersOut() {
     List<String> staying = names(GroupSteps.MEMBERS);
     everybody((name, state) -> {
@@ -131,14 +134,14 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     });
   }
 
-  /** Who does not answer stands in the way, unless the user has decided otherwise. */
+  /** An unreachable server fails the check, unless the user has accepted data loss. */
   private void everybody(BiConsumer<String, GroupMemberState> check) {
     GroupObserve.members(nodes)
         .forEach((name, reading) -> {
           if (reading.value().isPresent()) {
             check.accept(name, reading.value().get());
           } else if (!flag(GroupSteps.WITHOUT_OTHERS)) {
-            throw changed("%s can't be reached".formatted(name));
+            throw changed("%s is unreachable".formatted(name));
           }
         });
   }
@@ -156,7 +159,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     }
   }
 
-  /** With the password that the group takes at present. */
+  /** Returns the replication credential with the password that the group currently accepts. */
   private Credential login() {
     Credential replication = nodes.credential(MysqlLogins.REPLICATION);
     return nodes.on(
@@ -203,7 +206,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     }
   }
 
-  /** What a server that UPM configured has already. */
+  /** Applies the settings that a server configured by UPM already has. */
   private void prepare(MysqlSession session, GroupMemberState state) throws SQLException {
     GroupState.Settings settings = state.group().settings();
     if (!settings.group().equals(step.argument(GroupSteps.GROUP))) {
@@ -214,7 +217,7 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
           "SET GLOBAL group_replication_local_address = ?", step.argument(GroupSteps.ADDRESS));
     }
     session.run("SET GLOBAL group_replication_force_members = ''");
-    // Nobody may write to a member that is about to get the others' transactions.
+    // No client may write to a member that is about to receive the group's transactions.
     session.run("SET GLOBAL super_read_only = ON");
   }
 

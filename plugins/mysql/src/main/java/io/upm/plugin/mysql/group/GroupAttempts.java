@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Attempts at something that may fail again, with longer and longer pauses between them. Each is
- * written down before it begins, and may be repeated for a short time.
+ * Tracks the attempts at an operation that may keep failing, with exponential backoff. Each attempt
+ * is persisted before it starts, and its step may be repeated for a short time.
  *
- * @param count how many there were
- * @param last when the last one began
+ * @param count the number of attempts so far
+ * @param last when the last attempt started
  */
 record GroupAttempts(String about, int count, Instant last) {
-  /** Prefix of keys in memory. */
+  /** The prefix of the keys in {@link Memory#facts()}. */
   static final String TRIED = "tried.";
 
   private static final Duration TIME = Duration.ofSeconds(15);
@@ -22,7 +22,7 @@ record GroupAttempts(String about, int count, Instant last) {
   private static final int MOST_DOUBLINGS = 4;
 
   /**
-   * @param about a member that is to join, or what else is tried
+   * @param about the name of a joining member, or the key of another operation
    */
   static GroupAttempts at(Memory memory, String about) {
     String[] noted = memory.facts().getOrDefault(TRIED + about, "0 ").split(" ", 2);
@@ -33,18 +33,18 @@ record GroupAttempts(String about, int count, Instant last) {
     }
   }
 
-  /** Whether one is under way. */
+  /** Whether an attempt is in progress. */
   boolean isOpen(Instant now) {
     return now.isBefore(last.plus(TIME));
   }
 
-  /** When the next may begin. */
+  /** Returns when the next attempt may start. */
   Instant next() {
     int doublings = Math.min(Math.max(count - 1, 0), MOST_DOUBLINGS);
     return count == 0 ? Instant.EPOCH : last.plus(FIRST_PAUSE.multipliedBy(1L << doublings));
   }
 
-  /** Writes the next one down. */
+  /** Persists the start of the next attempt. */
   Decision begin(Memory memory, Instant now, String reason) {
     return new Decision.Remember(
         memory.with(TRIED + about, "%d %s".formatted(count + 1, now)), reason);

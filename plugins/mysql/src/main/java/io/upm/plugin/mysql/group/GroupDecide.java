@@ -11,20 +11,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one next step of a replication group. Pure.
+ * Chooses the next step for a replication group, without side effects.
  *
  * <ol>
- *   <li>Nothing is done while two names stand for one server.
- *   <li>No server stays armed to begin a group of its own.
- *   <li>Where a group can commit, it is left to itself: it is remembered, servers that are out are
- *       brought in ({@link GroupJoining}), and the primary changes when the wish for one was
- *       changed.
- *   <li>Where none can: {@link Founding}.
+ *   <li>Nothing is done while two names refer to the same server.
+ *   <li>No server keeps {@code group_replication_bootstrap_group} on.
+ *   <li>A group that can commit manages itself. UPM records its view, joins the servers that are
+ *       outside ({@link GroupJoining}), and changes the primary if the preference has changed.
+ *   <li>If no group can commit, {@link Founding} decides.
  * </ol>
  *
- * Invariants: a member that is in a group with a majority is never stopped; a group is begun only
- * when every server that may be in one was seen to be in none, or when the user says so; a server
- * that did not answer may well be serving its clients.
+ * <p>Invariants: a member of a group with a majority is never stopped. A group is bootstrapped only
+ * if every possible member was observed outside any group, or if the user requests it. An
+ * unreachable server may still be serving clients.
  */
 final class GroupDecide {
   private final GroupSituation situation;
@@ -56,7 +55,7 @@ final class GroupDecide {
         .map(situation::awaitForeign);
   }
 
-  /** Left by a runtime that was killed between arming a server and disarming it. */
+  /** A runtime that was killed during a bootstrap leaves the flag on. */
   private Optional<Decision> armed() {
     return situation
         .first(server -> server.state().group().settings().founds())
@@ -64,7 +63,7 @@ final class GroupDecide {
             new Perform(
                 GroupSteps.disarm(
                     server,
-                    "%s would begin a group of its own when it is started next"
+                    "%s would bootstrap a separate group at its next start"
                         .formatted(server.name()))));
   }
 
@@ -90,13 +89,14 @@ final class GroupDecide {
         .findFirst()
         .map(rival ->
             situation.waitFor(
-                "there is one group; %s is in one, and %s takes part in another that commits, too"
+                ("there is only one group. Currently %s and %s are in different groups that"
+                        + " both commit")
                     .formatted(group.witness().name(), rival.name()),
-                "decide whose data counts, and STOP GROUP_REPLICATION on each member of the"
-                    + " other"));
+                "decide which group's data to keep, and run STOP GROUP_REPLICATION on each"
+                    + " member of the other"));
   }
 
-  /** What is left of a former group, and can't commit any more. */
+  /** Stops the remaining members of an old group, which can no longer commit. */
   private Optional<Decision> strays(SeenGroup group) {
     String origin = SeenGroup.view(group.witness()).origin();
     return situation
@@ -109,7 +109,7 @@ final class GroupDecide {
             new Perform(
                 GroupSteps.leave(
                     server,
-                    "%s is left alone in a former group, and another one goes on"
+                    "%s remains in an old group without a majority, while another group is running"
                         .formatted(server.name()))));
   }
 
@@ -123,7 +123,7 @@ final class GroupDecide {
     return situation.where(server -> server.state().isOut());
   }
 
-  /** They run on the primary, once it takes writes. */
+  /** Scheduled events run on the primary, once it is writable. */
   private Optional<EventSuccession> events(SeenGroup group) {
     return group
         .primary()
@@ -150,8 +150,8 @@ final class GroupDecide {
   }
 
   /**
-   * Left as it is: MySQL opens it itself once it has applied what it received, and closes it while
-   * the primary changes.
+   * UPM only waits: MySQL makes the primary writable once it has applied its backlog, and read-only
+   * while the primary changes.
    */
   private Optional<Decision> closed(SeenGroup group) {
     return group
@@ -160,9 +160,9 @@ final class GroupDecide {
         .filter(server -> !server.state().server().isOpen())
         .map(server ->
             situation.waitFor(
-                "the primary %s takes writes".formatted(server.name()),
-                "nothing needs to be done if it still applies what it received; otherwise"
-                    + " somebody closed it: SET GLOBAL read_only=OFF on it"));
+                "the primary %s is writable".formatted(server.name()),
+                "wait if it is still applying its backlog; otherwise it was made read-only"
+                    + " manually, so run SET GLOBAL read_only=OFF on it"));
   }
 
   private Optional<Decision> stuck(SeenGroup group) {
@@ -179,12 +179,12 @@ final class GroupDecide {
             situation.waitFor(
                 "%s is online".formatted(server.name()),
                 switch (server.state().own()) {
-                  case RECOVERING -> "nothing needs to be done: it fetches what it lacks";
+                  case RECOVERING -> "nothing needs to be done: it is catching up";
                   case OFFLINE, ERROR ->
-                      "it is tried again after a pause; see the last events, and its log";
+                      "see the last events and its log. UPM retries after a delay";
                   case ONLINE, UNREACHABLE ->
-                      "see to the network between it and the others; if it doesn't notice then"
-                          + " that they go on without it, STOP GROUP_REPLICATION on it";
+                      "check the network between it and the other members; if it then doesn't"
+                          + " notice that it was expelled, run STOP GROUP_REPLICATION on it";
                 }));
   }
 }

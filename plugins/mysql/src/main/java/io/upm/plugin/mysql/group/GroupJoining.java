@@ -10,24 +10,24 @@ import io.upm.spi.topology.Decision;
 import java.util.Optional;
 
 /**
- * A server that is in no group, and the group that it is to join. What it lacks it gets from a
- * member, as a whole copy of the data when that member's logs don't reach back so far. Pure.
+ * Joins a server to the group. It recovers its missing transactions from a member, by a full clone
+ * if that member's binary logs don't reach back far enough.
  *
- * @param server out of any group
+ * @param server a server that is in no group
  */
 record GroupJoining(GroupSituation situation, SeenGroup group, Known server) {
   private static final int MOST_MEMBERS = 9;
 
-  /** The next step, if it can be taken now. */
+  /** Returns the next step, if one is possible now. */
   Optional<Decision> next() {
-    // The group has to notice first that it left: it would not let it in again before.
+    // The group must first notice that the server left, or it would refuse the join.
     if (stuck().isPresent() || group.peer(server.uuid()).isPresent()) {
       return Optional.empty();
     }
     var attempts = GroupAttempts.at(situation.memory(), server.name());
     String reason =
         server.state().own() == State.ERROR
-            ? "%s fell out of the group".formatted(server.name())
+            ? "%s has dropped out of the group with an error".formatted(server.name())
             : "%s is not in the group".formatted(server.name());
     if (attempts.isOpen(situation.at())) {
       return Optional.of(new Decision.Perform(GroupSteps.join(server, group, reason)));
@@ -37,12 +37,12 @@ record GroupJoining(GroupSituation situation, SeenGroup group, Known server) {
         : Optional.of(attempts.begin(situation.memory(), situation.at(), reason));
   }
 
-  /** What keeps it out; nothing is done about it while that is so. */
+  /** Returns a problem that keeps it from joining. No step touches the server while it lasts. */
   Optional<Hindrance> stuck() {
     return unfit(server).or(this::errant).or(this::full);
   }
 
-  /** Why a server can be in no group at all. */
+  /** Returns why a server can't be in any group. */
   static Optional<Hindrance> unfit(Known server) {
     MysqlServerState.Identity identity = server.state().server().identity();
     if (!identity.gtidMode() || !identity.binaryLog()) {
@@ -52,13 +52,13 @@ record GroupJoining(GroupSituation situation, SeenGroup group, Known server) {
     }
     if (!server.state().group().loaded()) {
       return Hindrance.of(
-          server.name() + " has no plugin for group replication",
+          server.name() + " lacks the Group Replication plugin",
           "load group_replication.so and mysql_clone.so into it");
     }
     return server.state().server().channel().isPresent()
         ? Hindrance.of(
-            server.name() + " replicates from a source of its own",
-            "STOP REPLICA and RESET REPLICA ALL on it")
+            server.name() + " has an asynchronous replication channel",
+            "run STOP REPLICA and RESET REPLICA ALL on it")
         : Optional.empty();
   }
 
@@ -68,16 +68,18 @@ record GroupJoining(GroupSituation situation, SeenGroup group, Known server) {
         ? Optional.empty()
         : Hindrance.of(
             MysqlFailure.shortened(
-                "%s has transactions that the group lacks: %s".formatted(server.name(), own)),
-            "look at them in its binary log; then either commit empty transactions with these GTIDs"
-                + " on the primary, or build it anew: delete its data volume");
+                "%s has errant transactions that the group lacks: %s"
+                    .formatted(server.name(), own)),
+            "inspect them in its binary log; then either commit empty transactions with"
+                + " these GTIDs on the primary, or rebuild it: delete its data volume");
   }
 
   private Optional<Hindrance> full() {
     return group.peers().size() >= MOST_MEMBERS
         ? Hindrance.of(
-            "the group has %d members, the most there can be".formatted(MOST_MEMBERS),
-            "take %s out of the spec, or stop a member that is not in it".formatted(server.name()))
+            "the group already has the maximum of %d members".formatted(MOST_MEMBERS),
+            "remove %s from the spec, or stop a member that the spec doesn't list"
+                .formatted(server.name()))
         : Optional.empty();
   }
 }

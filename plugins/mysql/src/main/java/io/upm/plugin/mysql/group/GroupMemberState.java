@@ -4,7 +4,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.group.GroupState.State;
 
-/** What one server says about itself and its group. */
+/** The state that one server reports about itself and its group. */
 public record GroupMemberState(MysqlServerState server, GroupState group) {
   String uuid() {
     return server.identity().uuid();
@@ -14,12 +14,12 @@ public record GroupMemberState(MysqlServerState server, GroupState group) {
     return group.own(uuid());
   }
 
-  /** Whether it is in no group, and knows it. */
+  /** Whether the server itself reports that it is in no group. */
   boolean isOut() {
     return own() == State.OFFLINE || own() == State.ERROR;
   }
 
-  /** What it has committed, and what it has from the group and not committed yet. */
+  /** Returns its executed transactions, plus those received from the group and not yet applied. */
   GtidSet received() {
     return server.gtids().executed().plus(group.received());
   }

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What was learned from all members.
+ * The observed state of all members.
  *
- * @param at when
- * @param members by name; each is known, or unknown for a reason
- * @param events what agents tell of scheduled events, by the names of their servers
+ * @param at the time of the observation
+ * @param members the readings by name; each has a state, or the reason why it is unknown
+ * @param events the scheduled events that agents report, by server name
  */
 public record GroupObservation(
     Instant at, Map<String, Reading<GroupMemberState>> members, Map<String, SeenEvents> events) {

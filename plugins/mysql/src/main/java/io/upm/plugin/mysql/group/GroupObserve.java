@@ -12,11 +12,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 
-/** Reads all members side by side. */
+/** Reads all members in parallel. */
 final class GroupObserve {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Within the limit, so that what is wrong can still be told. */
+  /** Shorter than the read timeout, so that the cause of a failure can still be reported. */
   private static final Duration SESSION = Duration.ofSeconds(4);
 
   private GroupObserve() {}

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads what a server says about its group, in three exchanges. */
+/** Reads a server's view of its group, in three queries. */
 final class GroupReader {
   private static final String SETTINGS =
       """
@@ -27,7 +27,7 @@ final class GroupReader {
       FROM performance_schema.replication_group_members\
       """;
 
-  /** Workers apply in the order of commits, so the oldest that is being applied tells the lag. */
+  /** Workers apply in commit order, so the oldest transaction being applied gives the lag. */
   private static final String PROGRESS =
       """
       SELECT
@@ -74,12 +74,12 @@ final class GroupReader {
         field(row, "uuid"),
         field(row, "host"),
         (int) number(field(row, "port")),
-        // What a later version may add is at least nothing to count on.
+        // A state that a later MySQL version adds counts as unreachable.
         state.matches("ONLINE|RECOVERING|OFFLINE|ERROR") ? State.valueOf(state) : State.UNREACHABLE,
         field(row, "role").equals("PRIMARY"));
   }
 
-  /** Such as {@code 17660929153364911:4}. */
+  /** Parses a view id such as {@code 17660929153364911:4}. */
   private static Optional<View> view(String text) {
     int colon = text.lastIndexOf(':');
     return colon < 0

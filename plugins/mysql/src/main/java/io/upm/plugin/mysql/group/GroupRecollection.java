@@ -13,26 +13,28 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What is remembered of a group that can commit: who is in it, and who takes the writes. After an
- * outage all of them must have been seen again before anything is begun anew, since each may have
- * what the others lack. Pure.
+ * Persists the last view of a group that could commit: its members and its primary. After an
+ * outage, all of these members must be observed again before a bootstrap, because each may have
+ * transactions that the others lack.
  */
 final class GroupRecollection {
-  /** Prefix of keys in memory: the {@code server_uuid} of a member follows, the value is a name. */
+  /**
+   * The prefix of the keys for members. The {@code server_uuid} follows, and the value is the name.
+   */
   static final String MEMBER = "member.";
 
-  /** What an attempt to change the primary is about. */
+  /** The subject of the attempts to change the primary. */
   static final String HANDOVER = "/primary";
 
   private GroupRecollection() {}
 
-  /** Remembers what is new. */
+  /** Persists the view if it has changed. */
   static Optional<Decision> update(GroupSituation situation, SeenGroup group) {
     Memory memory = situation.memory();
     Optional<String> primary = group.primary().map(situation::nameOf);
     boolean changed = primary.isPresent() && !primary.equals(memory.source());
     boolean settled = isSettled(situation, group, primary);
-    // The intent to found a group has raised the epoch for this very change.
+    // A bootstrap intent has already raised the epoch for this change.
     long epoch = memory.epoch() + ((changed || settled) && memory.intent().isEmpty() ? 1 : 0);
     Memory noted = noted(situation, group, primary).withEpoch(epoch).withoutIntent();
     Memory next = primary.map(noted::withSource).orElse(noted);
@@ -43,7 +45,7 @@ final class GroupRecollection {
         changed
             ? "%s is the primary".formatted(primary.orElse(""))
             : settled
-                ? "spec.promotion is settled: the group has a majority"
+                ? "spec.promotion has expired, because the group has a majority"
                 : "the members are "
                     + group.peers().stream()
                         .map(situation::nameOf)
@@ -53,8 +55,8 @@ final class GroupRecollection {
   }
 
   /**
-   * Whether a demand of the present epoch has nothing left to ask for. It must not stay in force:
-   * after another outage, maybe months later, it would have data given up that nobody gave up.
+   * Whether a promotion request of the current epoch has become pointless. It must then expire, or
+   * it would discard data in a later outage without the user's consent.
    */
   private static boolean isSettled(
       GroupSituation situation, SeenGroup group, Optional<String> primary) {
@@ -89,11 +91,11 @@ final class GroupRecollection {
         : wish.memory();
   }
 
-  /** Names of members of the last group whose data has not been seen, with the reason. */
+  /** Describes the members of the last group whose data has not been observed, with the reasons. */
   static Optional<String> missing(GroupSituation situation) {
     var missing = new TreeSet<String>();
     for (String name : situation.unknown()) {
-      missing.add("%s can't be reached (%s)".formatted(name, situation.reading(name).why()));
+      missing.add("%s is unreachable (%s)".formatted(name, situation.reading(name).why()));
     }
     boolean isComplete = isComplete(situation);
     situation
@@ -105,9 +107,9 @@ final class GroupRecollection {
             boolean isEmpty =
                 successor.filter(server -> server.state().received().isEmpty()).isPresent();
             if (successor.isEmpty()) {
-              missing.add("%s was a member and is not in the spec".formatted(name));
+              missing.add("%s was a member but is not in the spec".formatted(name));
             } else if (!isComplete || !isEmpty) {
-              missing.add("%s has lost the data that it had".formatted(name));
+              missing.add("%s has lost its data".formatted(name));
             }
           }
         });
@@ -115,10 +117,10 @@ final class GroupRecollection {
   }
 
   /**
-   * Whether those that still have their data have all that was ever acknowledged, so that the
-   * others can be filled from them: they are most members, and the last primary is among them. What
-   * most members have received is safe with them as long as they live; what they had not written
-   * down yet when all of them died is on the primary's disk alone.
+   * Whether the members that still have their data hold every acknowledged commit, so that the
+   * others can recover from them. They must be a majority that includes the last primary. If all
+   * members died together, commits that the majority had received but not yet written are only on
+   * the primary's disk.
    */
   private static boolean isComplete(GroupSituation situation) {
     List<String> members =

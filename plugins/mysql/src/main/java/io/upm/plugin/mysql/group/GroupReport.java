@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What users are told, and where their clients are sent: only what the group says. Pure. */
+/** Builds the status and the routing of a group, only from what the group reports. */
 final class GroupReport {
   static final String PRIMARY = "Primary";
   static final String SECONDARY = "Secondary";
@@ -32,7 +32,7 @@ final class GroupReport {
     this.lagging = lagging(situation, group);
   }
 
-  /** Who could serve reads but for being too far behind. */
+  /** Returns the members that would serve reads but lag too much. */
   static Lagging lagging(GroupSituation situation, Optional<SeenGroup> group) {
     var lags = new LinkedHashMap<String, Long>();
     for (Known server : situation.known()) {
@@ -63,16 +63,16 @@ final class GroupReport {
     if (group.isEmpty()) {
       return Optional.of(
           situation.any(server -> !server.state().isOut())
-              ? "the group has no majority, so it takes no writes"
+              ? "the group has no majority, so it can't accept writes"
               : "no server is in a group");
     }
     if (!NodeReports.anyTakesWrites(nodes)) {
-      return Optional.of("no member takes writes");
+      return Optional.of("no member is writable");
     }
     return group
         .flatMap(SeenGroup::primary)
         .flatMap(primary -> Handover.wished(situation, situation.nameOf(primary)))
-        .map("%s is to become the primary"::formatted)
+        .map("a switchover to %s is pending"::formatted)
         .or(() -> NodeReports.firstProblem(nodes));
   }
 
@@ -96,18 +96,16 @@ final class GroupReport {
 
   private String problem(Known server, boolean primary, OptionalLong lag) {
     if (primary) {
-      return server.state().server().isOpen()
-          ? ""
-          : "it is the primary, and does not take writes yet";
+      return server.state().server().isOpen() ? "" : "it is the primary, but is not writable yet";
     }
     return lagging.problem(server.name(), lag);
   }
 
   private String outside(Known server) {
     return switch (server.state().own()) {
-      case RECOVERING -> "it fetches what it lacks";
-      case ERROR -> "it fell out of the group";
-      case ONLINE, UNREACHABLE -> "it has no majority with it";
+      case RECOVERING -> "it is catching up (distributed recovery)";
+      case ERROR -> "it has dropped out of the group with an error";
+      case ONLINE, UNREACHABLE -> "it can't reach a majority of the group";
       case OFFLINE ->
           group
               .flatMap(one -> new GroupJoining(situation, one, server).stuck())
@@ -117,8 +115,8 @@ final class GroupReport {
   }
 
   /**
-   * Members without a majority serve reads as long as nobody is seen to go on: then there is
-   * nothing newer than what they have.
+   * Members without a majority serve reads while no other group is observed to commit, because they
+   * then have the newest available data.
    */
   private Optional<Route> route(Known server, boolean online, boolean primary) {
     if (primary) {

@@ -9,24 +9,25 @@ import io.upm.spi.topology.Memory;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything that a decision is made from, and the questions that are asked about it. */
+/**
+ * The input of a decision: the spec, the observation and the persisted state, with queries on them.
+ */
 final class GroupSituation extends Survey<Member, GroupMemberState, GroupSituation.Known> {
   private final MysqlGroupReplicationSpec spec;
   private final GroupObservation seen;
 
-  /** A server that answered. */
+  /** A reachable server with its state. */
   record Known(Member member, GroupMemberState state)
       implements Respondent<Member, GroupMemberState> {
     String uuid() {
       return state.uuid();
     }
 
-    /** Whether it has every transaction of the other. */
     boolean covers(Known other) {
       return state.received().contains(other.state.received());
     }
 
-    /** All that any of these has. */
+    /** Returns the union of these servers' transactions. */
     static GtidSet received(List<Known> servers) {
       return servers.stream().map(one -> one.state.received()).reduce(GtidSet.EMPTY, GtidSet::plus);
     }
@@ -50,7 +51,7 @@ final class GroupSituation extends Survey<Member, GroupMemberState, GroupSituati
     return first(one -> one.uuid().equals(uuid));
   }
 
-  /** What users call a member that another one sees. */
+  /** Returns the name in the spec of a member that another one reports. */
   String nameOf(Peer peer) {
     return withUuid(peer.uuid())
         .map(Known::name)

@@ -4,7 +4,7 @@ import io.upm.plugin.kit.topology.SpecProblems;
 import io.upm.spi.Problem;
 import java.util.List;
 
-/** What a schema can't say about a spec. */
+/** Validates the rules of a group spec that a schema can't express. */
 final class GroupSpecRules {
   private static final int MOST_MEMBERS = 9;
 

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What one server says about its group.
+ * The state of a group as one server reports it.
  *
- * @param loaded whether it has the plugin
- * @param settings how the plugin is set up
- * @param view the group's view that it is in, as the group counts them; empty for none
- * @param members all members as it sees them, itself included; empty when it is in no group
- * @param received transactions that came from the group, applied or not
- * @param lagSeconds age of the oldest of them that is being applied
+ * @param loaded whether the server has the plugin
+ * @param settings the plugin's settings
+ * @param view the id of its current view, if it has one
+ * @param members all members as it sees them, including itself; empty if it is in no group
+ * @param received the transactions received from the group, applied or not
+ * @param lagSeconds the age of the oldest transaction that is being applied
  */
 public record GroupState(
     boolean loaded,
@@ -22,7 +22,7 @@ public record GroupState(
     List<Peer> members,
     GtidSet received,
     OptionalLong lagSeconds) {
-  /** A server without the plugin. */
+  /** The state of a server without the plugin. */
   static final GroupState NONE =
       new GroupState(
           false,
@@ -37,23 +37,23 @@ public record GroupState(
   }
 
   /**
-   * How the plugin is set up.
+   * The plugin's settings.
    *
-   * @param group name of the group, a UUID
-   * @param address where other members reach it
-   * @param founds whether it would begin a group of its own when it is started
+   * @param group the group name, which is a UUID
+   * @param address the address at which other members reach this one
+   * @param founds whether {@code group_replication_bootstrap_group} is on
    */
   public record Settings(String group, String address, boolean founds) {}
 
   /**
-   * A view: who is in the group at a time.
+   * The id of a view, which is the group's membership at one time.
    *
-   * @param origin when the group was begun; another one is another group
-   * @param number how many views there were before
+   * @param origin when the group was bootstrapped; a different origin means a different group
+   * @param number the sequence number of the view
    */
   public record View(String origin, long number) {}
 
-  /** State of a member, in the server's own words. */
+  /** The member states of {@code replication_group_members}. */
   public enum State {
     ONLINE,
     RECOVERING,
@@ -68,8 +68,8 @@ public record GroupState(
    * @param uuid its {@code server_uuid}
    * @param host its {@code report_host}
    * @param port its {@code report_port}
-   * @param state as the group sees it
-   * @param primary whether it takes the writes
+   * @param state its state in the group
+   * @param primary whether it is the primary
    */
   public record Peer(String uuid, String host, int port, State state, boolean primary) {
     boolean isReached() {
@@ -77,7 +77,7 @@ public record GroupState(
     }
   }
 
-  /** What the server says about itself. */
+  /** Returns a member's state, which is OFFLINE if it is not listed. */
   State own(String uuid) {
     return members.stream()
         .filter(peer -> peer.uuid().equals(uuid))
@@ -86,7 +86,7 @@ public record GroupState(
         .orElse(State.OFFLINE);
   }
 
-  /** Whether it reaches more than half of its group, without which nothing is committed. */
+  /** Whether the server reaches more than half of its group, which a commit requires. */
   boolean hasMajority() {
     return 2 * members.stream().filter(Peer::isReached).count() > members.size();
   }

@@ -9,42 +9,47 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The changes that can be made to one server, as data; {@link GroupAct} carries them out. */
+/** Builds the steps that change one server, as data. {@link GroupAct} runs them. */
 final class GroupSteps {
-  /** Begin a group. */
+  /** Bootstraps a group. */
   static final String FOUND = "found-group";
 
-  /** Join the group, after leaving what is left of a former one. */
+  /** Joins the group, after leaving an old one if necessary. */
   static final String JOIN = "join-group";
 
-  /** Leave a group that can't commit. */
+  /** Leaves a group that can't commit. */
   static final String LEAVE = "leave-group";
 
-  /** Go on with fewer members: the others have left, and the group could not notice any more. */
+  /**
+   * Forces a smaller membership, after the group lost the majority to expel the members that left.
+   */
   static final String SHRINK = "shrink-group";
 
-  /** Take over from the primary. */
+  /** Makes the server the primary. */
   static final String SET_PRIMARY = "set-primary";
 
-  /** Begin no group by itself. */
+  /** Turns {@code group_replication_bootstrap_group} off. */
   static final String DISARM = "disarm";
 
-  /** The server that the step was decided for; another one at the same place is left alone. */
+  /**
+   * The server that the step was decided for. Another server at the same address is not touched.
+   */
   static final ServerIdentity<GroupMemberState> SERVER =
-      new ServerIdentity<>("serverUuid", GroupMemberState::uuid, "it is another server");
+      new ServerIdentity<>(
+          "serverUuid", GroupMemberState::uuid, "it was replaced by another server");
 
   static final String GROUP = "group";
   static final String ADDRESS = "address";
   static final String SEEDS = "seeds";
 
-  /** Name of a member. */
+  /** The name of a current member. */
   static final String DONOR = "donor";
 
   static final String MEMBERS = "members";
   static final String TLS = "tls";
   static final String GTIDS = "gtidReceived";
 
-  /** Whether the user has decided that servers which can't be reached don't count. */
+  /** Whether the user has decided to ignore unreachable servers. */
   static final String WITHOUT_OTHERS = "withoutOthers";
 
   private static final int USUAL_PORT = 33061;
@@ -104,7 +109,7 @@ final class GroupSteps {
     return SERVER.step(DISARM, server, Map.of(), reason);
   }
 
-  /** Where the server's settings don't say it, as on one that UPM didn't configure. */
+  /** Derives a group name if the server has none, for example because UPM didn't configure it. */
   private static String name(Known server) {
     String name = server.state().group().settings().group();
     return name.isEmpty()

@@ -9,18 +9,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A planned change of the primary, which the group carries out as a whole: because the spec prefers
- * another one than before, names one for the present epoch, or wants the present one relieved. A
- * primary that came to be by failover stays: nothing fails back by itself. Pure.
+ * Requests a planned change of the primary, which the group performs in one operation. It happens
+ * when the preferred primary changes, a promotion is requested for the current epoch, or {@code
+ * spec.relieve} names the primary. A primary elected in a failover stays: there is no automatic
+ * failback.
  */
 final class Handover {
-  /** A new primary applies what it is behind before it takes writes. */
+  /** A new primary applies its backlog before it accepts writes, so its lag is limited. */
   private static final long MOST_LAG_SECONDS = 5;
 
   private Handover() {}
 
   /**
-   * @param present name of the primary
+   * @param present the name of the current primary
    */
   static Optional<Decision> next(GroupSituation situation, SeenGroup group, String present) {
     List<String> wanted = wanted(situation, present);
@@ -38,12 +39,13 @@ final class Handover {
             .map(server -> attempt(situation, server, present))
             .orElseGet(() ->
                 situation.waitFor(
-                    "%s can take over from the primary %s: it is online and at most %d seconds behind"
+                    ("%s can take over from the primary %s. It must be online and at most %d"
+                            + " seconds behind")
                         .formatted(String.join(" or ", wanted), present, MOST_LAG_SECONDS),
                     "see its problem in status, or " + withdrawal(present))));
   }
 
-  /** Name of the member that the spec asks for in place of the present primary. */
+  /** Returns the member that the spec requests instead of the current primary. */
   static Optional<String> wished(GroupSituation situation, String present) {
     String preferred = situation.spec().preferred();
     String before = new SourceWish(situation.memory()).noted().orElse(preferred);
@@ -53,7 +55,7 @@ final class Handover {
         .findFirst();
   }
 
-  /** The epoch grows with each change of the primary, so that a demand counts once. */
+  /** Each change of the primary raises the epoch, so a request is used once. */
   private static Optional<String> demanded(GroupSituation situation) {
     return situation
         .spec()
@@ -62,7 +64,7 @@ final class Handover {
         .map(Promotion::to);
   }
 
-  /** Names of those that may take over, the best first; none when the primary is to stay. */
+  /** Returns the members that may take over, best first, or none if the primary should stay. */
   private static List<String> wanted(GroupSituation situation, String present) {
     if (situation.spec().relieve().filter(present::equals).isPresent()) {
       return situation.spec().heirs(present);
@@ -78,14 +80,14 @@ final class Handover {
   }
 
   private static Decision attempt(GroupSituation situation, Known candidate, String present) {
-    String reason = "%s is to take over from %s".formatted(candidate.name(), present);
+    String reason = "a switchover to %s from %s was requested".formatted(candidate.name(), present);
     var attempts = GroupAttempts.at(situation.memory(), GroupRecollection.HANDOVER);
     if (attempts.isOpen(situation.at())) {
       return new Decision.Perform(GroupSteps.setPrimary(candidate, reason));
     }
     return situation.at().isBefore(attempts.next())
         ? new Decision.WaitFor(
-            "another attempt to make %s the primary".formatted(candidate.name()),
+            "the switchover to %s can be retried".formatted(candidate.name()),
             attempts.next(),
             "see the last event, or " + withdrawal(present))
         : attempts.begin(situation.memory(), situation.at(), reason);

@@ -20,7 +20,7 @@ import io.upm.spi.topology.TopologyReport;
 import java.util.List;
 import java.util.Optional;
 
-/** Begins one replication group, keeps its members in it, and leaves the rest to the group. */
+/** Bootstraps a replication group and keeps its members in it. The group does the rest itself. */
 public final class MysqlGroupReplication
     implements TopologyManager<MysqlGroupReplicationSpec, GroupObservation> {
   private static final TopologyDescriptor<MysqlGroupReplicationSpec> DESCRIPTOR =
@@ -64,7 +64,7 @@ public final class MysqlGroupReplication
     return GroupReport.report(new GroupSituation(spec, observed, memory));
   }
 
-  /** A primary that was chosen stays preferred, as long as there is a unit of that name. */
+  /** The preferred primary stays the same while a unit of that name exists. */
   @Override
   public Optional<MysqlGroupReplicationSpec> specFor(
       SetView set, Optional<MysqlGroupReplicationSpec> current) {
@@ -90,7 +90,7 @@ public final class MysqlGroupReplication
             Service.of(set, current.map(MysqlGroupReplicationSpec::service))));
   }
 
-  /** A member that took over is what its set prefers from then on; nothing fails back by itself. */
+  /** After a failover, the set prefers the new primary. There is no automatic failback. */
   @Override
   public Optional<MysqlGroupReplicationSpec> specFor(
       SetView set, Optional<MysqlGroupReplicationSpec> current, Memory memory) {
@@ -100,7 +100,7 @@ public final class MysqlGroupReplication
             new SourceWish(memory).standing(spec.preferred()).map(spec::preferring).orElse(spec)));
   }
 
-  /** The first that the group would be asked for; it may be another if that one isn't online. */
+  /** Returns the first candidate. Another one is used if it isn't online. */
   @Override
   public Optional<String> successor(MysqlGroupReplicationSpec spec, String node) {
     return spec.heirs(node).stream().findFirst();

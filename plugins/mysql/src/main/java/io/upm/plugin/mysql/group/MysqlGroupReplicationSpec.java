@@ -19,25 +19,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code spec} of a {@code MysqlGroupReplication}. */
+/** The {@code spec} of a {@code MysqlGroupReplication}. */
 public record MysqlGroupReplicationSpec(
     @JsonPropertyDescription("Secret with the passwords.") @NotNull SecretRef secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the passwords are in the old encrypted format.")
+            "Reference to the AES key, if the passwords are in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
     @JsonPropertyDescription("Members of the group: an odd number, at most 9.") @NotEmpty
         List<Member> member,
     @JsonPropertyDescription(
-            "Name of the preferred primary; the first member when there is none. Changing it makes"
-                + " that member the primary; after a failover it changes nothing.")
+            "Name of the preferred primary. Defaults to the first member. Changing it"
+                + " starts a switchover to that member. There is no failback to it after a"
+                + " failover.")
         Optional<String> primary,
     @JsonPropertyDescription(
-            "Name of a member that hands over whenever it is the primary, as before a restart.")
+            "Name of a member that must not be the primary, for example before a"
+                + " restart. If it is, UPM switches over.")
         Optional<String> relieve,
     @JsonPropertyDescription(
-            "Makes a member the primary; counts once, at the epoch that it names. While the group"
-                + " has no majority it goes on with the data of that member, if acceptDataLoss is"
-                + " true. Written by upm switchover and upm promote.")
+            "Requests that a member becomes the primary. It is used once, at the given"
+                + " epoch. If the group has no majority and acceptDataLoss is true, the group"
+                + " continues with that member's data. Written by upm switchover and upm"
+                + " promote.")
         Optional<Promotion> promotion,
     @JsonPropertyDescription("The read-write and read-only Services.")
         @JsonProperty(defaultValue = "{}")
@@ -64,15 +67,18 @@ public record MysqlGroupReplicationSpec(
     return service.type();
   }
 
-  /** A server that belongs to the group. */
+  /** A member of the group. */
   public record Member(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. For a Unit, the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address; the server's report_host.") @NotBlank
           String host,
       @JsonPropertyDescription("Port of the classic protocol.") @Min(1) @Max(65535) int port)
       implements Participant {}
 
-  /** Names of members that can take over from one: the preferred primary, then in order. */
+  /**
+   * Returns the members that can take over from one: the preferred primary, then the spec's order.
+   */
   List<String> heirs(String from) {
     return Stream.concat(Stream.of(preferred()), member.stream().map(Member::name))
         .distinct()
@@ -80,13 +86,11 @@ public record MysqlGroupReplicationSpec(
         .toList();
   }
 
-  /** The same group, with another preferred primary. */
   MysqlGroupReplicationSpec preferring(String name) {
     return new MysqlGroupReplicationSpec(
         secret, aesSecret, member, Optional.of(name), relieve, promotion, service);
   }
 
-  /** Name of the preferred primary. */
   String preferred() {
     return primary.orElseGet(() -> member.getFirst().name());
   }

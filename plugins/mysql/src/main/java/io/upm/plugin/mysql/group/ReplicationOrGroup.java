@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The kind {@code MysqlReplication} as it is documented: in mode {@code group_replication} its
- * source and replicas are the members of a group, the source being the preferred primary.
+ * The manager of the kind {@code MysqlReplication}. In mode {@code group_replication} it treats the
+ * source and replicas as a group, with the source as the preferred primary.
  */
 public final class ReplicationOrGroup implements TopologyManager<MysqlReplicationSpec, Record> {
   private final MysqlReplication replication = new MysqlReplication();
   private final MysqlGroupReplication group = new MysqlGroupReplication();
 
-  /** The group that a spec describes; empty when it describes a replication. */
+  /** Converts a spec in mode {@code group_replication}. Returns empty for the other modes. */
   private static Optional<MysqlGroupReplicationSpec> group(MysqlReplicationSpec spec) {
     if (!spec.mode().equals(MysqlEngine.GROUP_REPLICATION)) {
       return Optional.empty();
@@ -49,7 +49,7 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
             spec.service()));
   }
 
-  /** The roles of both. */
+  /** The descriptor lists the roles of both topologies. */
   @Override
   public TopologyDescriptor<MysqlReplicationSpec> descriptor() {
     TopologyDescriptor<MysqlReplicationSpec> one = replication.descriptor();
@@ -80,7 +80,7 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
           new Problem(
               "spec.replica.isolated",
               "true",
-              "false in mode %s: take the member out instead"
+              "false in mode %s: remove the member instead"
                   .formatted(MysqlEngine.GROUP_REPLICATION)));
     }
     problems.addAll(group.validate(members));

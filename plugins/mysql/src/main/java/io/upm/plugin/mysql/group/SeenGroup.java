@@ -10,17 +10,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A group that can commit, as the member sees it that has its latest view.
+ * A group that can commit, as reported by the member with the latest view.
  *
  * @param witness that member
- * @param known members that answered, the witness included
+ * @param known the reachable members, including that one
  */
 record SeenGroup(Known witness, List<Known> known) {
-  /** Key in memory: when the group was begun that the topology lives in. */
+  /**
+   * The key in {@link io.upm.spi.topology.Memory#facts()} for the origin of the recorded group's
+   * view ids.
+   */
   static final String ORIGIN = "group";
 
   /**
-   * The one that is remembered, with its primary if there are two of one origin; or the largest.
+   * Finds the active group. It prefers the recorded origin, then the recorded primary, then the
+   * size.
    */
   static Optional<SeenGroup> of(GroupSituation situation) {
     String remembered = situation.memory().facts().getOrDefault(ORIGIN, "");
@@ -36,8 +40,8 @@ record SeenGroup(Known witness, List<Known> known) {
   }
 
   /**
-   * Whether the group has gone on without a server that does not know it yet: one that stood still
-   * for a while, and takes itself for the primary of those who left it behind.
+   * Whether the group has expelled a server that doesn't know it yet. A server that was paused may
+   * still consider itself the primary.
    */
   private static boolean isOutdated(Known server, Known other) {
     return view(server).origin().equals(view(other).origin())
@@ -53,8 +57,8 @@ record SeenGroup(Known witness, List<Known> known) {
   }
 
   /**
-   * Members of other groups that can commit, too. There are none unless somebody forced one; one
-   * that went on with fewer members has the origin of the former.
+   * Returns members of other groups that can also commit. They exist only if someone forced a
+   * membership, and a forced group keeps the origin of the old one.
    */
   static List<Known> rivals(GroupSituation situation, SeenGroup group) {
     return situation.where(server ->
@@ -64,8 +68,8 @@ record SeenGroup(Known witness, List<Known> known) {
   }
 
   /**
-   * Whether it is online and more than half of its group is with it. A member learns only after
-   * some seconds that others are gone; those that say so themselves don't count.
+   * Whether the server is online with a majority of its group. A member notices departures only
+   * after some seconds, so members that themselves report being outside don't count.
    */
   private static boolean commits(GroupSituation situation, Known server) {
     List<Peer> peers = server.state().group().members();
@@ -108,7 +112,7 @@ record SeenGroup(Known witness, List<Known> known) {
         && server.state().own() == State.ONLINE;
   }
 
-  /** All that its members have. */
+  /** Returns the union of the members' transactions. */
   GtidSet received() {
     return Known.received(known);
   }

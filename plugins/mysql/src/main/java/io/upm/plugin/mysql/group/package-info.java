@@ -1,3 +1,3 @@
-/** {@code MysqlGroupReplication}: one replication group, its primary elected by itself. */
+/** The topology manager for {@code MysqlGroupReplication}, a group that elects its own primary. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.group;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The one variable that changes in the server's own time: until the buffer pool is resized the
- * server shows the former size, and takes no other (<a
+ * Waits for the only variable that changes asynchronously. Until the buffer pool is resized, the
+ * server shows the old size and accepts no other (<a
  * href="https://dev.mysql.com/doc/refman/8.0/en/innodb-buffer-pool-resize.html">17.8.3.1</a>).
  */
 final class BufferPool {
@@ -18,7 +18,7 @@ final class BufferPool {
 
   private static final String STATUS = "innodb_buffer_pool_resize_status";
 
-  /** Less room waits for pages in use, more for memory. */
+  /** Shrinking waits for pages in use, and growing waits for memory. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -26,10 +26,10 @@ final class BufferPool {
   private BufferPool() {}
 
   /**
-   * Waits until it is resized.
+   * Waits until the resize is complete.
    *
-   * @param bytes the size that was asked for
-   * @throws SQLTimeoutException when it takes too long; its message tells how far it is
+   * @param bytes the requested size
+   * @throws SQLTimeoutException on a timeout, with the progress in its message
    */
   static void await(MysqlSession session, BigInteger bytes) throws SQLException {
     BigInteger wanted =
@@ -48,7 +48,7 @@ final class BufferPool {
     }
   }
 
-  /** Whole chunks of all instances. */
+  /** Rounds up to whole chunks in all instances. */
   static BigInteger rounded(BigInteger bytes, BigInteger unit) {
     BigInteger more = bytes.add(unit).subtract(BigInteger.ONE);
     return more.subtract(more.mod(unit)).max(unit);
@@ -62,10 +62,10 @@ final class BufferPool {
     return said(session.pairs("SHOW GLOBAL STATUS LIKE '" + STATUS + "'"));
   }
 
-  /** How far it is, in the server's words; names are in lower case. */
+  /** Returns the server's progress message from status variables with lower-case names. */
   static String said(Map<String, String> status) {
     return Optional.ofNullable(status.get(STATUS))
         .filter(text -> !text.isEmpty())
-        .orElse("it doesn't say why");
+        .orElse("the server reports no progress");
   }
 }

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Values of an option file on their way into the running server. */
+/** Applies changed values of the option file to the running server. */
 final class Delivery {
   private static final String VARIABLES = "SHOW GLOBAL VARIABLES";
 
@@ -26,8 +26,8 @@ final class Delivery {
   private final MysqlSession session;
 
   /**
-   * @param inForce the former file; all that doesn't change has the same value there
-   * @param given where it is noted what the server made of it
+   * @param inForce the previous option file, which has the values of all unchanged parameters
+   * @param given records the values that the server actually took
    */
   Delivery(ParameterCatalog catalog, OptionFile inForce, GivenValues given, MysqlSession session) {
     this.catalog = catalog;
@@ -37,9 +37,9 @@ final class Delivery {
   }
 
   /**
-   * Gives the server all of them, or none.
+   * Applies all changes or none.
    *
-   * @throws PluginException when it refuses one
+   * @throws PluginException if the server rejects one
    */
   void carryOut(List<ParameterChange> changes) throws SQLException {
     Map<String, String> present = session.pairs(VARIABLES);
@@ -49,7 +49,8 @@ final class Delivery {
     for (ParameterChange change : changes) {
       Parameter parameter = catalog.find(change.name()).orElse(null);
       String now = present.get(VariableValues.variable(change.name()));
-      // Of a plugin that isn't loaded, or fixed until the next start: then the file alone has it.
+      // A variable of an unloaded plugin, or one that is fixed until a restart, changes only in the
+      // file.
       if (parameter != null && now != null && !VariableValues.isFixed(parameter, now)) {
         String value =
             change.after().isEmpty()
@@ -63,7 +64,7 @@ final class Delivery {
     try {
       new VariableChanges(session).carryOut(wanted, (change, done) -> {});
     } catch (PluginException e) {
-      // It may have rounded its former values, too, when it was given them again.
+      // The server may also have rounded the previous values when they were restored.
       given.add(
           before,
           wanted.stream().collect(Collectors.toMap(VariableChange::name, VariableChange::before)));
@@ -88,10 +89,10 @@ final class Delivery {
   }
 
   /**
-   * Variables that changed though nobody asked for it, as a collation does with its character set.
-   * One that is configured gets its value back.
+   * Finds variables that changed as a side effect, as a collation does with its character set, and
+   * resets those that are configured.
    *
-   * @return their values as they are configured, by name; empty for those that aren't
+   * @return their configured values by name; the empty string for those that aren't configured
    */
   private Map<String, String> takenAlong(
       Map<String, String> former, Map<String, String> now, Set<String> asked) throws SQLException {

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What somebody changed in a running server beside its option file. Pure. */
+/** Finds variables of a running server that differ from its option file. */
 final class Drift {
   /**
-   * Variables that were set while the server runs, be it for the asking session alone, as the
+   * Lists variables that were set at runtime. That includes those set only for this session, as the
    * driver does (<a
    * href="https://dev.mysql.com/doc/refman/8.4/en/performance-schema-variables-info-table.html">manual,
    * 29.12.14.2</a>).
@@ -27,7 +27,7 @@ final class Drift {
       WHERE i.variable_source = 'DYNAMIC'\
       """;
 
-  /** Variables that the server reads from a file of its own, after the option file. */
+  /** Lists persisted variables, which override the option file. */
   static final String PERSISTED =
       "SELECT variable_name, variable_value FROM performance_schema.persisted_variables";
 
@@ -42,9 +42,9 @@ final class Drift {
   }
 
   /**
-   * @param changed rows of {@link #CHANGED}
-   * @param persisted rows of {@link #PERSISTED}, by name
-   * @return by name; parameters only, as all else is UPM's own
+   * @param changed the rows of {@link #CHANGED}
+   * @param persisted the rows of {@link #PERSISTED}, by name
+   * @return messages sorted by name; only for parameters, because UPM manages all other variables
    */
   List<String> sentences(List<Map<String, String>> changed, Map<String, String> persisted) {
     var sentences = new TreeMap<String, String>();
@@ -59,7 +59,8 @@ final class Drift {
       if (catalog.find(VariableValues.parameter(name)).isPresent()) {
         sentences.put(
             VariableValues.parameter(name),
-            "%s is kept as \"%s\" by SET PERSIST, whatever spec.parameters says: RESET PERSIST %s"
+            ("%s is set to \"%s\" by SET PERSIST, which overrides spec.parameters: RESET"
+                    + " PERSIST %s")
                 .formatted(name, value, name));
       }
     });
@@ -71,7 +72,7 @@ final class Drift {
     String value = row.getOrDefault("value", "");
     Optional<String> configured = file.find(name);
     String wanted = configured.map(OptionValue::read).orElse(parameter.defaultValue());
-    // Some defaults are known to the server alone.
+    // Only the server knows some defaults.
     boolean known = configured.isPresent() || parameter.check(wanted).isEmpty();
     if (!known
         || VariableValues.same(parameter, wanted, value)
@@ -79,10 +80,10 @@ final class Drift {
       return Optional.empty();
     }
     if (name.equals(DefaultTimeZone.PARAMETER) && value.equals(DefaultTimeZone.SYSTEM)) {
-      // It began with that, as a server does that lacks the zone (FirstTimeZone).
+      // The server started with this fallback because it lacks the zone (see FirstTimeZone).
       return Optional.of(
-          ("%s is \"%s\" until the next start, instead of \"%s\"; if the server doesn't know that"
-                  + " one, load-time-zones brings it")
+          ("%s is \"%s\" until the next start, instead of \"%s\"; if the server lacks"
+                  + " that zone, run load-time-zones")
               .formatted(name, value, wanted));
     }
     String by = "%s@%s".formatted(row.getOrDefault("user", ""), row.getOrDefault("host", ""));

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The time zone that a server starts with. One that is given a name which its tables lack ends at
- * once ({@code my_tz_init} in sql/tztime.cc), and data that an earlier UPM made have empty ones. So
- * it starts with that of the container, and takes the other one before it serves if it knows it.
+ * Sets a named time zone safely at startup. A server exits if its tables lack the configured zone
+ * ({@code my_tz_init} in sql/tztime.cc), and older data directories have empty tables. So it starts
+ * with the container's zone, and an init file switches to the named one if it exists.
  */
 public final class FirstTimeZone {
   private static final String FILE = "time-zone.sql";
 
-  /** Fails in no case; a name that isn't known converts nothing. */
+  /** This statement never fails, because CONVERT_TZ returns NULL for an unknown zone. */
   private static final String STATEMENT =
       """
       SET GLOBAL time_zone = \
@@ -28,7 +28,7 @@ public final class FirstTimeZone {
 
   private FirstTimeZone() {}
 
-  /** Options that a server needs beside its option file; none as long as that says it all. */
+  /** Returns the additional command-line options, or none if the configured zone is not a name. */
   public static List<String> options(Instance instance) {
     if (!Files.isRegularFile(MysqlDataLayout.of(instance).options())) {
       return List.of();
@@ -45,7 +45,7 @@ public final class FirstTimeZone {
     try {
       Files.writeString(file, STATEMENT.formatted(name.get().replace("'", "")));
     } catch (IOException e) {
-      throw new UncheckedIOException("statement for the time zone: " + file, e);
+      throw new UncheckedIOException("the time zone's init file can't be written: " + file, e);
     }
     return List.of("--default-time-zone=" + DefaultTimeZone.SYSTEM, "--init-file=" + file);
   }

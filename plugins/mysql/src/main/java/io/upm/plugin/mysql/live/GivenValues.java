@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * What the running server made of values that UPM gave it, so that a value that it rounded isn't
- * taken for one that somebody else set. Lies in the run directory: it is of no use for the next
+ * Records the values that the running server took when UPM set them, so that a rounded value isn't
+ * reported as drift. The file is in the run directory, because it is useless for the next
  * container's server.
  */
 final class GivenValues {
@@ -34,15 +34,15 @@ final class GivenValues {
       try (Reader reader = Files.newBufferedReader(given.file)) {
         given.values.load(reader);
       } catch (IOException e) {
-        throw new UncheckedIOException("what the server was given: " + given.file, e);
+        throw new UncheckedIOException("the applied variables can't be read from " + given.file, e);
       }
     }
     return given;
   }
 
   /**
-   * @param configured values as they were given, by name
-   * @param running what the server then had
+   * @param configured the values that UPM set, by name
+   * @param running the values that the server had afterwards
    */
   void add(Map<String, String> configured, Map<String, String> running) {
     running.forEach((name, value) -> {
@@ -56,11 +56,11 @@ final class GivenValues {
       }
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw new UncheckedIOException("what the server was given: " + file, e);
+      throw new UncheckedIOException("the applied variables can't be written to " + file, e);
     }
   }
 
-  /** Whether a value is what the server made of the configured one. */
+  /** Whether the running value resulted from setting the configured one. */
   boolean explain(String name, String configured, String running) {
     return configured.equals(values.getProperty(name + CONFIGURED))
         && running.equals(values.getProperty(name + RUNNING));

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The option file's values in the running server. {@code SET GLOBAL} and not {@code SET PERSIST}:
- * what is to stay is in the option file.
+ * Applies the option file's values to the running server. It uses {@code SET GLOBAL} and not {@code
+ * SET PERSIST}, because permanent values are in the option file.
  */
 public final class LiveVariables implements LiveParameters {
-  /** A larger buffer pool takes its time. */
+  /** Resizing the buffer pool takes time. */
   private static final Duration CHANGE = Duration.ofMinutes(3);
 
   private static final Duration LOOK = Duration.ofSeconds(3);
@@ -41,7 +41,10 @@ public final class LiveVariables implements LiveParameters {
         MysqlParameters.of(instance.version()), OptionFile.in(before), OptionFile.in(after));
   }
 
-  /** Those that mean something else to the server; what isn't a parameter takes a restart. */
+  /**
+   * Returns the changes that make a difference to the server. Other options than parameters need a
+   * restart.
+   */
   static List<ParameterChange> changes(
       ParameterCatalog catalog, OptionFile before, OptionFile after) {
     return SettingChanges.between(
@@ -52,7 +55,7 @@ public final class LiveVariables implements LiveParameters {
       Parameter parameter, Optional<String> before, Optional<String> after) {
     String one = before.map(OptionValue::read).orElse("");
     String other = after.map(OptionValue::read).orElse("");
-    // What isn't in the file may be known to the server alone.
+    // If a file omits the value, only the server may know its default.
     return before.isPresent() && after.isPresent() && VariableValues.same(parameter, one, other)
         ? Optional.empty()
         : Optional.of(VariableValues.impact(parameter, one, other));

@@ -10,28 +10,28 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What an option file that UPM wrote says to the server (<a
+ * The server's options in an option file that UPM wrote (<a
  * href="https://dev.mysql.com/doc/refman/8.4/en/option-files.html">manual, 6.2.2.2</a>).
  *
- * @param options values as they are written, by name as a variable has it
+ * @param options the values as written, by variable name
  */
 public record OptionFile(Map<String, String> options) {
   private static final String SERVER = "[mysqld]";
   private static final String LOOSE = "loose_";
 
-  /** Of these, each line counts, not only the last. */
+  /** Every line of this option counts, not only the last. */
   private static final String PLUGINS = "plugin_load_add";
 
   public OptionFile {
     options = Map.copyOf(options);
   }
 
-  /** The one in a configuration directory. */
+  /** Reads the option file in a configuration directory. */
   public static OptionFile in(Path configuration) {
     try {
       return parse(Files.readString(configuration.resolve(MysqlDataLayout.OPTIONS)));
     } catch (IOException e) {
-      throw new UncheckedIOException("option file of " + configuration, e);
+      throw new UncheckedIOException("the option file can't be read in " + configuration, e);
     }
   }
 

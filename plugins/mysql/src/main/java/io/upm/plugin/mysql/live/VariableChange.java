@@ -10,12 +10,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One variable that gets another value. Its name is one of the catalogue's, so it can be written
- * into a statement; values are bound.
+ * A change of one variable. Its name comes from the catalog, so it is safe to put into a statement.
+ * Values are bound.
  *
- * @param parameter what the catalogue says of it
- * @param before value that the server showed
- * @param after value that it is to have; null for the server's own default
+ * @param parameter the catalog's entry
+ * @param before the value that the server showed
+ * @param after the new value; null for the server's default
  */
 public record VariableChange(Parameter parameter, String before, @Nullable String after) {
   public String name() {
@@ -34,17 +34,17 @@ public record VariableChange(Parameter parameter, String before, @Nullable Strin
     set(session, before);
   }
 
-  /** The value that the server took: it rounds some. */
+  /** Reads the value that the server took, which may be rounded. */
   String read(MysqlSession session) throws SQLException {
     return session.global(variable());
   }
 
-  /** Whether a value of the server is the wanted one. */
+  /** Whether a value from the server equals the new one. */
   boolean isDone(String now) {
     return after == null || VariableValues.same(parameter, now, after);
   }
 
-  /** Whether a value of the server is the former one. */
+  /** Whether a value from the server equals the previous one. */
   boolean isUndone(String now) {
     return VariableValues.same(parameter, now, before);
   }
@@ -63,7 +63,7 @@ public record VariableChange(Parameter parameter, String before, @Nullable Strin
     }
   }
 
-  /** The server takes numbers as numbers only, and words as texts only. */
+  /** The server accepts numbers only as numbers, and keywords only as strings. */
   private static Object bound(ParameterType type, String value) {
     return switch (type) {
       case INTEGER -> number(new BigDecimal(value));
@@ -79,7 +79,7 @@ public record VariableChange(Parameter parameter, String before, @Nullable Strin
     };
   }
 
-  /** A whole number, which may be greater than a long can be. */
+  /** Converts an integer, which may exceed the range of a long. */
   private static Object number(BigDecimal value) {
     return value.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0
         ? Long.valueOf(value.longValueExact())

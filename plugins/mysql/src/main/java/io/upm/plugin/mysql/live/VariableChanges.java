@@ -12,15 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Changes variables of a running server: all of them, or none. */
+/** Changes variables of a running server, either all or none. */
 public final class VariableChanges {
   private static final int UNKNOWN_TIME_ZONE = 1298;
-  private static final String ALL_FORMER = "all variables have their former values";
+  private static final String ALL_FORMER = "all variables have their previous values";
 
-  /** Data that an earlier UPM made have none; replicas get them from their source. */
+  /** Older data directories have no time zones. Replicas get them from their source. */
   private static final String WITHOUT_TIME_ZONES =
-      "; load-time-zones, called on the unit that takes writes, gives all servers of the set the"
-          + " time zones that there are";
+      "; to load the time zones on all servers of the set, run load-time-zones on" + " the source";
 
   /** Limits for which UPM's own connections count, although it logs in as an administrator. */
   private static final Set<String> CONNECTION_LIMITS =
@@ -32,7 +31,7 @@ public final class VariableChanges {
   private final MysqlSession session;
   private final List<VariableChange> done = new ArrayList<>();
 
-  /** Told of each change that is about to be made. */
+  /** Is notified before each change. */
   @FunctionalInterface
   public interface Progress {
     void next(VariableChange change, int done);
@@ -43,11 +42,11 @@ public final class VariableChanges {
   }
 
   /**
-   * Makes them in their order, and reads back what came of it.
+   * Applies the changes in order, and reads the results back.
    *
-   * @return by name, the values that the server has now
-   * @throws PluginException of kind USER when it refuses one and has the former values of all; of
-   *     kind TRANSIENT when it isn't known which it has
+   * @return the values that the server has now, by name
+   * @throws PluginException of kind USER if the server rejects one and all were reverted; of kind
+   *     TRANSIENT if its values are unknown
    */
   public Map<String, String> carryOut(List<VariableChange> changes, Progress progress) {
     changes.forEach(VariableChanges::refuseLockout);
@@ -84,7 +83,8 @@ public final class VariableChanges {
     long limit = connectionLimit(after);
     if (limit < MIN_CONNECTIONS && limit < connectionLimit(change.before())) {
       throw PluginException.user(
-          "%s could not become \"%s\": UPM and replication need at least %d connections; %s"
+          ("%s could not be set to \"%s\": UPM and replication need at least %d"
+                  + " connections; %s")
               .formatted(change.name(), after, MIN_CONNECTIONS, ALL_FORMER));
     }
   }
@@ -105,8 +105,8 @@ public final class VariableChanges {
   }
 
   /**
-   * What the server made of it: it cuts a value to a bound that another variable is for it, which
-   * may be a later one of the list.
+   * Reads the value back, and sets it again if it differs. The server caps some values by another
+   * variable, which may come later in the list.
    */
   private String settled(VariableChange change) {
     try {
@@ -124,14 +124,14 @@ public final class VariableChanges {
   private PluginException refused(VariableChange change, SQLException why) {
     List<String> left = revert();
     String sentence =
-        "%s could not become \"%s\": %s; "
+        "%s could not be set to \"%s\": %s; "
             .formatted(
                 change.name(),
                 change.after() == null ? "the default" : change.after(),
                 MysqlFailure.sentence(why));
     if (!left.isEmpty()) {
       return PluginException.retryable(
-          sentence + "not known to have its former value: " + String.join(", ", left), why);
+          sentence + "these may not have their previous values: " + String.join(", ", left), why);
     }
     return why.getErrorCode() == UNKNOWN_TIME_ZONE
         ? PluginException.retryable(sentence + ALL_FORMER + WITHOUT_TIME_ZONES, why)
@@ -139,17 +139,17 @@ public final class VariableChanges {
   }
 
   /**
-   * Takes back what was done, the last first. Then looks whether all have their former values: one
-   * that was refused never had another, and one may have changed with the next.
+   * Reverts the changes in reverse order, and then verifies each. A rejected change needs no
+   * revert, and one revert may have changed another variable.
    *
-   * @return what is not known to have it
+   * @return the variables that may not have their previous values
    */
   private List<String> revert() {
     for (VariableChange change : done.reversed()) {
       try {
         change.revert(session);
       } catch (SQLException e) {
-        // What it has now is asked below.
+        // Its current value is checked below.
       }
     }
     var left = new ArrayList<String>();

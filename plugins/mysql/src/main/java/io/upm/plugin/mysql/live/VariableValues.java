@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Values of variables, which can be written in more than one way. */
+/** Compares values of variables, which can be written in several ways. */
 public final class VariableValues {
   private static final String SQL_MODE = "sql_mode";
   private static final String TIME_ZONE = "time_zone";
 
-  /** Of these the server calls DEFAULT what it was started with ({@code &} in sql/sys_vars.cc). */
+  /** For these, DEFAULT means the value at startup ({@code &} in sql/sys_vars.cc). */
   private static final Set<String> AS_STARTED =
       Set.of(
           DefaultTimeZone.PARAMETER,
@@ -23,11 +23,11 @@ public final class VariableValues {
           "collation_server",
           "default_storage_engine");
 
-  /** With this value, which only a start gives or takes, no other one can be set. */
+  /** These values can be set or left only by a restart. */
   private static final Map<String, String> FIXED = Map.of("event_scheduler", "DISABLED");
 
   /**
-   * Modes that stand for others, which the server shows beside them (<a
+   * Combination modes, which the server shows together with the modes that they stand for (<a
    * href="https://dev.mysql.com/doc/refman/8.4/en/sql-mode.html#sql-mode-combo">manual,
    * 7.1.11</a>).
    */
@@ -69,7 +69,7 @@ public final class VariableValues {
     return modes;
   }
 
-  /** What it takes to go from one value to another. */
+  /** Returns the impact of changing one value to another. */
   public static Impact impact(Parameter parameter, String one, String other) {
     return isFixed(parameter, one) || isFixed(parameter, other)
         ? Impact.RESTART
@@ -81,17 +81,17 @@ public final class VariableValues {
     return value.strip().equalsIgnoreCase(FIXED.get(parameter.name()));
   }
 
-  /** Name of the variable that a parameter sets. */
+  /** Returns the name of the variable that a parameter sets. */
   public static String variable(String parameter) {
     return parameter.equals(DefaultTimeZone.PARAMETER) ? TIME_ZONE : parameter;
   }
 
-  /** Name of the parameter that sets a variable. */
+  /** Returns the name of the parameter that sets a variable. */
   static String parameter(String variable) {
     return variable.equals(TIME_ZONE) ? DefaultTimeZone.PARAMETER : variable;
   }
 
-  /** What a parameter is when nobody sets it; null for what the server calls DEFAULT. */
+  /** Returns a parameter's value when it is unset, or null for the server's DEFAULT. */
   static @Nullable String standard(Parameter parameter) {
     return AS_STARTED.contains(parameter.name()) ? parameter.defaultValue() : null;
   }

@@ -1,3 +1,3 @@
-/** Variables of a server that runs, and how they relate to its option file. */
+/** Applies the option file to a running server, and detects drift from it. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.live;

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a server's numbers in five exchanges, as the account that may do the least. None of them
- * needs the performance schema, and none depends on how much data there is.
+ * Reads a server's metrics in five queries, with the least privileged account. None of them needs
+ * the performance schema to be enabled, and none depends on the amount of data.
  */
 public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE =
@@ -69,7 +69,7 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
     } catch (SQLException e) {
       throw MysqlFailure.unanswered(e);
     } catch (IOException e) {
-      throw PluginException.retryable("the binary logs can't be looked at: " + e.getMessage(), e);
+      throw PluginException.retryable("the binary logs can't be listed: " + e.getMessage(), e);
     }
   }
 
@@ -94,7 +94,7 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
     return samples;
   }
 
-  /** What the server tells in two numbers. */
+  /** Computes the checkpoint age from two LSNs. */
   static Optional<MetricSample> checkpointAge(Map<String, String> status) {
     Optional<Double> checkpoint = TABLE.number(status.getOrDefault(CHECKPOINT_LSN, ""));
     return TABLE
@@ -103,7 +103,7 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
         .map(age -> TABLE.sample("mysql_innodb_checkpoint_age_bytes", age));
   }
 
-  /** A receiver that tries to connect is not connected. */
+  /** A receiver that is still connecting counts as not running. */
   static List<MetricSample> channel(Map<String, String> row) {
     var values = new TreeMap<>(row);
     values.computeIfPresent("replica_io_running", (name, word) -> word.equals("Yes") ? word : "No");
@@ -113,7 +113,7 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
   /**
    * A server that is in no group has one row without an id, or none.
    *
-   * @param uuid of this server
+   * @param uuid this server's UUID
    */
   static List<MetricSample> members(List<Map<String, String>> rows, String uuid) {
     var counts = new TreeMap<String, Integer>();
@@ -134,13 +134,13 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
     return samples;
   }
 
-  /** As files: the server itself would open each of them to tell its size. */
+  /** Reads the file sizes directly, because the server would open every file to report them. */
   private static List<MetricSample> binaryLogs(MysqlDataLayout layout) throws IOException {
     long count = 0;
     long bytes = 0;
     try (var files = Files.newDirectoryStream(layout.binaryLogs(), "binlog.[0-9]*")) {
       for (Path file : files) {
-        // 0 for one that the server has just removed.
+        // The length is 0 for a file that the server has just purged.
         bytes += file.toFile().length();
         count++;
       }

@@ -1,3 +1,3 @@
-/** What a server tells to monitoring. */
+/** The metrics of a MySQL server. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.metric;

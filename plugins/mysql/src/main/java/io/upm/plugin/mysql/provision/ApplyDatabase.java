@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a database, or gives one that is there its defaults; what is in it stays as it is. */
+/** Creates a database, or sets the defaults of an existing one. Its content is not changed. */
 public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
   private static final String OPTION = "[a-z0-9_]{1,64}";
   private static final String DEFAULTS =
@@ -29,13 +29,13 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
       FROM information_schema.schemata WHERE schema_name = ?\
       """;
 
-  /** No such character set, no such collation, and one that isn't of the character set. */
+  /** The errors for an unknown character set, an unknown collation, and a mismatch between them. */
   private static final Set<Integer> WRONG_OPTION = Set.of(1115, 1273, 1253);
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param name its name
+   * @param name the database
    * @param options its defaults
    */
   public record Wanted(
@@ -51,19 +51,19 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
   }
 
   /**
-   * Defaults for tables that are made later.
+   * The defaults for new tables.
    *
-   * @param characterSet as the server calls it
-   * @param collation as the server calls it
+   * @param characterSet MySQL's name of the character set
+   * @param collation MySQL's name of the collation
    */
   public record Options(
-      @JsonPropertyDescription("Character set of tables that name none, such as utf8mb4.")
+      @JsonPropertyDescription("Default character set of new tables, such as utf8mb4.")
           @Pattern(regexp = OPTION, message = "the name of a character set, such as utf8mb4")
           @Nullable String characterSet,
-      @JsonPropertyDescription("Collation of tables that name none, such as utf8mb4_0900_ai_ci.")
+      @JsonPropertyDescription("Default collation of new tables, such as utf8mb4_0900_ai_ci.")
           @Pattern(regexp = OPTION, message = "the name of a collation, such as utf8mb4_bin")
           @Nullable String collation) {
-    /** What a statement says of them; empty when it has nothing to say. */
+    /** Returns the SQL clause, which is empty if neither is set. */
     String clause() {
       return (characterSet == null ? "" : " CHARACTER SET " + characterSet)
           + (collation == null ? "" : " COLLATE " + collation);
@@ -109,9 +109,7 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
         "database %s %s"
             .formatted(
                 wanted.name(),
-                met
-                    ? "is as it is declared"
-                    : before.isPresent() ? "has other defaults now" : "is made"),
+                met ? "is up to date" : before.isPresent() ? "has new defaults" : "was created"),
         Map.of(
             "characterSet", now.getOrDefault("charset", ""),
             "collation", now.getOrDefault("collation", "")));

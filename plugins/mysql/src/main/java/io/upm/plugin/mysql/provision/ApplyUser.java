@@ -29,41 +29,40 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a user, or gives one that is there the password and the privileges in databases that are
- * declared. Privileges for the whole server, for single tables and by roles stay as they are.
+ * Creates a user, or sets the declared password and database privileges of an existing one. Global
+ * privileges, table privileges and roles are not changed.
  */
 public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param name user name
-   * @param host where the user may come from
-   * @param passwordKey key in the action's Secret
-   * @param grants all that the user may do in databases
-   * @param discardFormer whether a second password is to be taken no longer
+   * @param name the user name
+   * @param host the hosts that the user may connect from
+   * @param passwordKey the key in the action's Secret
+   * @param grants all of the user's database privileges
+   * @param discardFormer whether to discard the secondary password
    */
   public record Wanted(
       @JsonPropertyDescription("User name.")
           @NotNull
           @Pattern(regexp = UserRules.USER, message = UserRules.USER_WORDS)
           String name,
-      @JsonPropertyDescription("Where the user may come from.")
+      @JsonPropertyDescription("Hosts that the user may connect from.")
           @JsonProperty(defaultValue = "%")
           @Pattern(regexp = UserRules.ADDRESS, message = UserRules.ADDRESS_WORDS)
           String host,
       @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
       @JsonPropertyDescription(
-              "All that the user may do in databases: a database and privileges each. What else it"
-                  + " may there is taken away.")
+              "All database privileges of the user, each entry with a database and its"
+                  + " privileges. Other database privileges are revoked.")
           List<Grant> grants,
-      @JsonPropertyDescription(
-              "Whether the password before the present one is to be taken no longer.")
+      @JsonPropertyDescription("Whether to discard the previous password.")
           @Nullable Boolean discardFormer) {
     /**
-     * Privileges as the server calls them, by their place as it keeps that.
+     * Returns MySQL's privilege names by database pattern, as the server stores them.
      *
-     * @param literal whether a place is the name of a database, and no pattern of such names
-     * @param folded whether names of databases are kept in lower case
+     * @param literal whether the server treats the pattern as a literal name
+     * @param folded whether the server stores database names in lower case
      */
     Map<String, Set<String>> privileges(boolean literal, boolean folded) {
       var all = new TreeMap<String, Set<String>>();
@@ -82,17 +81,17 @@ public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
   }
 
   /**
-   * What a user may do in one database.
+   * A user's privileges in one database.
    *
-   * @param database its name
-   * @param privileges what they may do
+   * @param database the database
+   * @param privileges the privileges
    */
   public record Grant(
-      @JsonPropertyDescription("Name of the database, which need not be there yet.")
+      @JsonPropertyDescription("Name of the database, which doesn't have to exist yet.")
           @NotNull
           @Pattern(regexp = Sql.DATABASE, message = Sql.DATABASE_WORDS)
           String database,
-      @JsonPropertyDescription("What the user may do in it.") @NotEmpty
+      @JsonPropertyDescription("Privileges of the user in this database.") @NotEmpty
           List<Privilege> privileges) {}
 
   @Override

@@ -12,17 +12,17 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
 
-/** Drops a database with all that is in it. */
+/** Drops a database with all its content. */
 public final class DropDatabase implements AgentAction<DropDatabase.Wanted> {
   static final String NAME = "drop-database";
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param name its name
+   * @param name the database
    */
   public record Wanted(
-      @JsonPropertyDescription("Name of the database, which is dropped with all that is in it.")
+      @JsonPropertyDescription("Name of the database, which is dropped with all its content.")
           @NotNull
           @Pattern(regexp = Sql.DATABASE, message = Sql.DATABASE_WORDS)
           String name) {}
@@ -34,7 +34,7 @@ public final class DropDatabase implements AgentAction<DropDatabase.Wanted> {
 
   @Override
   public String description() {
-    return "Drops a database with all that is in it.";
+    return "Drops a database with all its content.";
   }
 
   @Override
@@ -43,7 +43,8 @@ public final class DropDatabase implements AgentAction<DropDatabase.Wanted> {
         context,
         session -> {
           session.run("DROP DATABASE IF EXISTS " + Sql.quoted(wanted.name()));
-          return new ActionResult("there is no database %s".formatted(wanted.name()), Map.of());
+          return new ActionResult(
+              "database %s no longer exists".formatted(wanted.name()), Map.of());
         });
   }
 }

@@ -14,22 +14,22 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
 
-/** Drops a user; what they made stays. */
+/** Drops a user. The objects that they created stay. */
 public final class DropUser implements AgentAction<DropUser.Wanted> {
   static final String NAME = "drop-user";
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param name user name
-   * @param host where the user may come from
+   * @param name the user name
+   * @param host the hosts that the user may connect from
    */
   public record Wanted(
       @JsonPropertyDescription("User name.")
           @NotNull
           @Pattern(regexp = UserRules.USER, message = UserRules.USER_WORDS)
           String name,
-      @JsonPropertyDescription("Where the user may come from.")
+      @JsonPropertyDescription("Hosts that the user may connect from.")
           @JsonProperty(defaultValue = "%")
           @Pattern(regexp = UserRules.HOST, message = UserRules.HOST_WORDS)
           String host) {}
@@ -41,7 +41,7 @@ public final class DropUser implements AgentAction<DropUser.Wanted> {
 
   @Override
   public String description() {
-    return "Drops a user; what they made stays.";
+    return "Drops a user. The objects that they created stay.";
   }
 
   @Override
@@ -53,7 +53,7 @@ public final class DropUser implements AgentAction<DropUser.Wanted> {
           WritableServer.awaitReplicas(session);
           session.run("DROP USER IF EXISTS ?@?", wanted.name(), wanted.host());
           return new ActionResult(
-              "there is no user %s@%s".formatted(wanted.name(), wanted.host()), Map.of());
+              "user %s@%s no longer exists".formatted(wanted.name(), wanted.host()), Map.of());
         });
   }
 }

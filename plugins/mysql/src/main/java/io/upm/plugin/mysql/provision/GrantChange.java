@@ -9,20 +9,20 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * What is to change of a user's privileges at one place. Pure.
+ * The change of a user's privileges for one database pattern.
  *
- * @param pattern the place, as the server keeps it: a pattern of names of databases
- * @param granted privileges that are missing
- * @param revoked those that are too many
+ * @param pattern the pattern of database names, as the server stores it
+ * @param granted the privileges to grant
+ * @param revoked the privileges to revoke
  */
 record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
-  /** What the server calls it that a user may hand on what they may. */
+  /** The privilege to grant one's own privileges to others. */
   static final String HANDING_ON = "GRANT OPTION";
 
-  /** What the server calls it that a user may do nothing. */
+  /** MySQL's name for "no privileges". */
   private static final String NONE = "USAGE";
 
-  /** It stands in statements. */
+  /** Names are validated because they are put into statements. */
   private static final Pattern WORD = Pattern.compile("[A-Z][A-Z _]*");
 
   GrantChange {
@@ -31,10 +31,10 @@ record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
   }
 
   /**
-   * The difference; empty when there is none.
+   * Returns the differences.
    *
-   * @param present privileges as the server calls them, by pattern
-   * @param wanted the same, as they are to be
+   * @param present the current privileges by pattern
+   * @param wanted the desired privileges by pattern
    */
   static List<GrantChange> between(
       Map<String, Set<String>> present, Map<String, Set<String>> wanted) {
@@ -52,7 +52,7 @@ record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
     return changes;
   }
 
-  /** What a user has, from the rows that the server tells. */
+  /** Parses a user's current privileges from the server's rows. */
   static Map<String, Set<String>> present(List<Map<String, String>> rows) {
     var present = new TreeMap<String, Set<String>>();
     for (Map<String, String> row : rows) {
@@ -69,12 +69,12 @@ record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
     return present;
   }
 
-  /** The pattern for one database alone: {@code _} would be any character in it. */
+  /** Returns the pattern that matches only this database. An unescaped {@code _} is a wildcard. */
   static String pattern(String database) {
     return database.replace("_", "\\_");
   }
 
-  /** In a stable order, for statements. */
+  /** Joins privileges in a stable order, for statements. */
   static String list(Set<String> privileges) {
     return String.join(", ", new TreeSet<>(privileges));
   }

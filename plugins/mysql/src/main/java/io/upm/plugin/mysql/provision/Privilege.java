@@ -5,10 +5,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * What a user may do in a database. All that the server knows there, but handing on to others what
- * oneself may.
- */
+/** The privileges at database level, except for {@code GRANT OPTION}. */
 public enum Privilege {
   @JsonProperty("ALL")
   ALL("ALL"),
@@ -55,12 +52,12 @@ public enum Privilege {
     this.sql = sql;
   }
 
-  /** As a statement has it, and as the server tells it. */
+  /** Returns the name that MySQL uses in statements and reports. */
   public String sql() {
     return sql;
   }
 
-  /** Each by itself. */
+  /** Expands {@code ALL} to the individual privileges. */
   static Set<Privilege> each(Collection<Privilege> given) {
     if (given.contains(ALL)) {
       return EnumSet.complementOf(EnumSet.of(ALL));

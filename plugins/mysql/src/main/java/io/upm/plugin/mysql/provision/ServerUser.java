@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One user in a server, who is given what differs from what is declared, and nothing else. */
+/** Reconciles one user in a server. It changes only what differs from the declaration. */
 final class ServerUser {
   private static final String ACCOUNT =
       """
@@ -36,8 +36,8 @@ final class ServerUser {
       """;
 
   /**
-   * With partial revokes the names of databases in privileges are no patterns; and a server that
-   * ignores the case of databases keeps them in lower case.
+   * With partial revokes, database names in grants are not patterns. A server with case-insensitive
+   * names stores them in lower case.
    */
   private static final String RULES =
       "SELECT @@GLOBAL.partial_revokes AS literal, @@GLOBAL.lower_case_table_names <> 0 AS folded";
@@ -49,20 +49,20 @@ final class ServerUser {
   private final Map<String, String> values = new TreeMap<>();
   private boolean writes;
 
-  /** What a password needs on a server that takes writes. */
+  /** What must be done about the password. */
   enum PasswordStep {
-    /** There is no such user yet. */
+    /** The user doesn't exist yet. */
     CREATE,
-    /** It is as it is declared. */
+    /** The password is already the declared one. */
     KEEP,
-    /** Another one, and the present one stays taken beside it. */
+    /** Set the new password, and retain the current one as secondary. */
     SET_BESIDE,
-    /** Another one; there is none to be kept. */
+    /** Set the new password. There is no current one to retain. */
     SET_ALONE
   }
 
   /**
-   * @param log takes what is changed
+   * @param log receives a line for each change
    */
   ServerUser(MysqlSession session, ApplyUser.Wanted wanted, Consumer<String> log) {
     this.session = session;
@@ -78,9 +78,9 @@ final class ServerUser {
     boolean second = account.filter(row -> row.getOrDefault("second", "0").equals("1")).isPresent();
     if (wanted.discardsFormer() && step == PasswordStep.KEEP && second) {
       write("ALTER USER ?@? DISCARD OLD PASSWORD", wanted.name(), wanted.host());
-      done.add("its former password is taken no longer");
+      done.add("its previous password was discarded");
     } else if (second || step == PasswordStep.SET_BESIDE) {
-      // Also one that was kept by an attempt whose result nobody knows.
+      // This includes a password retained by an attempt whose result was lost.
       values.put(ProvisionDescriptor.FORMER_KEPT, "true");
     }
     grant();
@@ -90,11 +90,11 @@ final class ServerUser {
             .formatted(
                 wanted.name(),
                 wanted.host(),
-                done.isEmpty() ? "is as it is declared" : String.join("; ", done)),
+                done.isEmpty() ? "is up to date" : String.join("; ", done)),
         values);
   }
 
-  /** What its password needs. Pure. */
+  /** Decides what must be done about the password. */
   static PasswordStep step(Optional<StoredPassword> stored, Password password) {
     if (stored.isEmpty()) {
       return PasswordStep.CREATE;
@@ -105,7 +105,8 @@ final class ServerUser {
             .isOf(password)
             .orElseThrow(() ->
                 PluginException.user(
-                    "the user is there, and logs in by %s, which knows no password: drop it first"
+                    ("the user already exists and logs in with %s, which uses no password: drop"
+                            + " it first")
                         .formatted(stored.get().plugin())));
     if (same) {
       return PasswordStep.KEEP;
@@ -139,10 +140,10 @@ final class ServerUser {
       }
       throw e;
     }
-    done.add(step == PasswordStep.CREATE ? "is made" : "has another password");
+    done.add(step == PasswordStep.CREATE ? "was created" : "has a new password");
   }
 
-  /** What is missing is given before what is too much is taken: nobody is refused in between. */
+  /** Grants before it revokes, so that no statement is refused in between. */
   private void grant() throws SQLException {
     Map<String, Set<String>> present =
         GrantChange.present(session.rows(PRIVILEGES, wanted.name(), wanted.host()));
@@ -168,7 +169,7 @@ final class ServerUser {
     log.accept("%s %s ON %s".formatted(verb, privileges, pattern));
     done.add(
         "%s privileges in %s"
-            .formatted(verb.equals("GRANT") ? "is given" : "loses", pattern.replace("\\_", "_")));
+            .formatted(verb.equals("GRANT") ? "gains" : "loses", pattern.replace("\\_", "_")));
   }
 
   private void write(String sql, Object... bound) throws SQLException {

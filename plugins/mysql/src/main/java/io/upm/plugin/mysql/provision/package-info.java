@@ -1,3 +1,3 @@
-/** Databases and users of applications in a server that runs. */
+/** Creates and drops the declared databases and users of applications. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.provision;

@@ -16,29 +16,30 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Who may acknowledge the source's commits, and how many of them have to: remembered while the
- * source answers, so that it can be proven when it doesn't that nobody acknowledges any more, and
- * that nothing acknowledged is missing ({@link MysqlFailover}, by {@link WriteQuorum}). Pure.
+ * Tracks the semi-sync quorum: which replicas may acknowledge the source's commits, and how many
+ * acks a commit requires. Both are persisted while the source is reachable. When it is not, {@link
+ * MysqlFailover} uses them with {@link WriteQuorum} to prove that no commit can be acknowledged any
+ * more, and that no acknowledged commit is missing.
  *
- * <p>A replica counts only as long as it has what it received. It throws away what it has not
- * applied when it starts anew or gets another source. So it is told to acknowledge, by a variable
- * that is off after each start, only once it has received everything; that variable is its mark as
- * a witness.
+ * <p>A replica counts only while it still has what it received. It discards its relay log when it
+ * restarts or changes its source. So UPM enables {@code rpl_semi_sync_replica_enabled}, which is
+ * off after each start, only once the replica has caught up. That variable marks an in-sync
+ * replica.
  */
 final class Acknowledgers {
-  /** Key in {@link Memory#facts()}: names of the servers that may acknowledge. */
+  /** The key in {@link Memory#facts()} for the names of the servers that may acknowledge. */
   static final String NAMES = "acknowledgers";
 
   /**
-   * Key: how many of them have to acknowledge a commit; none where it doesn't wait for ever.
-   * Without it there may be commits that no replica has, too.
+   * The key for the number of acks that a commit requires. It is 0 if the semi-sync timeout is
+   * finite. If the key is absent, there may also be commits that no replica has.
    */
   static final String PROMISE = "promise";
 
   private final MysqlSituation situation;
   private final Known source;
 
-  /** Without a value nobody has looked yet. */
+  /** Empty until the members have been determined for this source. */
   private final Optional<Set<String>> names;
 
   private Acknowledgers(MysqlSituation situation, Known source) {
@@ -55,7 +56,7 @@ final class Acknowledgers {
     return memory.fact(PROMISE).map(Integer::valueOf);
   }
 
-  /** Whether a server still has whatever it acknowledged. */
+  /** Whether a server still has everything that it acknowledged. */
   static boolean isWitness(MysqlSituation situation, Known server) {
     return situation.seen().signs().managed().contains(server.name())
         && server.state().semiSync().replicaEnabled();
@@ -74,8 +75,8 @@ final class Acknowledgers {
   }
 
   /**
-   * For a source that takes over: it has acknowledged nothing yet, and these are told to receive
-   * from it as soon as it is remembered.
+   * Resets the quorum for a new source, which has acknowledged nothing yet. Its members are the
+   * servers that will replicate from it as soon as it is recorded.
    */
   static Memory ofSuccessor(MysqlSituation situation, Known successor) {
     Memory fresh = unknown(situation.memory());
@@ -91,12 +92,12 @@ final class Acknowledgers {
                 .collect(Collectors.joining(",")));
   }
 
-  /** For a source that others may have replicated from for long. */
+  /** Clears the quorum, for a source whose past replicas are unknown. */
   static Memory unknown(Memory memory) {
     return memory.without(NAMES, PROMISE);
   }
 
-  /** To be remembered before these servers are told to receive from the source. */
+  /** Adds replicas to the quorum. This must be persisted before they start to replicate. */
   static Optional<Decision> admit(
       MysqlSituation situation, Known source, Collection<String> replicas) {
     if (!situation.semiSync()) {
@@ -108,10 +109,8 @@ final class Acknowledgers {
   }
 
   /**
-   * Brings what is remembered up to date with what the source does, before anything is done that
-   * builds on it.
-   *
-   * @param source known
+   * Updates the persisted quorum to match the source. Call it before any decision that relies on
+   * it.
    */
   static Optional<Decision> review(MysqlSituation situation, Known source) {
     if (!situation.semiSync()) {
@@ -121,19 +120,16 @@ final class Acknowledgers {
     return acknowledgers.admitOthers().or(acknowledgers::reviewPromise);
   }
 
-  /** Nobody has to acknowledge anything, and it is said so before the source is told. */
+  /** Clears the quorum before semi-sync is disabled on the source. */
   private static Optional<Decision> forget(MysqlSituation situation) {
     Memory rest = unknown(situation.memory());
     return rest.equals(situation.memory())
         ? Optional.empty()
-        : Optional.of(new Remember(rest, "commits need no replica any more"));
+        : Optional.of(
+            new Remember(rest, "commits no longer require an acknowledgement from a replica"));
   }
 
-  /**
-   * Forgets those that don't receive any more, once the rest holds everything.
-   *
-   * @param source known
-   */
+  /** Removes members that no longer replicate, once enough of the others are in sync. */
   static Optional<Decision> dismiss(MysqlSituation situation, Known source) {
     var acknowledgers = new Acknowledgers(situation, source);
     var left = new TreeSet<>(acknowledgers.names.orElseGet(TreeSet::new));
@@ -145,7 +141,7 @@ final class Acknowledgers {
     return fewer && enough ? acknowledgers.remember(left) : Optional.empty();
   }
 
-  /** Whoever receives without having been told to by this runtime. */
+  /** Adds servers that replicate although this runtime didn't start their replication. */
   private Optional<Decision> admitOthers() {
     var all = new TreeSet<String>();
     names.ifPresentOrElse(
@@ -162,8 +158,8 @@ final class Acknowledgers {
         new Remember(
             situation.memory().with(NAMES, String.join(",", now)),
             now.isEmpty()
-                ? "nobody replicates from %s".formatted(source.name())
-                : "%s may acknowledge what %s commits"
+                ? "no server replicates from %s".formatted(source.name())
+                : "%s may acknowledge the commits of %s"
                     .formatted(String.join(", ", now), source.name())));
   }
 
@@ -172,8 +168,8 @@ final class Acknowledgers {
   }
 
   /**
-   * Whether a server may receive from the source, now or later without being told to. One whose
-   * process has ended won't, as a server of UPM's does not replicate when it starts.
+   * Whether a server may receive from the source, now or later without UPM's command. A managed
+   * server whose process has ended won't, because it starts with replication stopped.
    */
   private boolean mayReceive(String name) {
     MysqlObservation.Signs signs = situation.seen().signs();
@@ -185,8 +181,8 @@ final class Acknowledgers {
   }
 
   /**
-   * One that was taken out of the spec may live on, and one that shuts down refuses connections
-   * while it still receives: then the source counts it.
+   * Whether the source counts a replica that UPM can't see. A server that was removed from the spec
+   * may keep running, and one that shuts down refuses connections while it still replicates.
    */
   private boolean isAnotherCounted() {
     long known = situation.where(server -> server.state().semiSync().replicaActive()).size();
@@ -205,14 +201,17 @@ final class Acknowledgers {
                     .orElseGet(() -> memory.without(PROMISE)),
                 now.filter(needed -> needed > 0)
                     .map(needed ->
-                        "no commit of %s is acknowledged before %d of its replicas have it"
+                        "each commit on %s waits until %d of its replicas have it"
                             .formatted(source.name(), needed))
-                    .orElse("commits of %s may be on no replica".formatted(source.name()))));
+                    .orElse(
+                        "commits on %s may not have reached any replica"
+                            .formatted(source.name()))));
   }
 
   /**
-   * A closed source has commits of former days only, which are as safe as they were; the first ones
-   * after it is opened may be less so, and be lost before the next look.
+   * Computes the required acks to persist. For a read-only source the number can only fall: its
+   * existing commits are as safe as before, but its first commits once it is writable may be less
+   * safe, and the source may fail before the next observation.
    */
   private Optional<Integer> promise(Optional<Integer> before) {
     SemiSync state = source.state().semiSync();
@@ -229,8 +228,9 @@ final class Acknowledgers {
   }
 
   /**
-   * Replicas that the source counts and that aren't known here, such as one that was set up by
-   * hand: each may be the one that has a commit, and acknowledges on when the others don't.
+   * Counts replicas that the source reports and UPM doesn't know, such as one that was set up
+   * manually. Each may hold the only copy of a commit, and keeps acknowledging when the others
+   * stop.
    */
   private int strangers() {
     long expected =
@@ -244,7 +244,7 @@ final class Acknowledgers {
     return (int) Math.max(0, source.state().semiSync().clients() - expected);
   }
 
-  /** How many of them had everything that the source had executed when it was read. */
+  /** Counts the in-sync replicas that had everything the source had executed when it was read. */
   private long witnesses(Set<String> among) {
     return situation.others(source).stream()
         .filter(server -> among.contains(server.name()))

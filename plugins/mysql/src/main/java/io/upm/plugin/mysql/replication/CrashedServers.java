@@ -13,19 +13,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides about servers whose rows may not match their GTID set after an {@link UnsafeCrash}. Pure.
+ * Decides about servers whose rows may not match their GTID set after an {@link UnsafeCrash}.
  *
  * <ul>
- *   <li>Such a replica serves no reads, doesn't take over and is no donor until {@link
- *       MysqlRebuild} has re-cloned it. It still acknowledges commits: its relay log is intact.
- *   <li>Such a source stays read-only, and an intact replica takes over once it provably has every
+ *   <li>Such a replica serves no reads, is not promoted and is no donor until {@link MysqlRebuild}
+ *       has re-cloned it. It still acknowledges commits, because its relay log is intact.
+ *   <li>Such a source stays read-only, and an intact replica is promoted once it provably has every
  *       acknowledged commit.
  *   <li>If no server has intact data, or the user accepts the loss, the crashed server's data
- *       become the reference. All other servers are then re-cloned, and keep their old data.
+ *       becomes the reference. All other servers are then re-cloned, and keep their old data.
  * </ul>
  */
 final class CrashedServers {
-  /** Key in {@link Memory#facts()}: the crash of the server whose data became the reference. */
+  /**
+   * The key in {@link Memory#facts()} for the crash of the server whose data became the reference.
+   */
   private static final String ACCEPTED = "acceptedCrash";
 
   /**
@@ -36,7 +38,7 @@ final class CrashedServers {
 
   private CrashedServers() {}
 
-  /** Why a server's data can't be trusted, as a clause about it; empty if they can. */
+  /** Returns why a server's data can't be trusted, as a clause about it, or empty if it can. */
   static Optional<String> doubt(MysqlSituation situation, Known server) {
     Optional<String> accepted = situation.memory().fact(ACCEPTED);
     return server
@@ -62,7 +64,7 @@ final class CrashedServers {
   }
 
   /**
-   * Replaces an untrusted source, or accepts its data if there are no better ones.
+   * Replaces an untrusted source, or accepts its data if no server has better data.
    *
    * @return empty if neither is possible now, or the source is trusted
    */
@@ -91,7 +93,7 @@ final class CrashedServers {
                     && (other.state().received().isEmpty() || !isTrusted(situation, other)));
   }
 
-  /** Makes a server's data the reference, if they aren't trusted already. */
+  /** Makes a server's data the reference, unless it is trusted already. */
   static Memory accept(MysqlSituation situation, Memory memory, Known server) {
     if (isTrusted(situation, server)) {
       return memory;
@@ -159,7 +161,8 @@ final class CrashedServers {
   private static String adviceForTakeover(MysqlSituation situation, Known source) {
     Optional<Known> best = new Successor(situation, situation.others(source)).best("");
     if (best.filter(successor -> hasAllCommits(situation, successor, source)).isPresent()) {
-      return "spec.failover.automatic is false; no write is lost by: upm promote --to %s"
+      return ("spec.failover.automatic is false. To fail over without data loss, run: upm"
+              + " promote --to %s")
           .formatted(best.get().name());
     }
     Known fallback =

@@ -9,23 +9,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Replicas that began without data, as on a new volume, and have not had everything yet that their
- * source has. They serve no reads until then. How late they are says nothing: a server reckons that
- * from what it has received, and is 0 seconds behind before the first row arrives.
+ * Replicas that started without data, for example on a new volume, and haven't caught up with the
+ * source yet. They serve no reads until then. Their reported lag is meaningless: MySQL computes it
+ * from what was received, so it is 0 before the first row arrives.
  *
- * @param names of such servers
+ * @param names the names of these replicas
  */
 record Filling(Set<String> names) {
   private static final NamesFact FACT = new NamesFact("filling");
 
-  static final String PROBLEM = "it began without data, and serves no reads until it has them all";
+  static final String PROBLEM =
+      "it started without data, and serves no reads until it has caught up";
 
   Filling {
     names = Set.copyOf(names);
   }
 
   /**
-   * @param source the server that was observed as such
+   * @param source the current source, if it is reachable
    */
   static Filling of(MysqlSituation situation, Optional<Known> source) {
     Set<String> before = FACT.in(situation.memory());
@@ -45,12 +46,12 @@ record Filling(Set<String> names) {
         && situation.known(name).filter(one -> one.state().received().isEmpty()).isPresent();
   }
 
-  /** Remembers who is being filled, when that has changed. */
+  /** Persists the names if they have changed. */
   Optional<Decision> note(Memory memory) {
     return FACT.note(
         memory,
         names,
-        "every replica has had all data",
-        "began without data, and serve no reads until they have them all: ");
+        "every new replica has caught up",
+        "these replicas started without data, and serve no reads until they have" + " caught up: ");
   }
 }

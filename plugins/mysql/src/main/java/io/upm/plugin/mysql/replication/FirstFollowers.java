@@ -5,19 +5,19 @@ import io.upm.plugin.mysql.replication.MysqlSituation.Known;
 import java.util.List;
 
 /**
- * Replicas that receive from a new source before it is opened, so that its first commit has
- * somebody who acknowledges it. Pure. Nobody is waited for: whoever would take time to follow is
- * told to once clients can write.
+ * Selects the replicas that are pointed at a new source before it becomes writable, so that its
+ * first commit can be acknowledged at once. Replicas that would be slow to switch are left for
+ * later, when clients can already write.
  */
 final class FirstFollowers {
   private FirstFollowers() {}
 
   /**
-   * @param source about to be opened
+   * @param source the server that is about to become writable
    */
   static List<Known> of(MysqlSituation situation, Known source) {
     List<Known> all = able(situation, source);
-    // A former source takes up to a second to stop listening for acknowledgements.
+    // An old source takes up to a second to stop listening for acknowledgements.
     List<Known> quick =
         all.stream().filter(one -> !one.state().semiSync().sourceEnabled()).toList();
     return quick.size() >= source.state().semiSync().needed() ? quick : all;
@@ -29,14 +29,16 @@ final class FirstFollowers {
         ? List.of()
         : situation.others(source).stream()
             .filter(replica -> replica.belongs() && replica.state().isClosed())
-            // Others acknowledge only once they are seen to have everything.
+            // The others may acknowledge only after they are observed to have caught up.
             .filter(replica -> replica.state().semiSync().replicaEnabled())
             .filter(replica -> hasAppliedAll(replica) && !isSlowToStop(replica))
             .filter(replica -> mustBeTold(MysqlFollowing.of(situation, source, replica)))
             .toList();
   }
 
-  /** One that tries to reach a silent source stops only when it has given that up. */
+  /**
+   * A receiver that is connecting to an unresponsive source stops only when that attempt times out.
+   */
   static boolean isSlowToStop(Known replica) {
     return replica.hasChannel(channel -> channel.receiver() == Receiver.CONNECTING);
   }

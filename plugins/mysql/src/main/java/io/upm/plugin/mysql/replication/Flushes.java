@@ -14,12 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Transactions of a replica's own that hold no data. {@code super_read_only} lets FLUSH through, as
- * monitoring tools run it, and the server writes it to its binary log under a GTID of its own (<a
- * href="https://dev.mysql.com/doc/refman/8.4/en/flush.html">manual, 15.7.8.3</a>). Nobody else
- * lacks anything by that, so such a transaction must neither keep another server from taking over
- * nor the replica from following. What it is stands in the replica's binary log. Safe for
- * concurrent use.
+ * Finds errant transactions that are only FLUSH statements. {@code super_read_only} allows FLUSH,
+ * which monitoring tools run, and a replica logs it under a GTID of its own (<a
+ * href="https://dev.mysql.com/doc/refman/8.4/en/flush.html">manual, 15.7.8.3</a>). Such a
+ * transaction changes no data, so it must block neither a failover nor the replica's replication.
+ * This class scans the replica's binary log to identify them. Thread-safe.
  */
 final class Flushes {
   private static final int PAGE = 2000;
@@ -29,22 +28,22 @@ final class Flushes {
 
   private static final Pattern GTID = Pattern.compile(".*'([^']+)'.*", Pattern.DOTALL);
 
-  /** With the schema in use, and after comments, by which tools tell who they are. */
+  /** Allows a leading {@code use}, and the comments with which tools identify themselves. */
   private static final Pattern FLUSH =
       Pattern.compile(
           "(use `([^`]|``)*`; )?(\\s|/\\*[^!+].*?\\*/)*FLUSH\\s.*",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
   /**
-   * How far a server's binary logs were read.
+   * The progress of the scan of one server's binary logs.
    *
-   * @param file name of the log
-   * @param position of the next event
-   * @param transaction that the next event belongs to; empty when it has shown to be none of these
-   * @param found those that only flush
+   * @param file the current log file
+   * @param position the position of the next event
+   * @param transaction the GTID that the next event belongs to; empty once its first event was seen
+   * @param found the FLUSH transactions found so far
    */
   record Read(String file, long position, GtidSet transaction, GtidSet found) {
-    /** Goes on with events of the same file, in their order. */
+    /** Advances over the next events of the same file. */
     Read through(List<Map<String, String>> events) {
       Read read = this;
       for (Map<String, String> event : events) {
@@ -69,9 +68,9 @@ final class Flushes {
   private final Map<String, Read> reads = new ConcurrentHashMap<>();
 
   /**
-   * Those of a server's own transactions that only flush.
+   * Returns those of a server's own transactions that are only a FLUSH.
    *
-   * @param alone what it has and others lack
+   * @param alone the transactions that only this server has
    */
   GtidSet among(GtidSet alone, MysqlServerState state, MysqlSession session) throws SQLException {
     if (!mayBeIn(alone, state)) {
@@ -92,8 +91,8 @@ final class Flushes {
   }
 
   /**
-   * The source has empty transactions under their names, so that every server gets them; not before
-   * it has the replicas that its commits wait for, which may have to be built anew first. Pure.
+   * Commits empty transactions with these GTIDs on the source, so that every server gets them. This
+   * waits until the source has enough semi-sync replicas, which may have to be re-cloned first.
    */
   static Optional<Decision> adoption(MysqlSituation situation, Known source) {
     GtidSet lacking = situation.seen().signs().flushed().minus(source.executed());
@@ -104,11 +103,11 @@ final class Flushes {
                 MysqlSteps.adopt(
                     source,
                     lacking,
-                    "FLUSH on a replica made transactions that %s lacks"
+                    "FLUSH on a replica created errant transactions that %s lacks"
                         .formatted(source.name()))));
   }
 
-  /** Whether it is worth a look into the binary logs. */
+  /** Whether the binary logs are worth scanning. */
   static boolean mayBeIn(GtidSet alone, MysqlServerState state) {
     return state.isClosed() && !ownOf(alone, state).isEmpty();
   }
@@ -117,7 +116,7 @@ final class Flushes {
     return alone.minus(alone.fromOthersThan(state.identity().uuid()));
   }
 
-  /** At the last file that begins before any of them. */
+  /** Starts at the newest file that begins before all of these transactions. */
   private static Optional<Read> begin(GtidSet own, MysqlSession session) throws SQLException {
     for (Map<String, String> log : session.rows("SHOW BINARY LOGS").reversed()) {
       String file = log.getOrDefault("log_name", "");
@@ -133,7 +132,10 @@ final class Flushes {
     return Optional.empty();
   }
 
-  /** To the end of the logs, or as far as one look may take; the next goes on from there. */
+  /**
+   * Scans to the end of the logs, or up to the page limit. The next observation continues from
+   * there.
+   */
   private static Read goOn(Read from, MysqlSession session) throws SQLException {
     Read read = from;
     for (int page = 0; page < MOST_PAGES; page++) {

@@ -5,26 +5,26 @@ import io.upm.spi.topology.Decision.WaitFor;
 import java.util.Optional;
 
 /**
- * What UPM can't mend by itself.
+ * A problem that UPM can't fix by itself.
  *
- * @param problem one sentence
+ * @param problem one sentence that describes it
  * @param unblock what the user can do
  */
 public record Hindrance(String problem, String unblock) {
-  /** Of two names that stand for one server. */
+  /** Two names in the spec refer to the same server. */
   public static final Hindrance TWINS =
       new Hindrance(
           "they have the same server_uuid",
           "correct the hosts in the spec, or, if one is a copy of the other, remove its auto.cnf"
               + " and restart it");
 
-  /** As the answer to whether there is one. */
+  /** Returns a blocker as a present {@link Optional}. */
   public static Optional<Hindrance> of(String problem, String unblock) {
     return Optional.of(new Hindrance(problem, unblock));
   }
 
-  /** Waits for what it stands in the way of. */
+  /** Returns a wait for the goal that this problem blocks. */
   public Decision await(String goal) {
-    return WaitFor.forUser(goal + "; " + problem, unblock);
+    return WaitFor.forUser(goal + ". Currently " + problem, unblock);
   }
 }

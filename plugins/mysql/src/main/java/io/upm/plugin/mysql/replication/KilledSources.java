@@ -10,19 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sources that were killed, and whose agents keep them from starting until they are told what they
- * are to be. Pure.
+ * Decides how a killed source restarts. Its agent holds the start until the runtime calls {@link
+ * CutLog}.
  *
- * <p>One from which another server took over forgets what nobody else has, and follows that one
- * then. Any other starts with all that it has: what it alone has may have been acknowledged.
+ * <p>If another server has taken over, the old source truncates the transactions that only it has,
+ * and then rejoins as a replica. Otherwise it starts with its whole binary log, because those
+ * transactions may have been acknowledged.
  */
 final class KilledSources {
   private KilledSources() {}
 
   /**
-   * Those beside a source.
+   * Releases a killed server other than the current source.
    *
-   * @param source known and open
+   * @param source the current source, which is writable
    */
   static Optional<Decision> next(MysqlSituation situation, Known source) {
     return situation.seen().killed().keySet().stream()
@@ -35,20 +36,23 @@ final class KilledSources {
                     situation,
                     name,
                     Map.of(CutLog.KNOWN, source.executed().toString()),
-                    "%s took over from %s, which is to forget what nobody else has"
+                    ("%s took over from %s, which must discard the transactions that no other"
+                            + " server has")
                         .formatted(source.name(), name))
-                : call(situation, name, Map.of(), "nobody took over from %s".formatted(name)));
+                : call(situation, name, Map.of(), "no server took over from %s".formatted(name)));
   }
 
-  /** Somebody may want to fetch from it what it alone has. */
+  /**
+   * An isolated server keeps its errant transactions, because the user may want to recover them.
+   */
   private static boolean isIsolated(MysqlSituation situation, String name) {
     return situation.member(name).filter(MysqlReplicationSpec.Member::isolated).isPresent();
   }
 
   /**
-   * The source itself, while nobody can or is to take over from it.
+   * Lets the killed source start again, when no replica can or should take over.
    *
-   * @param otherwise what is decided when it isn't kept from starting
+   * @param otherwise the decision if its start is not being held
    */
   static Decision letStart(MysqlSituation situation, String source, Decision otherwise) {
     return situation.seen().killed().containsKey(source)
@@ -57,15 +61,15 @@ final class KilledSources {
   }
 
   /**
-   * For how long a source whose process has ended may start again in its place; it takes
-   * connections some time before it answers. One that can forget what nobody else has isn't waited
-   * for, unless somebody wants it to be.
+   * Returns how long to wait for a source whose process has ended to restart in place. It accepts
+   * connections some time before it answers. There is no wait if it can truncate its binary log
+   * later, unless the user asked for a longer grace period.
    *
-   * @param others how many other servers answer
+   * @param others the number of other reachable servers
    */
   static Duration patience(MysqlSituation situation, String source, int others) {
     MysqlReplicationSpec.Failover wish = situation.spec().failover();
-    // Without it the others have to be enough for a commit.
+    // The remaining replicas must be enough to acknowledge a commit.
     boolean forgets =
         situation.seen().killed().containsKey(source)
             && !wish.prefersRestart()
@@ -73,12 +77,12 @@ final class KilledSources {
     boolean startsAgain =
         !forgets
             && situation.seen().signs().attended().contains(source)
-            // With other data it answers as another server.
+            // If it is reachable here, it has another data directory.
             && situation.known(source).isEmpty();
     return startsAgain ? wish.patience() : Duration.ZERO;
   }
 
-  /** Named after the life that ended, so that it is done once for each. */
+  /** The call is named after the run id, so that it runs once for each killed run. */
   private static Decision call(
       MysqlSituation situation, String name, Map<String, String> known, String why) {
     String life = situation.seen().killed().getOrDefault(name, "");

@@ -21,20 +21,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries out one step, after a look at whether what it was decided on still holds. */
+/** Runs one step, after checking that the conditions of the decision still hold. */
 final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   static final Duration LIMIT = Duration.ofSeconds(20);
 
   /**
-   * How long replicas may take to follow a source before it is opened without them. Less than
-   * {@link #FRESH}, so that it is opened.
+   * How long replicas may take to switch to a new source before it is made writable without them.
+   * It is shorter than {@link #FRESH}, so that the last check stays valid.
    */
   private static final Duration SOON = Duration.ofSeconds(3);
 
-  /** Within the limit, so that what is wrong can still be told. */
+  /** Shorter than the step's timeout, so that the cause of a failure can still be reported. */
   private static final Duration SESSION = Duration.ofSeconds(18);
 
-  /** Within that, so that the server gives up before the session does. */
+  /** Shorter than the session's timeout, so that the server gives up first. */
   private static final int LOCK_WAIT_SECONDS = 10;
 
   private final Flushes flushes;
@@ -69,8 +69,9 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   }
 
   /**
-   * The last look before somebody becomes writable is at everybody else. Those that did not answer
-   * were weighed when the step was decided; one that fell silent since may have taken over.
+   * Checks all other servers once more, and then makes the source writable. The decision already
+   * considered the servers that were unreachable. One that has become unreachable since may have
+   * taken over, so it blocks the step.
    */
   private void open() {
     LastLook<MysqlServerState> look =
@@ -82,7 +83,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
 
   private void requireHarmless(String name, Reading<MysqlServerState> reading) {
     if (!reading.known() && names(MysqlSteps.KNOWN).contains(name)) {
-      throw changed(name + " does not answer");
+      throw changed(name + " is unreachable");
     }
     reading.value().ifPresent(state -> requireHarmless(name, state, names(MysqlSteps.FORMER)));
   }
@@ -97,14 +98,14 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     for (Node relieved : nodes.all()) {
       if (former.contains(relieved.name())
           && receiving.filter(channel -> channel.leadsTo(relieved.endpoint())).isPresent()) {
-        throw changed("%s receives from %s".formatted(name, relieved.name()));
+        throw changed("%s replicates from %s".formatted(name, relieved.name()));
       }
     }
   }
 
   /**
-   * Has replicas receive from a source that is about to be opened. What fails or takes long is left
-   * to later steps, as it must not keep clients from writing.
+   * Points replicas at a source that is about to become writable. Failures and slow replicas are
+   * left to later steps, because they must not delay writes.
    */
   private void followFirst(MysqlServerState source) {
     List<String> replicas = names(MysqlSteps.REPLICAS);
@@ -146,7 +147,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     MysqlServerState source =
         nodes.on(step.argument(MysqlSteps.SOURCE), MysqlObserve.LIMIT, this::look);
     if (!source.identity().uuid().equals(step.argument(MysqlSteps.SOURCE_UUID))) {
-      throw changed("the source is another server");
+      throw changed("the source was replaced by another server");
     }
     GtidSet own = replica.received().minus(source.gtids().executed());
     if (!own.isEmpty()
@@ -161,7 +162,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     alter((session, state) -> MysqlChanges.follow(session, state, step, login));
   }
 
-  /** With which replicas log in to the source. */
+  /** Returns the replication credential with the password that the source currently accepts. */
   private Credential replicationLogin(String source) {
     Credential login =
         nodes.on(
@@ -173,9 +174,9 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   }
 
   /**
-   * What a replica received before it acknowledged anything is never acknowledged, and a commit may
-   * wait for just that, if its client is the only one for ever. It is done as soon as a later one
-   * is acknowledged.
+   * Enables or disables acknowledgements on a replica. It never acknowledges what it received
+   * before, so a pending commit could wait forever if no other client commits. An extra commit on
+   * the source releases it, because an ack also covers all earlier commits.
    */
   private void semiSyncReplica(boolean enabled) {
     alter((session, state) -> MysqlChanges.semiSyncReplica(session, state, step, enabled));

@@ -14,11 +14,12 @@ import io.upm.spi.topology.Step;
 import java.sql.SQLException;
 import java.util.Map;
 
-/** The statements behind each step. Every one may be repeated. */
+/** The SQL statements of each step. All of them are idempotent. */
 final class MysqlChanges {
   /**
-   * The heartbeat fits the timeout in the template, and {@link ServerReader#SILENCE}: a source
-   * whose node died says nothing, and a replica that is idle must notice.
+   * The heartbeat period matches the timeout in the configuration template and {@link
+   * ServerReader#SILENCE}. A source whose node died sends nothing, and an idle replica must notice
+   * that.
    */
   private static final String CHANGE_SOURCE =
       """
@@ -30,7 +31,7 @@ final class MysqlChanges {
 
   private static final int APPLY_SECONDS = 5;
 
-  /** The next step has the rest. */
+  /** The limit for one step. The next step commits the rest. */
   private static final int MOST_ADOPTED = 100;
 
   private MysqlChanges() {}
@@ -39,7 +40,7 @@ final class MysqlChanges {
     if (state.isOpen() && step.arguments().containsKey(MysqlSteps.RELIEVED_BY)) {
       Relief.refuseForgottenXa(session, step);
     }
-    // Includes read_only.
+    // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");
   }
 
@@ -52,13 +53,13 @@ final class MysqlChanges {
       throw GuardedStep.changed(step, "it has lost transactions");
     }
     if (state.channel().isPresent()) {
-      throw GuardedStep.changed(step, "it has a source");
+      throw GuardedStep.changed(step, "it has a replication channel");
     }
     if (Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC))
         && !state.semiSync().sourceEnabled()) {
       semiSyncSource(session, true);
     }
-    // Includes super_read_only.
+    // This also clears super_read_only.
     session.run("SET GLOBAL read_only = OFF");
   }
 
@@ -67,7 +68,7 @@ final class MysqlChanges {
     requireClosed(state, step);
     waitForNobody(session, state);
     if (state.semiSync().replicaEnabled() && !hasAppliedAll(session)) {
-      // What it has received is thrown away now, so it is no witness any more.
+      // Changing the source discards the relay log, so this is no longer an in-sync replica.
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
     stopReplica(session, state);
@@ -80,12 +81,14 @@ final class MysqlChanges {
         Boolean.parseBoolean(step.argument(MysqlSteps.TLS)) ? 1 : 0);
     session.run("START REPLICA");
     if (state.channel().isEmpty()) {
-      // They came to a server that took writes, and are to connect anew.
+      // Clients connected while this server was writable, and must reconnect to the new source.
       MysqlClients.cut(session, login.user());
     }
   }
 
-  /** Stops receiving, and gives the rest a moment to be applied. */
+  /**
+   * Stops the receiver and waits briefly for the applier. Returns whether everything was applied.
+   */
   private static boolean hasAppliedAll(MysqlSession session) throws SQLException {
     session.run("STOP REPLICA IO_THREAD");
     for (Map<String, String> channel : session.rows("SHOW REPLICA STATUS")) {
@@ -105,15 +108,17 @@ final class MysqlChanges {
   static void start(MysqlSession session, MysqlServerState state, Step step) throws SQLException {
     requireClosed(state, step);
     Channel channel =
-        state.channel().orElseThrow(() -> GuardedStep.changed(step, "it has no source"));
+        state
+            .channel()
+            .orElseThrow(() -> GuardedStep.changed(step, "it has no replication channel"));
     boolean same =
         channel.source().host().equalsIgnoreCase(step.argument(MysqlSteps.HOST))
             && channel.source().port() == Integer.parseInt(step.argument(MysqlSteps.PORT));
     if (!same) {
-      throw GuardedStep.changed(step, "it has another source");
+      throw GuardedStep.changed(step, "it replicates from another source");
     }
     waitForNobody(session, state);
-    // Clears the errors of a thread that runs, and of one that doesn't.
+    // This clears the errors of both running and stopped threads.
     session.run("START REPLICA");
   }
 
@@ -127,7 +132,7 @@ final class MysqlChanges {
     stopReplica(session, state);
   }
 
-  /** A receiver without a source is stopped first, as it won't complete a partial transaction. */
+  /** A disconnected receiver is stopped first, because it won't complete a partial transaction. */
   private static void stopReplica(MysqlSession session, MysqlServerState state)
       throws SQLException {
     if (state.channel().filter(one -> one.receiver() != Channel.Receiver.YES).isPresent()) {
@@ -137,12 +142,12 @@ final class MysqlChanges {
   }
 
   /**
-   * Then every server has them, and none that connects to another one asks for what is long gone
-   * from its binary logs.
+   * Commits errant GTIDs as empty transactions. Every server then has them, and no replica later
+   * requests them from a server that has purged them.
    */
   static void adopt(MysqlSession session, MysqlServerState state, Step step) throws SQLException {
     if (!state.isOpen()) {
-      throw GuardedStep.changed(step, "it takes no writes");
+      throw GuardedStep.changed(step, "it is read-only");
     }
     GtidSet lacking =
         GtidSet.parse(step.argument(MysqlSteps.GTIDS)).minus(state.gtids().executed());
@@ -154,20 +159,22 @@ final class MysqlChanges {
   }
 
   /**
-   * What it still got since it was decided on isn't thrown away before it is applied.
+   * Removes the candidate's replication channel. It refuses if anything that the candidate received
+   * since the decision is not applied yet.
    *
-   * @param all what the source that it relieves has
+   * @param all the final GTID set of the old source
    */
   static void prepare(MysqlSession session, MysqlServerState state, Step step, GtidSet all)
       throws SQLException, UnsupportedServerException {
     requireClosed(state, step);
     if (!state.gtids().executed().contains(all)) {
-      throw GuardedStep.changed(step, "%s has more".formatted(step.argument(MysqlSteps.RELIEVES)));
+      throw GuardedStep.changed(
+          step, "%s has more transactions".formatted(step.argument(MysqlSteps.RELIEVES)));
     }
     session.run("STOP REPLICA IO_THREAD");
     MysqlServerState stopped = ServerReader.read(session);
     if (!stopped.gtids().executed().contains(stopped.received())) {
-      throw GuardedStep.changed(step, "it has received more than it has applied");
+      throw GuardedStep.changed(step, "it has received transactions that it has not applied yet");
     }
     PartialTransaction.stopReplica(session);
     session.run("RESET REPLICA ALL");
@@ -183,9 +190,9 @@ final class MysqlChanges {
   }
 
   /**
-   * On a replica that was the source the applier would wait for replicas of its own, without an
-   * end, and can't be stopped while it does. Clients wait for none there: a server is closed only
-   * once their commits are done.
+   * Disables source-side semi-sync on a read-only server. Otherwise the applier of an old source
+   * would wait forever for replicas of its own, and couldn't be stopped. No client is waiting
+   * there, because a server becomes read-only only after pending commits have finished.
    */
   static void waitForNobody(MysqlSession session, MysqlServerState state) throws SQLException {
     if (state.isClosed() && state.semiSync().sourceEnabled()) {
@@ -202,15 +209,15 @@ final class MysqlChanges {
       throws SQLException {
     if (enabled
         && state.channel().filter(one -> one.receiver() == Channel.Receiver.YES).isEmpty()) {
-      // It may have started anew since, without what it had received.
-      throw GuardedStep.changed(step, "it does not receive");
+      // It may have restarted since the decision, and lost its relay log.
+      throw GuardedStep.changed(step, "its receiver thread is not connected");
     }
     if (!state.received().contains(GtidSet.parse(step.argument(MysqlSteps.GTIDS)))) {
-      throw GuardedStep.changed(step, "it has received less than it had");
+      throw GuardedStep.changed(step, "it has lost transactions that it had received");
     }
     session.run("SET GLOBAL rpl_semi_sync_replica_enabled = ?", enabled ? 1 : 0);
     if (state.channel().filter(Channel::isActive).isPresent()) {
-      // A receiver asks only once, when it connects.
+      // The receiver negotiates semi-sync only when it connects.
       session.run("STOP REPLICA IO_THREAD");
       session.run("START REPLICA IO_THREAD");
     }

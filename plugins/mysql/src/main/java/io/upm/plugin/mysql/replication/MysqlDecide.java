@@ -15,23 +15,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one next step of a replication topology. Pure.
+ * Chooses the next step for a replication topology, without side effects.
  *
  * <ol>
- *   <li>Nothing is done while two names stand for one server.
- *   <li>Without a remembered source: {@link MysqlFirstSource}.
- *   <li>Every server but the source is made read-only, unless it holds data that would be lost to
- *       users by that.
- *   <li>The source is opened: {@link OpenSource}.
- *   <li>Replicas, one after the other: {@link MysqlFollowing}. Isolated ones are stopped.
- *   <li>Semi-synchronous commits are switched on last, when enough replicas acknowledge, and off
- *       first.
+ *   <li>Nothing is done while two names refer to the same server.
+ *   <li>A {@link MysqlFailover} or {@link MysqlSwitchover} in progress continues.
+ *   <li>Without a recorded source, {@link MysqlFirstSource} chooses one.
+ *   <li>If the source is unreachable, other writers are fenced and a failover is considered.
+ *   <li>Otherwise the rules run in four groups: protect the source, repair the replicas, make
+ *       planned changes, and report what UPM is waiting for. The first rule that returns a decision
+ *       wins.
  * </ol>
  *
- * Invariants: no step touches a server that did not answer; no step makes one writable while
- * another that answered is; an unknown server is neither alive nor dead, so nothing is promoted in
- * its place unless that makes no difference: {@link MysqlFailover}. That and a {@link
- * MysqlSwitchover} are intents, which go on where one is found.
+ * <p>Invariants: no step touches an unreachable server. No step makes a server writable while
+ * another reachable one is writable. An unreachable server may be alive, so it is replaced only if
+ * {@link MysqlFailover} proves that this is safe either way.
  */
 final class MysqlDecide {
   private final MysqlSituation situation;
@@ -78,8 +76,8 @@ final class MysqlDecide {
   }
 
   /**
-   * It may well be serving its clients. Others are kept from taking writes, until it is proven that
-   * one of them can take over.
+   * The source may still be serving clients. Other servers are kept read-only until it is proven
+   * that one of them can take over.
    */
   private Decision withUnknownSource(Member source) {
     return Questions.<Decision>first(
@@ -94,36 +92,72 @@ final class MysqlDecide {
   }
 
   private Decision withKnownSource(Known source) {
-    return Questions.<Decision>first(
-            () -> identity(source),
-            () -> MysqlFailover.outlive(situation, source),
-            () -> succession(source),
-            () -> former(source),
-            () -> rivals(source),
-            () -> Acknowledgers.review(situation, source),
-            () -> CrashedServers.resolveSource(situation, source),
-            () -> source.state().isOpen() ? Optional.empty() : Optional.of(open(source)),
-            () -> semiSyncOff(source),
-            this::isolation,
-            () -> Filling.of(situation, Optional.of(source)).note(situation.memory()),
-            () -> following(source),
-            () -> KilledSources.next(situation, source),
-            () -> MysqlFirstSource.noteData(situation, source),
-            () -> Flushes.adoption(situation, source),
-            () -> otherWish(source).filter(Decision.Remember.class::isInstance),
-            () -> MysqlSwitchover.settle(situation, source),
-            () -> new Readers(situation, Optional.of(source)).lagging().note(situation.memory()),
-            () -> semiSyncOn(source),
-            () -> Acknowledgers.dismiss(situation, source),
-            () -> SourceEvents.next(situation, source),
-            () -> CrashedServers.updateRecloneList(situation),
-            () -> MysqlRebuild.next(situation, source),
-            () -> stuck(source),
-            () -> otherWish(source),
-            situation::awaitUnknown,
-            () -> trouble(source),
-            () -> SourceEvents.trouble(situation, source))
+    return protectSource(source)
+        .or(() -> repairReplicas(source))
+        .or(() -> makePlannedChanges(source))
+        .or(() -> reportWaits(source))
         .orElseGet(Decision.Nothing::new);
+  }
+
+  /**
+   * Establishes exactly one writable source with trusted data. This comes first because every later
+   * rule relies on it, and because clients can't write until it holds.
+   */
+  private Optional<Decision> protectSource(Known source) {
+    return Questions.first(
+        () -> identity(source),
+        () -> MysqlFailover.outlive(situation, source),
+        () -> succession(source),
+        () -> former(source),
+        () -> rivals(source),
+        () -> Acknowledgers.review(situation, source),
+        () -> CrashedServers.resolveSource(situation, source),
+        () -> source.state().isOpen() ? Optional.empty() : Optional.of(open(source)),
+        () -> semiSyncOff(source));
+  }
+
+  /**
+   * Gets the replicas replicating from the source. This comes second because semi-sync commits wait
+   * for replicas, and the next failover needs them.
+   */
+  private Optional<Decision> repairReplicas(Known source) {
+    return Questions.first(
+        this::isolation,
+        () -> Filling.of(situation, Optional.of(source)).note(situation.memory()),
+        () -> following(source),
+        () -> KilledSources.next(situation, source),
+        () -> MysqlFirstSource.noteData(situation, source),
+        () -> Flushes.adoption(situation, source));
+  }
+
+  /**
+   * Starts a requested switchover, and then does the routine upkeep. These changes need working
+   * replicas, so they come third. A re-clone is last, because it stays the decision while it runs.
+   */
+  private Optional<Decision> makePlannedChanges(Known source) {
+    return Questions.first(
+        // A switchover that can't start yet must not block the rules below; reportWaits shows it.
+        () -> otherWish(source).filter(Decision.Remember.class::isInstance),
+        () -> MysqlSwitchover.settle(situation, source),
+        () -> new Readers(situation, Optional.of(source)).lagging().note(situation.memory()),
+        () -> semiSyncOn(source),
+        () -> Acknowledgers.dismiss(situation, source),
+        () -> SourceEvents.next(situation, source),
+        () -> CrashedServers.updateRecloneList(situation),
+        () -> MysqlRebuild.next(situation, source));
+  }
+
+  /**
+   * Reports what UPM is waiting for. This comes last because a wait hides all rules after it, and
+   * must not keep UPM from doing what it can.
+   */
+  private Optional<Decision> reportWaits(Known source) {
+    return Questions.first(
+        () -> stuck(source),
+        () -> otherWish(source),
+        situation::awaitUnknown,
+        () -> trouble(source),
+        () -> SourceEvents.trouble(situation, source));
   }
 
   /** An untrusted source stays read-only, and replicas fetch the rest of its binary log. */
@@ -135,10 +169,10 @@ final class MysqlDecide {
         ? following(source).orElseGet(() -> CrashedServers.awaitSuccessor(situation, source))
         : new Perform(
             MysqlSteps.close(
-                source, "the data of %s aren't trusted after its crash".formatted(source.name())));
+                source, "the data of %s isn't trusted after its crash".formatted(source.name())));
   }
 
-  /** A source with a new identity is another server in its place, most likely an empty one. */
+  /** Handles a changed {@code server_uuid}, which means a new and probably empty data directory. */
   private Optional<Decision> identity(Known source) {
     String uuid = source.uuid();
     Optional<String> remembered = situation.rememberedUuid();
@@ -158,38 +192,36 @@ final class MysqlDecide {
       return Optional.of(
           new Perform(
               MysqlSteps.close(
-                  source,
-                  "%s is not the server that it was: its data directory is another one"
-                      .formatted(source.name()))));
+                  source, "the data directory of %s was replaced".formatted(source.name()))));
     }
     Decision succession = MysqlFailover.consider(situation, source.member());
     return Optional.of(succession instanceof Decision.Remember ? succession : withoutData(source));
   }
 
-  /** It is never served as it is: what users had is elsewhere, or lost, which they have to say. */
+  /** A source that lost its data never serves clients until the user has decided what to do. */
   private Decision withoutData(Known source) {
     Optional<Known> other =
         situation.others(source).stream().filter(one -> !one.isWithin(source)).findFirst();
     if (other.isEmpty() && situation.unknown().isEmpty()) {
       return situation.waitFor(
-          "%s has data; its data directory is a new one, and no other server has any"
+          "%s has data. Its data directory is new, and no other server has any"
               .formatted(source.name()),
-          "restore a backup into it; or, to begin anew without data: upm promote --to %s"
+          "restore a backup into it; or, to start again without data: upm promote --to %s"
                   .formatted(source.name())
               + " --accept-data-loss");
     }
     return situation.waitFor(
-        "%s has the data of the source that it was; its data directory is another one"
+        "%s has the data that it had as the source. Its data directory was replaced"
             .formatted(source.name()),
         other
             .map(one -> adviceOnReplacedData(source, one))
-            .orElse("bring its data back, or let every server be reached"));
+            .orElse("restore its data, or make every server reachable"));
   }
 
   /** Never advises re-cloning the only copy of the data from an empty source. */
   private static String adviceOnReplacedData(Known source, Known survivor) {
     String promote =
-        "bring its data back; or have %1$s take over: upm promote --to %1$s --accept-data-loss"
+        ("restore its data; or promote %1$s instead: upm promote --to %1$s" + " --accept-data-loss")
             .formatted(survivor.name());
     return source.state().received().isEmpty()
         ? promote
@@ -199,9 +231,9 @@ final class MysqlDecide {
   }
 
   /**
-   * Servers that take writes and are not the source. While the source takes none either, the last
-   * of those that took some is left as it is: closing it would only add an outage to what the user
-   * has to decide.
+   * Makes writable servers other than the source read-only. While the source is read-only too, the
+   * last writer with transactions of its own stays writable: fencing it would only add an outage to
+   * the conflict that the user has to resolve.
    */
   private Optional<Decision> rivals(Known source) {
     List<Known> rivals =
@@ -218,7 +250,7 @@ final class MysqlDecide {
         .map(rival -> new Perform(closing(rival, source.name())));
   }
 
-  /** One whose data another of them holds too, or else the last in the order of the spec. */
+  /** Returns a writer whose data another writer also has, or else the last one in the spec. */
   private static Known least(List<Known> rivals) {
     return rivals.stream()
         .filter(one -> rivals.stream().anyMatch(other -> other != one && one.isWithin(other)))
@@ -226,7 +258,9 @@ final class MysqlDecide {
         .orElseGet(rivals::getLast);
   }
 
-  /** Those that were relieved as sources, and don't know yet. */
+  /**
+   * Fences old sources that a failover replaced, and clears the mark once they have no errant data.
+   */
   private Optional<Decision> former(Known source) {
     List<Known> former =
         situation.others(source).stream()
@@ -242,7 +276,7 @@ final class MysqlDecide {
                     situation.isStuckFormer(server)
                         ? MysqlSteps.kill(
                             server,
-                            "%s took over from %s, whose last commits nobody acknowledges"
+                            "%s took over from %s, whose pending commits no replica will acknowledge"
                                 .formatted(source.name(), server.name()))
                         : closing(server, source.name())));
     return writable.or(() ->
@@ -255,17 +289,16 @@ final class MysqlDecide {
   private Decision readmitted(Known server, Known source) {
     return new Decision.Remember(
         MysqlSituation.readmitting(situation.memory(), server.name()),
-        "%s has nothing that %s lacks".formatted(server.name(), source.name()));
+        "%s has no transactions that %s lacks".formatted(server.name(), source.name()));
   }
 
   private static Step closing(Known other, String source) {
     return MysqlSteps.close(
-        other, "%s is writable, and %s is the source".formatted(other.name(), source));
+        other, "%s is writable, but %s is the source".formatted(other.name(), source));
   }
 
   /**
-   * Somebody made another server the source by hand, says so in the spec, and it holds everything:
-   * so it is.
+   * Adopts a server that was promoted manually, if the spec names it and it has every transaction.
    */
   private Optional<Decision> succession(Known source) {
     if (!source.state().isClosed() || !situation.unknown().isEmpty()) {
@@ -275,7 +308,7 @@ final class MysqlDecide {
         .known(situation.wished())
         .filter(wanted -> !wanted.name().equals(source.name()))
         .filter(wanted -> wanted.state().isOpen())
-        // Back from where it could not be reached, and not told yet that another one took over.
+        // A demoted source that returns from a partition is still writable, but was not promoted.
         .filter(wanted -> !situation.relieved().contains(wanted.name()))
         .filter(
             wanted -> situation.others(wanted).stream().allMatch(other -> other.isWithin(wanted)))
@@ -314,7 +347,8 @@ final class MysqlDecide {
                 MysqlSteps.semiSyncSource(
                     source,
                     false,
-                    "commits of %s are not to wait for replicas".formatted(source.name()))))
+                    "commits on %s must not wait for replicas in this mode"
+                        .formatted(source.name()))))
         : Optional.empty();
   }
 
@@ -334,15 +368,15 @@ final class MysqlDecide {
               MysqlSteps.semiSyncSource(
                   source,
                   true,
-                  "commits of %s are to wait for replicas".formatted(source.name()))));
+                  "commits on %s can now wait for replicas".formatted(source.name()))));
     }
     return Optional.of(
         situation.waitFor(
             state.loaded()
-                ? "%d replicas acknowledge, so that commits can wait for them"
+                ? "%d replicas send acknowledgements, so that semi-sync can be enabled"
                     .formatted(state.needed())
                 : "%s has the semi-synchronous plugins".formatted(source.name()),
-            "until then the mode is %s in effect; see what the replicas lack"
+            "check the replicas' problems in status. Until then the effective mode is %s"
                 .formatted(MysqlEngine.ASYNC)));
   }
 
@@ -351,7 +385,7 @@ final class MysqlDecide {
         .map(replica -> MysqlFollowing.of(situation, source, replica))
         .flatMap(following -> following.stuck().or(following::delayed).stream())
         .findFirst()
-        .map(stuck -> stuck.await("every replica can follow"));
+        .map(stuck -> stuck.await("every replica can replicate"));
   }
 
   private Optional<Decision> otherWish(Known source) {
@@ -367,7 +401,7 @@ final class MysqlDecide {
         .map(replica ->
             situation.waitFor(
                 "%s replicates from %s".formatted(replica.name(), source.name()),
-                "it is tried again every minute; see the problem of %s in status"
+                "see the problem of %s in status. UPM retries every minute"
                     .formatted(replica.name())));
   }
 

@@ -22,38 +22,40 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Another server takes over from a source that nobody hears any more. Pure.
+ * Replaces an unreachable source with a replica.
  *
  * <ol>
- *   <li>It begins when neither UPM nor any replica that answers hears the source, or UPM doesn't
- *       and its Pod is gone, and the replicas that answer are enough for what follows. A source
- *       whose process has ended, beside an agent that lives, is being started again and gets {@link
- *       MysqlReplicationSpec.Failover#patience} for that; one that can forget what nobody else has
- *       ({@link KilledSources}) is not waited for.
- *   <li>The replicas stop receiving. With enough of them stopped nobody can acknowledge a commit of
- *       the old source, wherever it is and whoever reaches it, and every commit that was
- *       acknowledged is on one of them: {@link Acknowledgers}. Nothing else fences it, and nothing
- *       else is needed.
- *   <li>The one that received everything applies it, and is remembered as the source at a new
- *       epoch: the point without return. What is left to do is what is done for any source.
+ *   <li>A failover starts when neither UPM nor any reachable replica is connected to the source, or
+ *       when UPM isn't and the source's Pod is deleted. The reachable replicas must form a quorum.
+ *       If the source's process has ended and its agent is alive, it gets {@link
+ *       MysqlReplicationSpec.Failover#patience} to restart, unless it can truncate its binary log
+ *       later ({@link KilledSources}).
+ *   <li>The replicas stop their receiver threads. Once enough have stopped, the old source can't
+ *       get a commit acknowledged, wherever it is and whoever reaches it, and every acknowledged
+ *       commit is on one of them ({@link Acknowledgers}). This is the only fencing, and it is
+ *       sufficient.
+ *   <li>The replica that received everything applies it, and is recorded as the source at a new
+ *       epoch. That is the point of no return. The usual rules for a source do the rest.
  * </ol>
  *
- * It is abandoned when the source answers before that, unless it is one of the {@link
- * CrashedServers}. A user who accepts a loss can have it done without the proof: {@link Promotion}.
+ * <p>The failover is abandoned if the source answers before that point, unless it is one of the
+ * {@link CrashedServers}. With a {@link Promotion} that accepts data loss, the proof is skipped.
  */
 final class MysqlFailover {
   static final String KIND = "failover";
 
-  /** Until enough replicas have stopped receiving; after that there is nothing to go back to. */
+  /**
+   * How long to wait for a quorum of replicas. It doesn't apply once they have stopped receiving.
+   */
   static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** A replica notices a little later than UPM that nothing comes any more. */
+  /** A replica notices a dead source slightly later than UPM does. */
   private static final Duration AGAIN = Duration.ofMillis(500);
 
-  /** Note, of any value: its process had ended, and was to be started again in its place. */
+  /** An intent note whose presence means that the source's process had ended and was restarting. */
   private static final String RESTARTS = "restarts";
 
-  /** Note: the server that isn't heard. */
+  /** The intent note with the name of the failed source. */
   static final String FROM = "from";
 
   private final MysqlSituation situation;
@@ -67,16 +69,16 @@ final class MysqlFailover {
   }
 
   /**
-   * Begins, or says why not.
+   * Starts a failover, or returns what blocks it.
    *
-   * @param source the remembered one, which does not answer, or has lost its data
+   * @param source the recorded source, which is unreachable or has lost its data
    */
   static Decision consider(MysqlSituation situation, Member source) {
     var failover = new MysqlFailover(situation, source);
     return failover.obstacle().orElseGet(() -> failover.begin(failover.whyLost()));
   }
 
-  /** Begins one from a source that answers and isn't trusted, if that is allowed and safe. */
+  /** Starts a failover from a reachable source with untrusted data, if that is allowed and safe. */
   static Optional<Decision> replaceCrashed(MysqlSituation situation, Known source) {
     var failover = new MysqlFailover(situation, source.member());
     boolean allowed = situation.spec().failover().automatic() || failover.demanded().isPresent();
@@ -102,19 +104,19 @@ final class MysqlFailover {
     return situation.known(source.name()).map(Known::uuid).equals(situation.rememberedUuid());
   }
 
-  /** Goes on with one that has begun, or gives it up. */
+  /** Continues or abandons a failover in progress. */
   static Decision resume(MysqlSituation situation, Intent intent) {
     return situation
         .member(intent.notes().getOrDefault(FROM, ""))
         .map(source -> new MysqlFailover(situation, source).next(intent))
-        .orElseGet(() -> abandon(situation, "it is not in the spec any more"));
+        .orElseGet(() -> abandon(situation, "the source is no longer in the spec"));
   }
 
   /**
-   * A promotion that was demanded while the source was away and that never began is not for the
-   * next time that it is: it may accept a loss.
+   * Expires an unused promotion request once the source is writable again. The request may accept
+   * data loss, so it must not apply to the next outage.
    *
-   * @param source the remembered one
+   * @param source the recorded source
    */
   static Optional<Decision> outlive(MysqlSituation situation, Known source) {
     Memory memory = situation.memory();
@@ -124,12 +126,13 @@ final class MysqlFailover {
         .map(promotion ->
             new Remember(
                 memory.withEpoch(memory.epoch() + 1),
-                "%s takes writes, so %s is not promoted".formatted(source.name(), promotion.to())));
+                "%s is writable, so the request to promote %s has expired"
+                    .formatted(source.name(), promotion.to())));
   }
 
   private Optional<Promotion> demanded() {
     long now = situation.memory().epoch();
-    // An attempt raises the epoch; what was demanded before it counts while it lasts.
+    // A failover raises the epoch. A request from just before it stays valid while it runs.
     long before = situation.memory().intent().map(intent -> intent.epoch() - 1).orElse(now);
     return situation.spec().promotion().filter(one -> one.epoch() == before || one.epoch() == now);
   }
@@ -138,7 +141,7 @@ final class MysqlFailover {
     return demanded().filter(Promotion::acceptDataLoss).isPresent();
   }
 
-  /** Why nobody takes over, and what the user can do. */
+  /** Returns why no failover can start, with what the user can do. */
   private Optional<Decision> obstacle() {
     if (lossAccepted()) {
       return Optional.empty();
@@ -149,12 +152,12 @@ final class MysqlFailover {
         .or(() -> unproven().map(awaited -> unlessKilled(awaited, missing())));
   }
 
-  /** A source that was killed is let start again when nobody takes over. */
+  /** Lets a killed source start again when no replica takes over. */
   private Decision unlessKilled(Decision awaited) {
     return KilledSources.letStart(situation, source.name(), awaited);
   }
 
-  /** Whoever is only slow to answer is there in a moment. */
+  /** Doesn't restart the source yet if the missing replicas are only slow to answer. */
   private Decision unlessKilled(Decision awaited, Set<String> missing) {
     MysqlObservation.Signs signs = situation.seen().signs();
     boolean slow =
@@ -165,7 +168,7 @@ final class MysqlFailover {
                     && !signs.gone().contains(name));
     return slow && situation.seen().killed().containsKey(source.name())
         ? new Decision.WaitFor(
-            "%s answers, and can take over".formatted(String.join(", ", missing)),
+            "%s answers and can take over".formatted(String.join(", ", missing)),
             situation.at().plus(AGAIN),
             "nothing needs to be done")
         : unlessKilled(awaited);
@@ -175,23 +178,25 @@ final class MysqlFailover {
     if (!situation.spec().failover().automatic() && demanded().isEmpty()) {
       return Optional.of(
           unreachable(
-              "spec.failover.automatic is false, so nobody takes over by itself",
-              "have %1$s take over, if nothing is lost by that: upm promote --to %1$s"));
+              "spec.failover.automatic is false",
+              "promote %1$s if that loses no data: upm promote --to %1$s"));
     }
     if (!situation.semiSync()) {
       return Optional.of(
           unreachable(
-              "in mode %s a replica may lack what it acknowledged".formatted(MysqlEngine.ASYNC)));
+              "in mode %s the replicas may lack acknowledged commits"
+                  .formatted(MysqlEngine.ASYNC)));
     }
     return Acknowledgers.promise(situation.memory()).filter(needed -> needed > 0).isEmpty()
-        ? Optional.of(unreachable("it may have acknowledged commits that no replica has"))
+        ? Optional.of(unreachable("the source may have acknowledged commits that no replica has"))
         : Optional.empty();
   }
 
   /**
-   * Whoever is heard by a replica is cut off from UPM, not from its clients. Where another server
-   * answers in its place, that is what they hear; and a replica that somebody made follow another
-   * one hears that one. One that is withdrawn is cut off from its clients, too.
+   * Blocks the failover while a replica is still connected: the source is then cut off only from
+   * UPM, not from its clients. A connection doesn't count if another server answers at the source's
+   * address, if the replica was pointed at another member, or if the source's Pod is deleted, which
+   * cuts off clients too.
    */
   private Optional<Decision> heard() {
     return others.stream()
@@ -203,10 +208,12 @@ final class MysqlFailover {
         .findFirst()
         .map(server ->
             new Decision.WaitFor(
-                "the source %s can be reached; %s still hears it"
+                ("the source %s is reachable. Failover is blocked because %s is still"
+                        + " connected to it")
                     .formatted(source.name(), server.name()),
                 situation.at().plus(AGAIN),
-                "look what keeps UPM from reaching it; it serves its clients, as far as is known"));
+                "check the network between the runtime and the source, which probably still"
+                    + " serves its clients"));
   }
 
   private boolean leadsElsewhere(Channel channel) {
@@ -221,17 +228,20 @@ final class MysqlFailover {
         ? Optional.empty()
         : Optional.of(
             unreachable(
-                "%s may hold commits that nobody else has".formatted(String.join(", ", missing))));
+                "%s may have commits that no other server has"
+                    .formatted(String.join(", ", missing))));
   }
 
   private Decision unreachable(String why) {
     return unreachable(
-        why, "accept the loss of what it alone has: upm promote --to %1$s --accept-data-loss");
+        why,
+        "accept the loss of the commits that only it has: upm promote --to %1$s"
+            + " --accept-data-loss");
   }
 
   private Decision unreachable(String why, String otherwise) {
     return situation.waitFor(
-        "the source %s can be reached; %s".formatted(source.name(), why),
+        "the source %s is reachable. Failover is blocked because %s".formatted(source.name(), why),
         new Successor(situation, others).way(otherwise));
   }
 
@@ -243,11 +253,13 @@ final class MysqlFailover {
     return server.hasChannel(one -> one.receiver() != Receiver.NO);
   }
 
-  /** First those that were stopped are started again, for the source may be there for others. */
+  /**
+   * Restarts the stopped receivers before abandoning, because the source may still serve clients.
+   */
   private Decision giveUp(String why) {
     return others.stream()
         .filter(Known::belongs)
-        // Another one, such as one that was fenced until now, may acknowledge what nobody knows of.
+        // A replica outside the quorum, such as a fenced one, would acknowledge commits unnoticed.
         .filter(server ->
             Acknowledgers.names(situation.memory())
                 .map(names -> names.contains(server.name()))
@@ -263,7 +275,7 @@ final class MysqlFailover {
                 MysqlSteps.receive(
                     server,
                     source,
-                    "%s is still the source, should it be there".formatted(source.name()))))
+                    "%s is still the source, and may be running".formatted(source.name()))))
         .orElseGet(() -> abandon(situation, why));
   }
 
@@ -280,14 +292,15 @@ final class MysqlFailover {
 
   private String whyLost() {
     return (isWithdrawn()
-            ? "the Pod of the source %s is gone: %s"
-            : "neither UPM nor a replica hears the source %s: %s")
+            ? "the Pod of the source %s was deleted: %s"
+            : "the source %s is unreachable from UPM and from its replicas: %s")
         .formatted(source.name(), situation.reading(source.name()).why());
   }
 
   private String loss() {
     return lossAccepted()
-        ? "whatever %s alone had acknowledged, which a user accepted".formatted(source.name())
+        ? "the acknowledged commits that only %s had; the user accepted this loss"
+            .formatted(source.name())
         : "nothing that was acknowledged";
   }
 
@@ -299,7 +312,7 @@ final class MysqlFailover {
     return situation.seen().signs().gone().contains(source.name());
   }
 
-  /** Who accepts a loss doesn't wait. */
+  /** There is no grace period if the user accepts data loss. */
   private Duration patience(boolean ended) {
     return ended && !lossAccepted()
         ? KilledSources.patience(situation, source.name(), others.size())
@@ -308,26 +321,27 @@ final class MysqlFailover {
 
   private Decision next(Intent intent) {
     if (isBack() && !isCrashedAndReplaceable()) {
-      return abandon(situation, "%s answers again".formatted(source.name()));
+      return abandon(situation, "%s is reachable again".formatted(source.name()));
     }
     boolean restarts = intent.notes().containsKey(RESTARTS) || hasEnded();
     Instant patient = intent.began().plus(patience(restarts));
     if (situation.at().isBefore(patient)) {
       return unlessKilled(
           new Decision.WaitFor(
-              "%s is started again in its place".formatted(source.name()),
+              "%s has restarted".formatted(source.name()),
               patient,
-              "nothing needs to be done: another server takes over then"));
+              "nothing needs to be done: a replica takes over if it doesn't restart in time"));
     }
     Set<String> missing = lossAccepted() || isBack() ? Set.of() : missing();
     if (!missing.isEmpty()) {
-      String why = "%s may hold commits that nobody else has".formatted(String.join(", ", missing));
+      String why =
+          "%s may have commits that no other server has".formatted(String.join(", ", missing));
       return situation.at().isBefore(intent.deadline())
           ? unlessKilled(
               new Decision.WaitFor(
-                  "one of them can be reached: " + why,
+                  "one of the missing replicas is reachable. Failover is blocked because " + why,
                   intent.deadline(),
-                  "bring it back, or %s".formatted(source.name())),
+                  "bring back that replica or the source %s".formatted(source.name())),
               missing)
           : giveUp(why);
     }
@@ -336,16 +350,16 @@ final class MysqlFailover {
         ? best().map(this::promote).orElseGet(this::nobody)
         : new Perform(
             MysqlSteps.stopReceiving(
-                receiving, "nobody is to acknowledge what %s commits".formatted(source.name())));
+                receiving,
+                "no replica may acknowledge further commits of %s".formatted(source.name())));
   }
 
   private Decision nobody() {
     return unlessKilled(
         situation.waitFor(
-            "one of the replicas of %s can be a source and has everything that the others received"
+            "a replica of %s can be promoted and has everything that the others received"
                 .formatted(source.name()),
-            "bring %s back, or mend the replicas; see their problems in status"
-                    .formatted(source.name())
+            "bring %s back, or fix the replicas' problems in status".formatted(source.name())
                 + new Successor(situation, others).lastResort()));
   }
 
@@ -361,22 +375,23 @@ final class MysqlFailover {
     if (!waiting.isEmpty()) {
       return new Decision.WaitFor(
           MysqlFailure.shortened(
-              "%s has applied what it received; %s is left".formatted(candidate.name(), waiting)),
+              "%s has applied its relay log (remaining: %s)".formatted(candidate.name(), waiting)),
           situation.at().plus(LIMIT),
-          "nothing needs to be done: it takes over then");
+          "nothing needs to be done: it is promoted afterwards");
     }
     if (candidate.state().channel().isPresent()) {
       return new Perform(
           MysqlSteps.prepare(
               candidate,
               situation.semiSync(),
-              "%s takes over from %s, and has everything that it acknowledged"
+              "%s takes over from %s, and has all of its acknowledged commits"
                   .formatted(candidate.name(), source.name())));
     }
     return new Successor(situation, others).takeOver(source.name(), candidate);
   }
 
   private static Decision abandon(MysqlSituation situation, String why) {
-    return new Remember(situation.memory().withoutIntent(), "nobody takes over: %s".formatted(why));
+    return new Remember(
+        situation.memory().withoutIntent(), "the failover is abandoned: %s".formatted(why));
   }
 }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is the source of a topology that never had one as far as anybody remembers. It may be fresh
- * servers, or a cluster that has long been running and was only now described.
+ * Chooses the source of a topology that has no recorded one. The servers may be new, or a running
+ * cluster that UPM is adopting.
  *
- * <p>Nobody becomes writable before every server has been seen: one that was not could be the one
- * with the data, or with the writers.
+ * <p>No server is made writable before every server has been reached, because an unreachable one
+ * could have the data or the writers.
  */
 final class MysqlFirstSource {
   private final MysqlSituation situation;
@@ -36,20 +36,19 @@ final class MysqlFirstSource {
       return adopt(situation, preferred.orElseThrow());
     }
     if (!situation.unknown().isEmpty() || preferred.isEmpty()) {
-      return situation.awaitFirstSight(
-          "start it, or take it out of the spec, or set isolated on it");
+      return situation.awaitFirstSight("start it, remove it from the spec, or set isolated on it");
     }
     return new MysqlFirstSource(situation, preferred.get()).decideKnowingAll(open);
   }
 
-  /** From here on it is the source; who replicates from it is to be found out. */
+  /** Records a server as the source, with its semi-sync replicas still unknown. */
   static Decision adopt(MysqlSituation situation, Known source) {
     return succeed(situation, Acknowledgers.unknown(situation.memory()), source);
   }
 
-  /** From here on it is the source, at an epoch of its own. */
+  /** Records a server as the source, at a new epoch. */
   static Remember succeed(MysqlSituation situation, Memory before, Known source) {
-    // It may have been relieved before, and nobody may receive from one that is.
+    // It may have been demoted earlier, and no replica may replicate from a demoted server.
     Memory memory =
         new SourceWish(MysqlSituation.readmitting(before, source.name()))
             .noting(situation.wished())
@@ -60,10 +59,10 @@ final class MysqlFirstSource {
         source.executed().isEmpty()
             ? memory.without(MysqlSituation.DATA)
             : memory.with(MysqlSituation.DATA, "true"),
-        "%s was observed as the source".formatted(source.name()));
+        "%s is now the source".formatted(source.name()));
   }
 
-  /** The first that a source which began empty has. */
+  /** Records that a source which started empty now has data. */
   static Optional<Decision> noteData(MysqlSituation situation, Known source) {
     Memory memory = situation.memory();
     return source.executed().isEmpty() || memory.fact(MysqlSituation.DATA).isPresent()
@@ -82,8 +81,9 @@ final class MysqlFirstSource {
     }
     if (rivals.isEmpty()) {
       Decision next = OpenSource.decide(situation, preferred);
-      // Remembered before it takes writes: were another one wished for in between, it could neither
-      // be closed, with commits that wait for replicas, nor get any.
+      // Record the source before it becomes writable. If the preference changed in between, it
+      // could neither become read-only, because its commits wait for replicas, nor get any
+      // replicas.
       return next instanceof Decision.Perform(Step step) && step.kind().equals(MysqlSteps.OPEN)
           ? adopt(situation, preferred)
           : next;
@@ -94,17 +94,18 @@ final class MysqlFirstSource {
     for (Known rival : rivals) {
       if (rival.isWithin(preferred)) {
         return close(
-            rival, "is not the source and holds nothing that %s lacks".formatted(preferred.name()));
+            rival,
+            "is not the source and has no transactions that %s lacks".formatted(preferred.name()));
       }
     }
     return situation.waitFor(
-        "only one server is writable; now %s could be written to, and they hold different data"
+        "only one server is writable. Currently %s are writable, and their data differs"
             .formatted(Respondent.names(open, ", ")),
-        "set super_read_only=ON on all but the one whose data counts, and name that one in"
-            + " spec.source");
+        "set super_read_only=ON on all but the server whose data you want to keep,"
+            + " and name that server in spec.source");
   }
 
-  /** Whether a running cluster uses it as its source, whatever the spec prefers. */
+  /** Whether a running cluster uses this server as its source, whatever the spec prefers. */
   private boolean isLive(Known rival) {
     boolean followed = preferred.hasChannel(channel -> rival.member().isSourceOf(channel));
     return followed || !rival.isWithin(preferred);

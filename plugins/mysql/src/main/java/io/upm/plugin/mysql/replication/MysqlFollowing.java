@@ -12,32 +12,33 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One replica and the source that it is to follow: what is wrong, and the next step that mends it.
- * Pure.
+ * Diagnoses one replica's replication from the source, and chooses the next step that repairs it.
  *
- * @param replica not isolated
+ * @param replica a replica that is not isolated
  * @param source the current source
  * @param semiSync whether the mode is semi-synchronous
- * @param current whether it has received everything that the source had executed when that was read
- * @param user account that replicas log in with
+ * @param current whether the replica has received everything that the source had executed when it
+ *     was read
+ * @param user the replication account
  */
 record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean current, String user) {
-  /** A stopped thread is started again this long after its error, in case that has passed. */
+  /**
+   * A thread that stopped with an error is restarted after this time, in case the cause has passed.
+   */
   private static final long RETRY_SECONDS = 60;
 
-  /** The replica asks for transactions that the source has purged, or has some of its own. */
+  /** The replica requests transactions that the source has purged, or has errant ones. */
   private static final Set<Integer> FATAL_RECEIVER_ERRORS = Set.of(1236, 13114, 13117, 13121);
 
   /**
-   * Rows, tables or accounts that are not what the source's changes say they are: trying again
-   * changes nothing.
+   * Rows, tables or accounts differ from what the source's changes expect, so retrying is useless.
    */
   private static final Set<Integer> CONFLICTS =
       Set.of(1007, 1008, 1032, 1050, 1051, 1054, 1060, 1061, 1062, 1091, 1146, 1396, 1452);
 
   private static final int ACCESS_DENIED = 1045;
   private static final String REBUILD =
-      "build it anew: delete its data volume, or restore a copy of the source into it";
+      "rebuild it: delete its data volume, or restore a copy of the source into it";
 
   static MysqlFollowing of(MysqlSituation situation, Known source, Known replica) {
     return new MysqlFollowing(
@@ -48,7 +49,7 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
         situation.spec().secret().replication());
   }
 
-  /** Whether replication is set up as it should be, be it running or not. */
+  /** Whether the channel is configured correctly, whether or not it is running. */
   boolean isSetUp() {
     return replica.hasChannel(this::leadsToSource);
   }
@@ -60,36 +61,35 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
         && upstream.autoPosition();
   }
 
-  /** What keeps this replica from being mended; nothing is done about it while that is so. */
+  /** Returns a problem that UPM can't repair. No step touches the replica while it lasts. */
   Optional<Hindrance> stuck() {
     String name = replica.name();
     if (!replica.state().identity().gtidMode()) {
       return Hindrance.of(
-          name + " does not name its transactions by GTID",
-          "set gtid_mode=ON and enforce_gtid_consistency=ON on it");
+          name + " does not use GTIDs", "set gtid_mode=ON and enforce_gtid_consistency=ON on it");
     }
     if (replica.state().otherChannels() > 0) {
       return Hindrance.of(
-          name + " has further replication channels, which UPM does not manage",
+          name + " has additional replication channels, which UPM does not manage",
           "remove them with RESET REPLICA ALL FOR CHANNEL");
     }
     GtidSet own = errant();
     if (!own.isEmpty()) {
       return Hindrance.of(
           MysqlFailure.shortened(
-              "%s has transactions that the source %s lacks: %s"
+              "%s has errant transactions that the source %s lacks: %s"
                   .formatted(name, source.name(), own)),
-          "look at them in its binary log; then either commit empty transactions with these GTIDs"
-              + " on the source, or "
+          "inspect them in its binary log; then either commit empty transactions with"
+              + " these GTIDs on the source, or "
               + REBUILD);
     }
     return isSetUp() ? brokenDown() : outOfReach();
   }
 
   /**
-   * What it has and the source lacks. A commit that waits for its acknowledgement is received, and
-   * may be applied, before the source counts it as executed; and a receiver that the source has let
-   * in has nothing else of the source's own.
+   * Returns the transactions that the replica has and the source lacks. A commit that waits for its
+   * ack can be received and applied before the source counts it as executed. So the source's own
+   * GTIDs are ignored for a connected replica; the source would have refused it for any others.
    */
   private GtidSet errant() {
     GtidSet beyond = replica.beyond(source);
@@ -102,7 +102,7 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
     return gone.isEmpty()
         ? Optional.empty()
         : Hindrance.of(
-            "%s needs transactions that the source %s has removed from its binary logs"
+            "%s needs transactions that the source %s has purged from its binary logs"
                 .formatted(replica.name(), source.name()),
             REBUILD);
   }
@@ -121,7 +121,7 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
       return Hindrance.of(
           "the source %s refuses the login of %s as \"%s\""
               .formatted(source.name(), replica.name(), user),
-          "make the account's password on the source that of the Secret");
+          "set the account's password on the source to the one in the Secret");
     }
     return !channel.applier() && CONFLICTS.contains(applied)
         ? Hindrance.of(
@@ -132,9 +132,9 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
   }
 
   /**
-   * That it is told to apply changes late. It is kept as any other, and serves neither reads nor as
-   * a source: when the source is lost it may be the only one that has the last commits, and the
-   * server throws away what it received when its delay is changed while it receives nothing.
+   * Reports a delayed replica. It keeps replicating, but serves no reads and is no switchover
+   * candidate. UPM doesn't remove the delay: after a source failure it may have the only copy of
+   * the last commits, and changing the delay with the receiver stopped discards the relay log.
    */
   Optional<Hindrance> delayed() {
     return replica
@@ -143,13 +143,13 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
         .filter(Channel::isDelayed)
         .flatMap(channel ->
             Hindrance.of(
-                "%s applies changes %d seconds late (SOURCE_DELAY), which UPM does not support"
+                "%s delays replication by %d seconds (SOURCE_DELAY), which UPM does not support"
                     .formatted(replica.name(), channel.delaySeconds()),
                 "run on it: STOP REPLICA SQL_THREAD; CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 0;"
                     + " START REPLICA SQL_THREAD"));
   }
 
-  /** The next step, if there is one and nothing is stuck. */
+  /** Returns the next repair step, unless the replica is blocked or needs none. */
   Optional<Step> step() {
     if (stuck().isPresent()) {
       return Optional.empty();
@@ -162,12 +162,12 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
               source,
               channel.isEmpty()
                   ? "%s does not replicate yet".formatted(replica.name())
-                  : "%s replicates from elsewhere".formatted(replica.name())));
+                  : "%s replicates from another source".formatted(replica.name())));
     }
     if (mustStart(channel.orElseThrow())) {
       return Optional.of(
           MysqlSteps.start(
-              replica, source, "replication of %s is stopped".formatted(replica.name())));
+              replica, source, "replication on %s is stopped".formatted(replica.name())));
     }
     return semiSyncStep(channel.orElseThrow());
   }
@@ -193,7 +193,10 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
       // Its applier would wait for replicas of its own.
       return Optional.of(
           MysqlSteps.semiSyncSource(
-              replica, false, "%s is a replica and waits for nobody".formatted(replica.name())));
+              replica,
+              false,
+              "%s is a replica, so it must not wait for acknowledgements"
+                  .formatted(replica.name())));
     }
     boolean wrong = semiSync ? !state.replicaEnabled() && current : state.replicaEnabled();
     boolean silent =
@@ -209,24 +212,24 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
                 replica,
                 source,
                 semiSync,
-                "%s is to %s what it receives"
+                "%s must %s what it receives"
                     .formatted(replica.name(), semiSync ? "acknowledge" : "no longer acknowledge")))
         : Optional.empty();
   }
 
-  /** What is wrong and passes by itself or with the next steps; for reports. */
+  /** Returns a problem that passes by itself or with the next steps, for reports. */
   Optional<String> trouble() {
     Optional<Channel> channel = replica.state().channel();
     if (!isSetUp()) {
       return Optional.of(
-          channel.isEmpty() ? "it does not replicate yet" : "it replicates from elsewhere");
+          channel.isEmpty() ? "it does not replicate yet" : "it replicates from another source");
     }
     Channel present = channel.orElseThrow();
     if (present.applierError().present()) {
-      return Optional.of("applying failed (error %d)".formatted(present.applierError().code()));
+      return Optional.of("its applier failed (error %d)".formatted(present.applierError().code()));
     }
     if (present.receiver() == Receiver.SILENT) {
-      return Optional.of("it hears nothing from the source");
+      return Optional.of("it receives no heartbeats from the source");
     }
     if (present.receiver() != Receiver.YES) {
       return Optional.of(
@@ -235,7 +238,7 @@ record MysqlFollowing(Known replica, Known source, boolean semiSync, boolean cur
               : "it is not connected to the source");
     }
     if (!present.applier()) {
-      return Optional.of("it does not apply what it receives");
+      return Optional.of("its applier is stopped");
     }
     return semiSync && !replica.state().semiSync().replicaActive()
         ? Optional.of("it does not acknowledge what it receives")

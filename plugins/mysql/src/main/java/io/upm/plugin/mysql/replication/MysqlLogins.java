@@ -15,25 +15,25 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Sessions with servers that may not have been given the Secret's present passwords yet. */
+/** Opens sessions with servers that may not have the Secret's current passwords yet. */
 public final class MysqlLogins {
-  /** Purpose of the credential that UPM logs in with. */
+  /** The purpose of the credential that UPM logs in with. */
   public static final String MANAGEMENT = "mysql";
 
-  /** Purpose of the one that replicas log in with. */
+  /** The purpose of the credential that replicas log in with. */
   public static final String REPLICATION = "replication";
 
-  /** What is read in a session. */
+  /** Reads something in a session. */
   @FunctionalInterface
   public interface ServerQuestion<T> {
     T ask(MysqlSession session) throws SQLException, UnsupportedServerException;
   }
 
-  /** Why a server is unknown, without the driver's own words, which may hold anything. */
+  /** Says why a server can't be read, without the driver's message, which may contain secrets. */
   public static final class UnreadableException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Whether its host answered that nobody listens there. */
+    /** Whether the connection was refused. */
     final boolean refused;
 
     private UnreadableException(Exception e) {
@@ -44,7 +44,7 @@ public final class MysqlLogins {
 
   private MysqlLogins() {}
 
-  /** Asks a server. */
+  /** Runs a query on a server. */
   public static <T> T ask(
       Nodes nodes, Node node, Credential credential, Duration limit, ServerQuestion<T> question)
       throws UnreadableException {
@@ -55,17 +55,14 @@ public final class MysqlLogins {
     }
   }
 
-  /** Why a step failed, for {@link GuardedStep}. */
+  /** Describes a step's failure for {@link GuardedStep}. */
   public static Optional<String> explain(Exception failure) {
     return failure instanceof SQLException sql
         ? Optional.of(MysqlFailure.withoutText(sql))
         : Optional.empty();
   }
 
-  /**
-   * For the {@linkplain #MANAGEMENT management} account, with the first password that the server
-   * takes.
-   */
+  /** Opens a {@linkplain #MANAGEMENT management} session with the first password that works. */
   public static MysqlSession session(Nodes nodes, Node node, Credential credential, Duration limit)
       throws SQLException {
     return SqlSession.shared(
@@ -81,8 +78,8 @@ public final class MysqlLogins {
   }
 
   /**
-   * The same credential, with the password that the server takes. Without former ones there is
-   * nothing to find out, from where the account may not even be allowed to log in.
+   * Returns the credential with the password that the server accepts. Without previous passwords no
+   * login is tried, because the account may not be allowed to connect from the runtime.
    */
   public static Credential taken(Endpoint endpoint, Credential credential, Duration limit)
       throws SQLException {

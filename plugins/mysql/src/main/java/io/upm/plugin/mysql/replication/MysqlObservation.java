@@ -9,13 +9,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What was learned from all servers.
+ * The observed state of all servers.
  *
- * @param at when
- * @param servers by name; each is known, or unknown for a reason
- * @param signs what else showed
- * @param killed sources that were killed, and whose agents keep them from starting until they are
- *     told what they are to be; by name, with which of their lives that ended
+ * @param at the time of the observation
+ * @param servers the readings by name; each has a state, or the reason why it is unknown
+ * @param signs evidence from beyond a single server's state
+ * @param killed the run ids of killed sources whose agents are holding their start, by name
  */
 public record MysqlObservation(
     Instant at,
@@ -23,18 +22,16 @@ public record MysqlObservation(
     Signs signs,
     Map<String, String> killed) {
   /**
-   * What shows in more than one server's answer, or in the lack of one.
+   * Evidence from Kubernetes, from agents, or from comparing servers.
    *
-   * @param managed servers with a Unit: they start as UPM configures them, so neither writable nor
-   *     replicating
-   * @param gone servers whose host refuses connections, so that their process has ended
-   * @param withdrawn servers that clients are not led to, as their Pod is gone; they may still run
-   * @param attended servers whose agent is heard, and starts them again when they end
-   * @param current servers that, once the writable one had been read, had received everything that
-   *     it had executed by then
-   * @param flushed transactions of replicas' own that only flushed something; none of the states
-   *     has them
-   * @param events what agents tell of scheduled events, by the names of their servers
+   * @param managed servers with a Unit, which always start read-only and with replication stopped
+   * @param gone servers whose host refuses connections, which shows that their process has ended
+   * @param withdrawn servers whose Pod is deleted; they get no traffic but may still be running
+   * @param attended servers whose agent is connected and will restart them
+   * @param current replicas that had received everything that the writable server had executed when
+   *     it was read
+   * @param flushed errant FLUSH transactions of replicas, which are removed from all states
+   * @param events the scheduled events that agents report, by server name
    */
   public record Signs(
       Set<String> managed,
@@ -59,7 +56,7 @@ public record MysqlObservation(
     killed = Map.copyOf(killed);
   }
 
-  /** Where no source was killed. */
+  /** Creates an observation without killed sources. */
   public MysqlObservation(Instant at, Map<String, Reading<MysqlServerState>> servers, Signs signs) {
     this(at, servers, signs, Map.of());
   }

@@ -28,20 +28,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads all servers side by side. */
+/** Reads all servers in parallel. */
 final class MysqlObserve {
   static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Within the limit, so that what is wrong can still be told. */
+  /** Shorter than the read timeout, so that the cause of a failure can still be reported. */
   static final Duration SESSION = Duration.ofSeconds(4);
 
-  /** For one whose agent is silent, or gets no answer from it either. */
+  /** The timeout for a server whose agent is disconnected or can't reach it either. */
   private static final Duration DOUBTFUL = Duration.ofMillis(800);
 
-  /** For the source, once a replica has heard nothing from it for {@link ServerReader#SILENCE}. */
+  /**
+   * The timeout for the source once a replica has had no heartbeat for {@link
+   * ServerReader#SILENCE}.
+   */
   private static final Duration LOST_SOURCE = Duration.ofMillis(500);
 
-  /** What the agent of a replica says that doesn't hear its source. */
+  /** The receiver states that an agent reports for a replica that has lost its source. */
   private static final Set<String> LOST =
       Set.of(Channel.Receiver.SILENT.word(), Channel.Receiver.CONNECTING.word());
 
@@ -50,7 +53,7 @@ final class MysqlObserve {
   private final Credential credential;
   private final String preferred;
 
-  /** Whether a replica says that it can't reach its source. */
+  /** Whether any replica reports that it can't reach its source. */
   private final boolean lost;
 
   private final Set<String> gone = ConcurrentHashMap.newKeySet();
@@ -105,7 +108,7 @@ final class MysqlObserve {
     return killed;
   }
 
-  /** Has nobody reckon with them: what they did is no data. */
+  /** Removes errant FLUSH transactions from the readings, because they change no data. */
   private GtidSet takeOutFlushes(Map<String, Reading<MysqlServerState>> readings) {
     GtidSet flushed = GtidSet.EMPTY;
     for (String name : List.copyOf(readings.keySet())) {
@@ -136,7 +139,7 @@ final class MysqlObserve {
     try {
       return ask(name, session -> flushes.among(alone, state, session));
     } catch (PluginException e) {
-      // Until it can be read, it counts as data.
+      // They count as data until the binary log can be read.
       return GtidSet.EMPTY;
     }
   }
@@ -146,8 +149,8 @@ final class MysqlObserve {
   }
 
   /**
-   * Those that have received what the writable server had executed. One that seems to lack some of
-   * it is read again, as it may have been read before it got that.
+   * Returns the replicas that have received what the writable server had executed. A replica that
+   * seems to lag is read again, because it may have been read before the source.
    */
   private Set<String> current(Map<String, Reading<MysqlServerState>> readings) {
     List<String> writable =
@@ -197,7 +200,8 @@ final class MysqlObserve {
           patience(node),
           session -> ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node)));
     } catch (UnreadableException e) {
-      // Not its agent's word, which is from a moment ago: only this shows that it has ended now.
+      // The agent's report may be stale. Only a refused connection shows that the process is down
+      // now.
       if (e.refused) {
         gone.add(node.name());
       }
@@ -211,9 +215,9 @@ final class MysqlObserve {
   }
 
   /**
-   * Servers are read at the same time, so a replica may have been a moment later than its source
-   * and show a transaction that the source seems to lack. What a server that takes writes, or is
-   * meant to, has executed is therefore read again after all others: what it lacks then, it lacks.
+   * Reads {@code gtid_executed} of a possible source again, after all other servers. The first
+   * reads run in parallel, so a replica that was read slightly later may seem to have errant
+   * transactions. What the source lacks after the second read is really missing.
    */
   private Reading<MysqlServerState> again(
       String name, MysqlServerState state, Reading<MysqlServerState> before) {
@@ -221,8 +225,8 @@ final class MysqlObserve {
       GtidSet executed = ask(name, MysqlSession::executed);
       return Reading.of(state.withExecuted(executed), nodes.now());
     } catch (PluginException e) {
-      // What was read a moment ago still stands; at worst a replica seems to be ahead for one look,
-      // and is left alone until the next.
+      // Keep the first reading. At worst a replica seems to be ahead, and is left alone until the
+      // next observation.
       return before;
     }
   }

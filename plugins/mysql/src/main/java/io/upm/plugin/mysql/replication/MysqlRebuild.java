@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Replicas that can't follow any more, and hold nothing that counts, are filled anew from another
- * server. Pure. One with transactions of its own that somebody may miss is left to the user.
+ * Re-clones replicas that can no longer replicate and have no data worth keeping. A replica with
+ * errant transactions that may matter is left to the user.
  */
 final class MysqlRebuild {
   private final MysqlSituation situation;
@@ -23,7 +23,7 @@ final class MysqlRebuild {
   }
 
   /**
-   * @param source known and open
+   * @param source the current source, which is writable
    */
   static Optional<Decision> next(MysqlSituation situation, Known source) {
     if (!CrashedServers.isTrusted(situation, source)) {
@@ -44,7 +44,7 @@ final class MysqlRebuild {
   }
 
   private Optional<Decision> call(Known server) {
-    // What the source itself commits now may be here before it counts as executed there.
+    // A commit in progress on the source can reach the replica before it counts as executed there.
     GtidSet own = server.beyond(source).fromOthersThan(source.uuid());
     if (!own.isEmpty()) {
       return situation.relieved().contains(server.name())
@@ -56,7 +56,7 @@ final class MysqlRebuild {
                       .formatted(server.name(), own)))
           : Optional.empty();
     }
-    // What was received is applied some time, unless another source has to be set first.
+    // The relay log will be applied, unless the replica must be pointed at another source first.
     GtidSet kept =
         MysqlFollowing.of(situation, source, server).isSetUp()
             ? server.state().received()
@@ -68,7 +68,7 @@ final class MysqlRebuild {
             call(
                 server,
                 gone,
-                "%s lacks transactions that no binary log of %s has any more"
+                "%s lacks transactions that %s has purged from its binary logs"
                     .formatted(server.name(), source.name())));
   }
 
@@ -106,24 +106,24 @@ final class MysqlRebuild {
   }
 
   /**
-   * Named after the reason, the data directory and the donor, so that the same is done once, and
-   * again for another reason, on another disk, or when the donor turned out to have lost its own.
+   * The call is named after the reason, the data directory and the donor. So it runs once, and
+   * again only for another reason, another data directory or another donor.
    */
   private Decision call(Known server, GtidSet reason, String why) {
-    // What it has and counts: a donor that has lost its data since must not make it lose them, too.
+    // The donor must have the replica's valid transactions, in case it has lost its own data since.
     GtidSet own = server.beyond(source).fromOthersThan(source.uuid());
-    // And what can't be fetched any more.
+    // It must also have what the source has purged.
     GtidSet wanted = server.executed().minus(own).plus(source.state().gtids().purged());
     Optional<String> found = donor(server, wanted);
     if (found.isEmpty()) {
       return situation.waitFor(
-          "a server has the version of %s, which can then be filled from there; %s"
+          "a donor with the version of %s is available. It must be re-cloned: %s"
               .formatted(server.name(), why),
           CloneUnit.versions());
     }
     String donor = found.get();
     String occasion = server.uuid() + donor + reason;
-    // Its old data are then kept until the user discards them, not only until the next clone.
+    // Its old data is then kept until the user discards it, not only until the next clone.
     boolean mayBeMissed = CrashedServers.mayHaveLostRows(situation, server);
     return new Call(
         server.name(),
@@ -142,8 +142,8 @@ final class MysqlRebuild {
   }
 
   /**
-   * A replica that is up to date, so that the source has nothing more to do; none when no server
-   * has a version that fits.
+   * Prefers a caught-up replica, to spare the source. Returns empty if no server has a compatible
+   * version.
    */
   private Optional<String> donor(Known but, GtidSet wanted) {
     return situation.others(source).stream()

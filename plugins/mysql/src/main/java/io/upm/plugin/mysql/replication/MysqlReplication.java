@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Keeps one source and its replicas, asynchronous or semi-synchronous, by GTID. */
+/** Manages one source and its asynchronous or semi-synchronous replicas, using GTIDs. */
 public final class MysqlReplication
     implements TopologyManager<MysqlReplicationSpec, MysqlObservation> {
   private static final TopologyDescriptor<MysqlReplicationSpec> DESCRIPTOR =
@@ -105,7 +105,7 @@ public final class MysqlReplication
             current.flatMap(MysqlReplicationSpec::promotion)));
   }
 
-  /** A server that took over is what its set prefers from then on; nothing fails back by itself. */
+  /** After a failover, the set prefers the new source. There is no automatic failback. */
   @Override
   public Optional<MysqlReplicationSpec> specFor(
       SetView set, Optional<MysqlReplicationSpec> current, Memory memory) {
@@ -114,7 +114,8 @@ public final class MysqlReplication
         current.map(spec ->
             new SourceWish(memory)
                 .standing(spec.source().name())
-                // Not in the middle of it: each change of the spec has everybody looked at anew.
+                // Wait until the failover has settled, because each spec change forces a new
+                // observation.
                 .filter(name ->
                     !spec.mode().equals(MysqlEngine.SEMI_SYNC)
                         || Acknowledgers.promise(memory).isPresent())

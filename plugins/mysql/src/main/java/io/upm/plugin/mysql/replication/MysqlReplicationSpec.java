@@ -20,31 +20,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code spec} of a {@code MysqlReplication}. */
+/** The {@code spec} of a {@code MysqlReplication}. */
 public record MysqlReplicationSpec(
     @JsonProperty(defaultValue = "rpl_async")
         @JsonPropertyDescription(
-            "rpl_async; rpl_semi_sync, in which a write is acknowledged when a replica has it too;"
-                + " or group_replication, as a MysqlGroupReplication of source and replicas.")
+            "rpl_async; rpl_semi_sync, in which a commit succeeds only once a replica"
+                + " has received it; or group_replication, which runs the source and replicas"
+                + " as a MysqlGroupReplication.")
         @NotBlank
         String mode,
     @JsonPropertyDescription("Secret with the passwords.") @NotNull SecretRef secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the passwords are in the old encrypted format.")
+            "Reference to the AES key, if the passwords are in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
     @JsonPropertyDescription("The preferred source.") @NotNull Source source,
-    @JsonPropertyDescription("Servers that follow the source.") List<Replica> replica,
+    @JsonPropertyDescription("Servers that replicate from the source.") List<Replica> replica,
     @JsonPropertyDescription("The read-write and read-only Services.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         Service service,
-    @JsonPropertyDescription("When another server takes over from a source that is lost.")
+    @JsonPropertyDescription("When a replica takes over from a failed source.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         Failover failover,
     @JsonPropertyDescription(
-            "Has a server take over at once; counts once, at the epoch that it names. Written by upm"
-                + " promote.")
+            "Requests an immediate promotion. It is used once, at the given epoch."
+                + " Written by upm promote.")
         Optional<Promotion> promotion)
     implements TopologySpec {
 
@@ -52,7 +53,7 @@ public record MysqlReplicationSpec(
     replica = List.copyOf(replica);
   }
 
-  /** With the defaults for what happens when the source is lost. */
+  /** Creates a spec with the default failover settings. */
   public MysqlReplicationSpec(
       String mode,
       SecretRef secret,
@@ -78,20 +79,21 @@ public record MysqlReplicationSpec(
     return service.type();
   }
 
-  /** Keys of a Secret; each is also the name of the user. */
+  /** The Secret and its keys. Each key is also the name of a user. */
   public record SecretRef(
       @JsonPropertyDescription("Name of the Secret.") @NotBlank String name,
       @JsonProperty(defaultValue = "mysql")
-          @JsonPropertyDescription("Key, and user, that replication is managed with.")
+          @JsonPropertyDescription(
+              "User that UPM manages replication with, and its key in the Secret.")
           @NotBlank
           String mysql,
       @JsonProperty(defaultValue = "replication")
-          @JsonPropertyDescription("Key, and user, that replicas log in with.")
+          @JsonPropertyDescription("User that replicas log in with, and its key in the Secret.")
           @NotBlank
           String replication) {
     private static final int LONGEST_USER = 32;
 
-    /** That of a UnitSet, whose one account does both. */
+    /** Returns the reference for a UnitSet, which uses one account for both purposes. */
     public static SecretRef of(SetView set) {
       String user =
           set.users()
@@ -106,7 +108,7 @@ public record MysqlReplicationSpec(
           AesKeyRef.credential(MysqlLogins.REPLICATION, name, replication, aesSecret));
     }
 
-    /** What a schema can't say about it. */
+    /** Checks the rules that a schema can't express. */
     public void check(SpecProblems problems) {
       user("spec.secret.mysql", mysql, problems);
       user("spec.secret.replication", replication, problems);
@@ -121,20 +123,23 @@ public record MysqlReplicationSpec(
     }
   }
 
-  /** The server that takes writes. */
+  /** The preferred source, which accepts writes. */
   public record Source(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. For a Unit, the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port of the classic protocol.") @Min(1) @Max(65535) int port) {}
 
-  /** A server that follows the source. */
+  /** A server that replicates from the source. */
   public record Replica(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. For a Unit, the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port of the classic protocol.") @Min(1) @Max(65535) int port,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
-              "Taken out: kept read-only, replication stopped, not served to clients.")
+              "Takes the server out of service: it stays read-only, its replication is"
+                  + " stopped, and it gets no client traffic.")
           boolean isolated) {}
 
   /** How clients reach the servers. */
@@ -145,35 +150,37 @@ public record MysqlReplicationSpec(
           String type,
       @JsonProperty(defaultValue = "30")
           @JsonPropertyDescription(
-              "How far a server may be behind and serve reads. Beyond that the read-only Service"
-                  + " leaves it out until it is at most half as far behind, unless it is the last.")
+              "Maximum replication lag for serving reads. A server with more lag is"
+                  + " removed from the read-only Service until its lag is at most half of this,"
+                  + " unless it is the last one.")
           @Min(1)
           @Max(86_400)
           int maxLagSeconds) {
     private static final int MAX_LAG_SECONDS = 30;
 
-    /** With the default for lag. */
+    /** Creates the settings with the default maximum lag. */
     public Service(String type) {
       this(type, MAX_LAG_SECONDS);
     }
 
-    /** Of the type that a UnitSet asks for; how late readers may be is the user's. */
+    /** Takes the Service type from the UnitSet, and keeps the user's maximum lag. */
     public static Service of(SetView set, Optional<Service> current) {
       return new Service(
           set.serviceType(), current.map(Service::maxLagSeconds).orElse(MAX_LAG_SECONDS));
     }
   }
 
-  /** When another server takes over from a source that is lost. */
+  /** When a replica takes over from a failed source. */
   public record Failover(
       @JsonProperty(defaultValue = "true")
           @JsonPropertyDescription(
-              "Whether one does by itself, in mode rpl_semi_sync, once it is proven that nothing"
-                  + " acknowledged is lost and nobody can write to the old source.")
+              "Whether failover is automatic in mode rpl_semi_sync. It starts only once"
+                  + " it is proven that no acknowledged commit is lost and that the old source"
+                  + " can't commit any more.")
           boolean automatic,
       @JsonProperty(defaultValue = "5")
           @JsonPropertyDescription(
-              "How long a source whose process ended may take to start again in its place.")
+              "Grace period for a source whose process has ended to restart before a failover.")
           @Min(0)
           @Max(3600)
           int patienceSeconds) {
@@ -189,18 +196,20 @@ public record MysqlReplicationSpec(
     }
   }
 
-  /** A promotion that a user demands. */
+  /** A promotion that the user requests. */
   public record Promotion(
-      @JsonPropertyDescription("Name of the server that takes over.") @NotBlank String to,
-      @JsonPropertyDescription("status.epoch at which this is meant; at any other it is nothing.")
+      @JsonPropertyDescription("Name of the server to promote.") @NotBlank String to,
+      @JsonPropertyDescription(
+              "The status.epoch for which this request is valid. It is ignored at any"
+                  + " other epoch.")
           @Min(0)
           long epoch,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
-              "Whether commits may be lost that were acknowledged and that the server lacks.")
+              "Whether acknowledged commits that the server lacks may be lost.")
           boolean acceptDataLoss) {}
 
-  /** A server, whichever of the two it is. */
+  /** The source or a replica. */
   record Member(String name, String host, int port, boolean isolated) implements Participant {
     @Override
     public boolean belongs() {
@@ -212,7 +221,9 @@ public record MysqlReplicationSpec(
     }
   }
 
-  /** The same servers, with another one as the preferred source; empty when it is not there. */
+  /**
+   * Returns the spec with another preferred source, or empty if that server is missing or isolated.
+   */
   Optional<MysqlReplicationSpec> preferring(String name) {
     return members().stream()
         .filter(member -> member.name().equals(name) && !member.isolated())
@@ -233,7 +244,7 @@ public record MysqlReplicationSpec(
                 promotion));
   }
 
-  /** All servers, the preferred source first. */
+  /** Returns all servers, with the preferred source first. */
   List<Member> members() {
     var members = new ArrayList<Member>();
     members.add(new Member(source.name(), source.host(), source.port(), false));

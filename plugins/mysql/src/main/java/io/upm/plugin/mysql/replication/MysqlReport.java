@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What users are told, and where their clients are sent: only what was observed. Pure. */
+/** Builds the status and the routing of a replication topology, only from what was observed. */
 final class MysqlReport {
   static final String SOURCE = "Source";
   static final String REPLICA = "Replica";
@@ -34,7 +34,7 @@ final class MysqlReport {
     return new MysqlReport(situation).all();
   }
 
-  /** Another server in the source's place is not the source. */
+  /** A server with another data directory at the source's address is not the source. */
   private boolean isSame(Known server) {
     return situation.rememberedUuid().filter(uuid -> !uuid.equals(server.uuid())).isEmpty();
   }
@@ -49,10 +49,10 @@ final class MysqlReport {
 
   private String message(List<NodeReport> nodes, boolean served, boolean wished) {
     if (!served) {
-      return "no server takes writes";
+      return "no server is writable";
     }
     if (!wished) {
-      return "the source is %s, and the spec prefers %s"
+      return "the source is %s, but the spec prefers %s"
           .formatted(source.map(Known::name).orElse(""), situation.wished());
     }
     return NodeReports.firstProblem(nodes).orElseGet(this::allIsWell);
@@ -63,8 +63,8 @@ final class MysqlReport {
     return source
         .map(Known::name)
         .filter(name -> !name.equals(wish))
-        .map(name -> "every server is well; %s stays the source".formatted(name))
-        .orElse("every server is as the spec wants it");
+        .map(name -> "all servers are healthy; %s stays the source".formatted(name))
+        .orElse("all servers are healthy");
   }
 
   private NodeReport known(Known server) {
@@ -83,7 +83,7 @@ final class MysqlReport {
                     + (open
                         ? "; switch over to another server, so that this one is re-cloned"
                         : "; it stays read-only"))
-            .orElse(open ? semiSyncProblem(server.state()) : "it does not take writes");
+            .orElse(open ? semiSyncProblem(server.state()) : "it is read-only");
     return node(
         server,
         SOURCE,
@@ -107,12 +107,13 @@ final class MysqlReport {
         state.semiSync().clients() < needed
             || state.semiSync().waiting() > 0 && acknowledging() < needed;
     return tooFew
-        ? "its commits wait: %d replicas have to acknowledge, and fewer are connected"
+        ? ("its commits are blocked: they need acknowledgements from %d replicas, and"
+                + " fewer are connected")
             .formatted(needed)
         : "";
   }
 
-  /** Replicas that say themselves that they acknowledge: the source learns later that one left. */
+  /** Counts by the replicas' own state, because the source notices a disconnected replica later. */
   private int acknowledging() {
     return situation
         .where(server ->
@@ -131,7 +132,7 @@ final class MysqlReport {
 
   private NodeReport replica(Known server) {
     if (source.isEmpty()) {
-      return node(server, NONE, "the source is not known", reading(server), lag(server));
+      return node(server, NONE, "the source is unknown", reading(server), lag(server));
     }
     var following = MysqlFollowing.of(situation, source.get(), server);
     OptionalLong lag = lag(server);
@@ -141,7 +142,7 @@ final class MysqlReport {
 
   private String problem(Known server, MysqlFollowing following, OptionalLong lag) {
     if (!server.state().isClosed()) {
-      return "it is writable and not the source";
+      return "it is writable but is not the source";
     }
     return following
         .stuck()

@@ -14,24 +14,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Everything that a decision is made from, and the questions that are asked about it. */
+/**
+ * The input of a decision: the spec, the observation and the persisted state, with queries on them.
+ */
 final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituation.Known> {
-  /** Key in {@link Memory#facts()}: server_uuid of the source that was last observed. */
+  /** The key in {@link Memory#facts()} for the {@code server_uuid} of the recorded source. */
   static final String SOURCE_UUID = "sourceUuid";
 
-  /** Key, of any value: the source has had data, so an empty one in its place has lost them. */
+  /** A key whose presence means that the source has had data, so an empty source has lost it. */
   static final String DATA = "data";
 
   /**
-   * Servers that were passed over when another took over from the source, and whose further
-   * transactions don't count, until they are seen to have none.
+   * The old source and the replicas that a failover passed over. Their extra transactions don't
+   * count. A server stays listed until it is observed to have none.
    */
   static final NamesFact RELIEVED = new NamesFact("relieved");
 
   private final MysqlReplicationSpec spec;
   private final MysqlObservation seen;
 
-  /** A server that answered. */
+  /** A reachable server with its state. */
   record Known(Member member, MysqlServerState state)
       implements Respondent<Member, MysqlServerState> {
     String uuid() {
@@ -42,12 +44,14 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
       return state.gtids().executed();
     }
 
-    /** Whether it has a channel of which something holds. */
+    /** Whether it has a replication channel that matches the condition. */
     boolean hasChannel(Predicate<Channel> condition) {
       return state.channel().filter(condition).isPresent();
     }
 
-    /** Transactions that it has, or has received, and the other has not. */
+    /**
+     * Returns the transactions that it has executed or received, and the other has not executed.
+     */
     GtidSet beyond(Known other) {
       return state.received().minus(other.executed());
     }
@@ -71,7 +75,7 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
     return seen;
   }
 
-  /** Name of the source that the spec prefers. */
+  /** Returns the name of the source that the spec prefers. */
   String wished() {
     return spec.source().name();
   }
@@ -80,7 +84,7 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
     return spec.mode().equals(MysqlEngine.SEMI_SYNC);
   }
 
-  /** Whether a source may stay, as one that came to be by a failover does. */
+  /** Whether this source may stay, because it is preferred or the preference hasn't changed. */
   boolean isContentWith(Known source) {
     return new SourceWish(memory()).isContent(wished(), source.name());
   }
@@ -93,7 +97,7 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
     return RELIEVED.in(memory());
   }
 
-  /** A memory without that this server was relieved. */
+  /** Returns the memory with this server no longer listed as demoted. */
   static Memory readmitting(Memory memory, String name) {
     Set<String> rest = RELIEVED.in(memory);
     rest.remove(name);
@@ -101,8 +105,8 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
   }
 
   /**
-   * Whether it was the source, is still there and can't get its commits acknowledged, as its
-   * replicas have left it. It can't be closed either, as that waits for those commits.
+   * Whether this is a demoted source with commits that wait for replicas which have left it. It
+   * can't be made read-only, because that would wait for those commits.
    */
   boolean isStuckFormer(Known server) {
     return relieved().contains(server.name())

@@ -6,7 +6,7 @@ import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
 import io.upm.spi.Problem;
 import java.util.List;
 
-/** What a schema can't say about a spec. */
+/** Validates the rules of a replication spec that a schema can't express. */
 final class MysqlSpecRules {
   private MysqlSpecRules() {}
 

@@ -11,51 +11,52 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The changes that can be made to one server, as data; {@link MysqlAct} carries them out. */
+/** Builds the steps that change one server, as data. {@link MysqlAct} runs them. */
 final class MysqlSteps {
-  /** Nobody may write any more. */
+  /** Makes a server read-only. */
   static final String CLOSE = "set-read-only";
 
-  /** Replicas that can receive from it at once do so; then clients may write. */
+  /** Points the replicas that can switch at once at the source, and then makes it writable. */
   static final String OPEN = "open-for-writes";
 
-  /** Replicate from the source, by GTID. */
+  /** Replicates from the source, with GTID auto-positioning. */
   static final String FOLLOW = "follow";
 
-  /** Start replication as it is set up. */
+  /** Starts replication with its current configuration. */
   static final String START = "start-replication";
 
-  /** Stop replication, and keep how it is set up. */
+  /** Stops replication and keeps its configuration. */
   static final String STOP = "stop-replication";
 
-  /** Receive nothing more from the source, and apply what is there. */
+  /** Stops the receiver thread. The applier continues. */
   static final String STOP_RECEIVING = "stop-receiving";
 
-  /**
-   * Follow nobody any more, and let commits wait for replicas: all that a source has but writes.
-   */
+  /** Prepares a new source: removes its channel and enables semi-sync, but leaves it read-only. */
   static final String PREPARE = "prepare-source";
 
-  /** End the server at once, so that nothing that hangs is acknowledged on the way. */
+  /** Kills the server, so that no pending commit is reported as successful during a shutdown. */
   static final String KILL = "kill";
 
-  /** Drop how replication is set up, on a server that is to be the source. */
+  /** Removes the replication channel of a server that will be the source. */
   static final String FORGET = "forget-source";
 
-  /** Let commits wait for replicas, or not. */
+  /** Sets whether commits wait for replicas. */
   static final String SEMI_SYNC_SOURCE = "semi-sync-source";
 
-  /** Acknowledge what is received, or not. */
+  /** Sets whether a replica acknowledges what it receives. */
   static final String SEMI_SYNC_REPLICA = "semi-sync-replica";
 
-  /** Have empty transactions under the names of those by which replicas only flushed something. */
+  /** Commits empty transactions with the GTIDs of the replicas' errant FLUSH statements. */
   static final String ADOPT = "adopt-flushes";
 
-  /** The server that the step was decided for; another one at the same place is left alone. */
+  /**
+   * The server that the step was decided for. Another server at the same address is not touched.
+   */
   static final String UUID = "serverUuid";
 
   static final ServerIdentity<MysqlServerState> SERVER =
-      new ServerIdentity<>(UUID, state -> state.identity().uuid(), "%s is another server");
+      new ServerIdentity<>(
+          UUID, state -> state.identity().uuid(), "%s was replaced by another server");
 
   static final String SOURCE = "source";
   static final String SOURCE_UUID = "sourceUuid";
@@ -69,12 +70,12 @@ final class MysqlSteps {
   static final String KNOWN = "known";
   static final String REPLICAS = "replicas";
 
-  /** The source that is relieved, when it is there to be asked; and its {@code server_uuid}. */
+  /** The old source in a switchover; empty in a failover. The next argument is its UUID. */
   static final String RELIEVES = "relieves";
 
   static final String RELIEVES_UUID = "relievesUuid";
 
-  /** The server that is to take over from one that is closed for that. */
+  /** The switchover candidate, on the step that makes the old source read-only. */
   static final String RELIEVED_BY = "relievedBy";
 
   private MysqlSteps() {}
@@ -83,20 +84,20 @@ final class MysqlSteps {
     return SERVER.step(CLOSE, server, Map.of(), reason);
   }
 
-  /** Closes the source, so that another server can take over from it. */
+  /** Makes the source read-only for a switchover. */
   static Step close(Known source, Known successor) {
     return SERVER.step(
         CLOSE,
         source,
         Map.of(RELIEVED_BY, successor.name()),
-        "%s is to take over from %s".formatted(successor.name(), source.name()));
+        "a switchover to %s from %s is in progress".formatted(successor.name(), source.name()));
   }
 
   /**
-   * Opens the source, once these receive from it.
+   * Makes the source writable, after pointing the given replicas at it.
    *
-   * @param situation has the others that this was decided on, and the servers that were relieved as
-   *     sources, from which nobody may receive any more
+   * @param situation provides the other reachable servers, and the demoted ones from which no
+   *     server may replicate
    */
   static Step open(Known server, MysqlSituation situation, List<Known> replicas, String reason) {
     Map<String, String> arguments = upstream(server);
@@ -120,13 +121,13 @@ final class MysqlSteps {
     return SERVER.step(STOP, replica, Map.of(), reason);
   }
 
-  /** All at once, as one that is just trying to reach a silent source takes seconds to stop. */
+  /** Stops all receivers in parallel, because one that is connecting takes seconds to stop. */
   static Step stopReceiving(List<Known> replicas, String reason) {
     return SERVER.step(
         STOP_RECEIVING, replicas.getFirst(), Map.of(REPLICAS, names(replicas)), reason);
   }
 
-  /** The former source can't be asked. */
+  /** Prepares a new source while the old one can't be asked. */
   static Step prepare(Known server, boolean semiSync, String reason) {
     return SERVER.step(
         PREPARE,
@@ -136,7 +137,7 @@ final class MysqlSteps {
   }
 
   /**
-   * @param former the source until now, which is closed
+   * @param former the old source, which is read-only
    */
   static Step relieve(Known former, Known server, boolean semiSync, String reason) {
     return SERVER.step(
@@ -153,7 +154,7 @@ final class MysqlSteps {
     return SERVER.step(KILL, server, Map.of(), reason);
   }
 
-  /** Start replication from a source that may not answer. */
+  /** Starts replication from a source that may be unreachable. */
   static Step receive(Known replica, Member source, String reason) {
     return SERVER.step(START, replica, upstream(source), reason);
   }
@@ -170,7 +171,9 @@ final class MysqlSteps {
     return SERVER.step(SEMI_SYNC_SOURCE, server, Map.of(ENABLED, String.valueOf(enabled)), reason);
   }
 
-  /** It acknowledges only if it still has received all that the source had executed. */
+  /**
+   * The step enables acknowledgements only if the replica still has what the source had executed.
+   */
   static Step semiSyncReplica(Known replica, Known source, boolean enabled, String reason) {
     return SERVER.step(
         SEMI_SYNC_REPLICA,

@@ -15,38 +15,37 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A planned change of the source: {@code spec.source} was changed to another server while the
- * source is well. Pure. A source that came to be without the wish being changed, as by a failover
- * or when a running cluster was described, stays: {@link MysqlSituation#isContentWith}.
+ * Performs a planned change of the source, after {@code spec.source} was changed while the source
+ * is healthy. A source that came from a failover or an adopted cluster stays while the preference
+ * is unchanged ({@link MysqlSituation#isContentWith}).
  *
  * <ol>
- *   <li>Nothing begins unless the candidate follows closely and lacks nothing of what a source
- *       needs.
- *   <li>The old source is closed, and its clients are cut off. What it has executed by then is all
- *       that was ever acknowledged, unless an XA transaction is prepared there, which can still be
- *       committed: then nobody takes over.
- *   <li>The candidate applies all of that, and follows nobody any more.
- *   <li>It is remembered as the source, at a new epoch: the point without return. What is left to
- *       do is what is done for any source: {@link OpenSource}, and {@link MysqlFollowing} for the
- *       others. Routes lead to it once it is open.
+ *   <li>The switchover starts only if the candidate has little lag and can be a source.
+ *   <li>The old source is made read-only and its clients are disconnected. Its executed set then
+ *       holds every acknowledged commit. A prepared XA transaction could still commit there, so it
+ *       blocks the switchover.
+ *   <li>The candidate applies all of that, and its replication channel is removed.
+ *   <li>It is recorded as the source at a new epoch, which is the point of no return. The usual
+ *       rules do the rest: {@link OpenSource} for it, and {@link MysqlFollowing} for the others.
+ *       Clients are routed to it once it is writable.
  * </ol>
  *
- * At the deadline, or as soon as the candidate fails, the intent is dropped, and the old source is
- * opened again as after a restart.
+ * <p>At the deadline, or if the candidate fails, the switchover is abandoned and the old source
+ * becomes writable again, as after a restart.
  */
 final class MysqlSwitchover {
   static final String KIND = "switchover";
 
-  /** Writes are refused for no longer than that. */
+  /** The maximum time for which writes are refused. */
   static final Duration LIMIT = Duration.ofSeconds(20);
 
-  /** Note: the server that is relieved. */
+  /** The intent note with the name of the old source. */
   static final String FROM = "from";
 
-  /** Note: its {@code server_uuid}. */
+  /** The intent note with the old source's {@code server_uuid}. */
   static final String FROM_UUID = "fromUuid";
 
-  /** A candidate further behind would keep clients from writing for as long. */
+  /** Writes are blocked while the candidate catches up, so its lag is limited. */
   private static final long MOST_LAG_SECONDS = 5;
 
   private final MysqlSituation situation;
@@ -58,9 +57,9 @@ final class MysqlSwitchover {
   }
 
   /**
-   * Begins, or says why not yet.
+   * Starts a switchover, or returns what blocks it.
    *
-   * @param source known and open, and not the one that is wished
+   * @param source the current source, which is writable and not the preferred one
    */
   static Decision begin(MysqlSituation situation, Known source) {
     String wanted = situation.wished();
@@ -70,14 +69,14 @@ final class MysqlSwitchover {
         .orElseGet(() -> remember(situation, source, wanted));
   }
 
-  /** Goes on with one that has begun, or gives it up. */
+  /** Continues or abandons a switchover in progress. */
   static Decision resume(MysqlSituation situation, Intent intent) {
     return new MysqlSwitchover(situation, intent).next();
   }
 
   /**
-   * Notes what the spec wishes while that is what is, so that the next change of it shows; and
-   * drops what is known of attempts by then.
+   * Records the preferred source once it is the source, so that the next change is noticed. It also
+   * clears any abandoned attempt.
    */
   static Optional<Decision> settle(MysqlSituation situation, Known source) {
     var wish = new SourceWish(situation.memory());
@@ -86,7 +85,8 @@ final class MysqlSwitchover {
         wished.equals(source.name()) && (wish.hasAttempt() || !wish.isUnchanged(wished));
     return wish.noted().isEmpty() || fulfilled
         ? Optional.of(
-            new Remember(wish.settled(wished), "the spec wants %s as the source".formatted(wished)))
+            new Remember(
+                wish.settled(wished), "the spec prefers %s as the source".formatted(wished)))
         : Optional.empty();
   }
 
@@ -95,15 +95,16 @@ final class MysqlSwitchover {
     Optional<Known> candidate = situation.known(wanted);
     Optional<String> why =
         candidate.isEmpty()
-            ? Optional.of("it can't be reached")
+            ? Optional.of("it is unreachable")
             : unfit(situation, source, candidate.get()).or(() -> late(candidate.get()));
     return why.map(reason ->
         situation.waitFor(
-            "%s can take over from the source %s: %s".formatted(wanted, source.name(), reason),
-            "mend %s, or set spec.source back to %s".formatted(wanted, source.name())));
+            "%s can take over from the source %s. The switchover is blocked: %s"
+                .formatted(wanted, source.name(), reason),
+            "fix %s, or set spec.source back to %s".formatted(wanted, source.name())));
   }
 
-  /** What would keep a server from being a source, or from getting all data of the present one. */
+  /** Returns why a server can't be a source, or can't get all data of the current one. */
   private static Optional<String> unfit(MysqlSituation situation, Known source, Known candidate) {
     var following = MysqlFollowing.of(situation, source, candidate);
     Optional<Hindrance> stuck = following.stuck().or(following::delayed);
@@ -142,7 +143,7 @@ final class MysqlSwitchover {
             KIND, wanted, LIMIT, Map.of(FROM, source.name(), FROM_UUID, source.uuid()));
     return new Remember(
         new SourceWish(situation.memory()).withoutAttempt().withIntent(intent),
-        "%s is to take over from %s".formatted(wanted, source.name()));
+        "a switchover to %s from %s starts".formatted(wanted, source.name()));
   }
 
   private Decision next() {
@@ -154,22 +155,23 @@ final class MysqlSwitchover {
 
   private Optional<String> reasonToAbandon(Optional<Known> candidate) {
     if (!situation.wished().equals(intent.target())) {
-      return Optional.of("the spec wants another source");
+      return Optional.of("the spec now prefers another source");
     }
     if (candidate.isEmpty()) {
-      return Optional.of("%s can't be reached".formatted(intent.target()));
+      return Optional.of("%s is unreachable".formatted(intent.target()));
     }
     if (!candidate.get().state().isClosed()) {
-      return Optional.of("%s was made writable by somebody else".formatted(intent.target()));
+      return Optional.of("%s was made writable outside UPM".formatted(intent.target()));
     }
     if (!situation.at().isBefore(intent.deadline())) {
       return Optional.of(
-          "it was not done within %d s: %s".formatted(LIMIT.toSeconds(), lacking(candidate.get())));
+          "it did not finish within %d s: %s"
+              .formatted(LIMIT.toSeconds(), lacking(candidate.get())));
     }
     return old()
         .flatMap(source -> {
           if (!source.uuid().equals(intent.notes().get(FROM_UUID))) {
-            return Optional.of("%s is not the server that it was".formatted(source.name()));
+            return Optional.of("the data directory of %s was replaced".formatted(source.name()));
           }
           return replicating(candidate.get()) && !hasWhatIsBeingCommitted(candidate.get(), source)
               ? unfit(situation, source, candidate.get())
@@ -178,7 +180,8 @@ final class MysqlSwitchover {
   }
 
   /**
-   * An XA transaction that the closed source commits is here before it counts as executed there.
+   * An XA commit on the read-only source can reach the candidate before it counts as executed
+   * there.
    */
   private static boolean hasWhatIsBeingCommitted(Known candidate, Known source) {
     GtidSet beyond = candidate.beyond(source);
@@ -202,8 +205,8 @@ final class MysqlSwitchover {
         .filter(missing -> !missing.isEmpty())
         .map(missing -> MysqlFailure.shortened("%s lacks %s".formatted(candidate.name(), missing)))
         .orElse(
-            "the source could not be closed, or not be reached, or XA transactions are prepared"
-                + " there (XA RECOVER)");
+            "the source could not be made read-only, was unreachable, or has prepared"
+                + " XA transactions (XA RECOVER)");
   }
 
   private Decision step(Known candidate) {
@@ -214,8 +217,8 @@ final class MysqlSwitchover {
           situation,
           from,
           await(
-              "%s, the source until now, can be reached".formatted(from),
-              "bring it back; what it has acknowledged can't be known otherwise"));
+              "the old source %s is reachable".formatted(from),
+              "bring it back. UPM can't know its acknowledged commits otherwise"));
     }
     Known old = source.get();
     if (!old.state().isClosed()) {
@@ -226,9 +229,9 @@ final class MysqlSwitchover {
       return replicating(candidate)
           ? await(
               MysqlFailure.shortened(
-                  "%s has every transaction of %s; it lacks %s"
+                  "%s has every transaction of %s (missing: %s)"
                       .formatted(candidate.name(), old.name(), missing)),
-              "nothing needs to be done: at the deadline %s takes writes again"
+              "nothing needs to be done: %s becomes writable again at the deadline"
                   .formatted(old.name()))
           : abandon(
               "%s has stopped replicating and lacks transactions".formatted(candidate.name()));
@@ -236,7 +239,7 @@ final class MysqlSwitchover {
     return promote(candidate, old);
   }
 
-  /** The old source is closed, and the candidate has everything that it has. */
+  /** The old source is read-only, and the candidate has all of its transactions. */
   private Decision promote(Known candidate, Known old) {
     if (replicating(candidate)) {
       return new Perform(
@@ -244,7 +247,7 @@ final class MysqlSwitchover {
               old,
               candidate,
               situation.semiSync(),
-              "%s has everything that %s has".formatted(candidate.name(), old.name())));
+              "%s has every transaction of %s".formatted(candidate.name(), old.name())));
     }
     return MysqlFirstSource.succeed(
         situation, Acknowledgers.ofSuccessor(situation, candidate).withoutIntent(), candidate);

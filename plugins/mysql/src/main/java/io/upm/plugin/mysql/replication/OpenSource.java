@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a source writable that is not: on first set-up, and when it comes back from a restart,
- * which always ends read-only. By then nobody else may be writable, and nobody may hold a
- * transaction that it lacks.
+ * Makes a read-only source writable: at the first setup, after a promotion, and after a restart,
+ * which always leaves it read-only. No other server may be writable or have a transaction that the
+ * source lacks.
  */
 final class OpenSource {
   private OpenSource() {}
 
   /**
-   * @param source known, and not open
+   * @param source the source, which is reachable and not writable
    */
   static Decision decide(MysqlSituation situation, Known source) {
     return conflict(situation, source)
@@ -48,11 +48,12 @@ final class OpenSource {
         .findFirst()
         .map(other ->
             situation.waitFor(
-                "no other server is writable; %s is, and has transactions that %s lacks"
+                ("no other server is writable. Currently %s is writable, and has"
+                        + " transactions that %s lacks")
                     .formatted(other.name(), source.name()),
-                "decide whose data counts: set super_read_only=ON on %1$s and build it anew, or"
+                "decide which data to keep: set super_read_only=ON on %1$s and rebuild it, or"
                         .formatted(other.name())
-                    + " name %s in spec.source once every other server is within it"
+                    + " name %s in spec.source once it has the transactions of every other server"
                         .formatted(other.name())));
   }
 
@@ -64,9 +65,9 @@ final class OpenSource {
         .map(other ->
             situation.waitFor(
                 MysqlFailure.shortened(
-                    "%s has every transaction; %s has some that it lacks: %s"
+                    "%s has every transaction. Currently %s has some that it lacks: %s"
                         .formatted(source.name(), other.name(), other.beyond(source))),
-                "bring the data of %s back, or build %s anew if they don't count"
+                "restore the data of %s, or rebuild %s if its transactions can be discarded"
                     .formatted(source.name(), other.name())));
   }
 
@@ -89,19 +90,21 @@ final class OpenSource {
     if (channel.get().isActive()) {
       return Optional.of(
           situation.waitFor(
-              "%s does not replicate from %s any more"
+              "%s no longer replicates from %s"
                   .formatted(source.name(), channel.get().source().host()),
-              "STOP REPLICA and RESET REPLICA ALL on it, or name its source in spec.source"));
+              "run STOP REPLICA and RESET REPLICA ALL on it, or name its source in spec.source"));
     }
     boolean nothingWaits = source.executed().contains(channel.get().retrieved());
     return Optional.of(
         nothingWaits
             ? new Decision.Perform(
                 MysqlSteps.forget(
-                    source, "%s is the source and follows nobody".formatted(source.name())))
+                    source,
+                    "%s is the source, so it needs no replication channel"
+                        .formatted(source.name())))
             : situation.waitFor(
-                "%s has applied everything that it received".formatted(source.name()),
-                "START REPLICA SQL_THREAD on it, and wait until it has"));
+                "%s has applied its relay log".formatted(source.name()),
+                "run START REPLICA SQL_THREAD on it, and wait until it has caught up"));
   }
 
   private static Optional<Decision> semiSync(MysqlSituation situation, Known source) {
@@ -113,14 +116,15 @@ final class OpenSource {
               "load semisync_source.so and semisync_replica.so into it, or choose mode %s"
                   .formatted(MysqlEngine.ASYNC)));
     }
-    // They are told to wait when it is opened.
+    // Semi-sync is enabled by the step that makes the source writable.
     return state.sourceEnabled() && !situation.semiSync()
         ? Optional.of(
             new Decision.Perform(
                 MysqlSteps.semiSyncSource(
                     source,
                     false,
-                    "commits of %s are not to wait for replicas".formatted(source.name()))))
+                    "commits on %s must not wait for replicas in this mode"
+                        .formatted(source.name()))))
         : Optional.empty();
   }
 }

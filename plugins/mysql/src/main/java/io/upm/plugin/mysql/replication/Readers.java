@@ -7,7 +7,7 @@ import io.upm.plugin.mysql.replication.MysqlSituation.Known;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/** Which replicas serve reads. Pure. */
+/** Decides which replicas serve reads. */
 final class Readers {
   private final MysqlSituation situation;
   private final Optional<Known> source;
@@ -15,7 +15,7 @@ final class Readers {
   private final Filling filling;
 
   /**
-   * @param source the server that was observed as such
+   * @param source the current source, if it is reachable
    */
   Readers(MysqlSituation situation, Optional<Known> source) {
     this.situation = situation;
@@ -49,8 +49,8 @@ final class Readers {
   }
 
   /**
-   * While no source can be seen to take writes, there is nothing newer than what the replicas hold,
-   * so those that have applied all they received go on serving reads.
+   * While no source is observed to be writable, the replicas have the newest available data. Those
+   * that have applied their relay log keep serving reads.
    */
   private boolean hasAllThereIs(Known server, Channel channel) {
     boolean sourceTakesWrites = source.filter(one -> one.state().isOpen()).isPresent();
@@ -59,7 +59,7 @@ final class Readers {
         && server.executed().contains(channel.retrieved());
   }
 
-  /** That of a server which may serve reads, as far as it isn't late. */
+  /** Returns the channel of a server that may serve reads, not considering its lag. */
   private Optional<Channel> channel(Known server) {
     return server.member().isolated()
             || !server.state().isClosed()

@@ -11,27 +11,27 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 
-/** The last that a source does for its clients before another one takes over. */
+/** Drains the old source in a switchover, so that it can commit nothing more. */
 final class Relief {
-  /** Thread 0 is that of XA transactions which are prepared, and so outlive their client. */
+  /** Prepared XA transactions outlive their client, and show thread id 0. */
   private static final String CHANGES =
       "SELECT trx_mysql_thread_id AS thread FROM information_schema.innodb_trx"
           + " WHERE trx_rows_modified > 0";
 
   private static final String PREPARED = "0";
 
-  /** Whoever is about to commit does so within that time. */
+  /** A client that is about to commit does so within 5 seconds. */
   private static final String FORGOTTEN =
       CHANGES + " AND trx_mysql_thread_id = 0 AND trx_started < NOW() - INTERVAL 5 SECOND";
 
   private Relief() {}
 
   /**
-   * All that a closed server has, and will ever have. An XA transaction that was begun before it
-   * was closed can still be prepared and committed there, and its client is told so (8.0.33 and
-   * 9.6.0): clients are cut off, and while one is prepared there is no answer.
+   * Disconnects the clients of a read-only server and returns its final GTID set. An XA transaction
+   * that began earlier can still be prepared and committed on a read-only server (8.0.33 and
+   * 9.6.0), so this fails while one is prepared or still rolling back.
    *
-   * @param own user of UPM
+   * @param own UPM's own user, whose connections stay
    */
   static GtidSet lastOf(MysqlSession session, MysqlServerState state, Step step, String own)
       throws SQLException {
@@ -46,7 +46,10 @@ final class Relief {
     return session.executed();
   }
 
-  /** A source isn't closed for a switchover that an XA transaction would keep from being done. */
+  /**
+   * Refuses to make the source read-only for a switchover that a prepared XA transaction would
+   * block.
+   */
   static void refuseForgottenXa(MysqlSession session, Step step) throws SQLException {
     if (!session.rows(FORGOTTEN).isEmpty()) {
       throw prepared(step, step.node());
@@ -55,6 +58,6 @@ final class Relief {
 
   private static PluginException prepared(Step step, String name) {
     return GuardedStep.changed(
-        step, "an XA transaction, which XA RECOVER names, is prepared on %s".formatted(name));
+        step, "an XA transaction is prepared on %s (see XA RECOVER)".formatted(name));
   }
 }

@@ -5,15 +5,15 @@ import io.upm.plugin.mysql.replication.MysqlSituation.Known;
 import io.upm.spi.topology.Decision;
 import java.util.Optional;
 
-/** Scheduled events run on the source: {@link EventSuccession}. Pure. */
+/** Keeps scheduled events running on the source, using {@link EventSuccession}. */
 final class SourceEvents {
   private SourceEvents() {}
 
   /**
-   * Not before the source has the replicas that its commits wait for: an event that is altered is
-   * one of them.
+   * Waits until the source has enough semi-sync replicas, because altering an event is a commit
+   * too.
    *
-   * @param source known and open
+   * @param source the current source, which is writable
    */
   static Optional<Decision> next(MysqlSituation situation, Known source) {
     return source.state().semiSync().lacksReplicas()
@@ -27,7 +27,7 @@ final class SourceEvents {
         .map(problem -> situation.waitFor(problem, EventSuccession.UNBLOCK));
   }
 
-  /** What an agent tells may be of a server that was there before. */
+  /** An agent's report may be about a previous data directory, so the UUID must match. */
   private static Optional<EventSuccession> of(MysqlSituation situation, Known source) {
     return Optional.ofNullable(situation.seen().signs().events().get(source.name()))
         .filter(seen -> seen.server().equals(source.uuid()))

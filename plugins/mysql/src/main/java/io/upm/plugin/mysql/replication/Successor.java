@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Which replica takes over from a source that is lost. Pure.
+ * Chooses the replica that takes over from a failed source.
  *
- * @param others all servers that answer, but for the source
+ * @param others all reachable servers except the source
  */
 record Successor(MysqlSituation situation, List<Known> others) {
   Successor {
@@ -21,11 +21,11 @@ record Successor(MysqlSituation situation, List<Known> others) {
   }
 
   /**
-   * One that was prepared already; or the wished one if it is as good as any, or else the first in
-   * the order of the spec.
+   * Among the replicas that have everything, returns one that is already prepared, else the
+   * preferred one, else the first in the spec.
    */
   Optional<Known> best(String wished) {
-    // What a former source has of its own doesn't count, be it filled anew by now or not.
+    // A demoted server's own transactions don't count, whether or not it was re-cloned since.
     List<Known> counted =
         others.stream().filter(server -> !situation.relieved().contains(server.name())).toList();
     List<Known> complete =
@@ -41,18 +41,19 @@ record Successor(MysqlSituation situation, List<Known> others) {
   }
 
   /**
-   * What a user can do about a source that is away.
+   * Returns what the user can do about an unreachable source.
    *
-   * @param otherwise what he can do but to bring it back, with {@code %1$s} for the server that he
-   *     would choose
+   * @param otherwise the alternative to bringing it back, with {@code %1$s} for the best candidate
    */
   String way(String otherwise) {
     return best("")
         .or(() ->
             others.stream()
                 .max(Comparator.comparingLong(server -> server.state().received().count())))
-        .map(chosen -> "bring it back, or " + otherwise.formatted(chosen.name()))
-        .orElse("bring them back, as no server answers; nothing needs to be done while they start");
+        .map(chosen -> "bring the source back, or " + otherwise.formatted(chosen.name()))
+        .orElse(
+            "bring the servers back: none is reachable. If they are starting, nothing"
+                + " needs to be done");
   }
 
   /** Further advice if only servers with untrusted data could take over; otherwise empty. */
@@ -67,8 +68,9 @@ record Successor(MysqlSituation situation, List<Known> others) {
   }
 
   /**
-   * Remembers the candidate as the source. What the old source committed beyond it was never
-   * acknowledged, or its loss was accepted; the same goes for replicas that a user passed over.
+   * Records the candidate as the source. The old source's additional commits were never
+   * acknowledged, or the user accepted their loss. The same holds for replicas that the user passed
+   * over.
    */
   Decision takeOver(String oldSource, Known candidate) {
     var relieved = new TreeSet<>(situation.relieved());
@@ -90,7 +92,8 @@ record Successor(MysqlSituation situation, List<Known> others) {
   }
 
   /**
-   * Tells readers of the old source's binary log, by the FailoverRecord, which GTIDs still count.
+   * Tells consumers of the old source's binary log, through the FailoverRecord, which GTIDs are
+   * valid.
    */
   private String discarded(String oldSource, Known candidate) {
     GtidSet all = candidate.executed();
@@ -105,7 +108,9 @@ record Successor(MysqlSituation situation, List<Known> others) {
     return server.state().received().contains(other.state().received());
   }
 
-  /** One that applies late would keep clients from writing for as long. */
+  /**
+   * A delayed replica with unapplied transactions is excluded, because writes would wait for it.
+   */
   boolean isFit(Known server) {
     boolean applies =
         unapplied(server).isEmpty()

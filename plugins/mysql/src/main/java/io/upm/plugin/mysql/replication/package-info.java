@@ -1,3 +1,3 @@
-/** {@code MysqlReplication}: observe, decide, act, report. */
+/** The topology manager for {@code MysqlReplication}, which observes, decides, acts and reports. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.mysql.replication;

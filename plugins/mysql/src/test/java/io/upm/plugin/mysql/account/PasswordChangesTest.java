@@ -55,14 +55,13 @@ class PasswordChangesTest {
   void refusesWhatCannotBeUsedWithOneSentence() {
     assertThatThrownBy(() -> changes(Map.of("replication", "b"), Map.of()))
         .isInstanceOf(PluginException.class)
-        .hasMessage(
-            "the Secret has no password for \"root\" any more: it needs a key of that name");
+        .hasMessage("the Secret no longer has a password for \"root\": add a key of that name");
     assertThatThrownBy(() -> changes(Map.of("root", "", "replication", "b"), Map.of()))
         .hasMessage("the password of \"root\" has 0 bytes: 1 to 213 are allowed");
     assertThatThrownBy(() -> changes(Map.of("root", "ü".repeat(107), "replication", "b"), Map.of()))
         .hasMessage("the password of \"root\" has 214 bytes: 1 to 213 are allowed");
     assertThatThrownBy(() -> changes(Map.of("root", "a", "replication", "x".repeat(33)), Map.of()))
-        .hasMessageContaining("can't be kept by a replication channel");
+        .hasMessageContaining("can't be stored by a replication channel");
   }
 
   private static Need need(boolean changed, boolean reverted, boolean taken) {

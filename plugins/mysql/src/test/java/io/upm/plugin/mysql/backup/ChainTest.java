@@ -89,7 +89,7 @@ class ChainTest {
         .isEqualTo(
             "a time from 2026-11-22T10:10:00Z to 2026-11-22T10:15:00Z, or a transaction of "
                 + A
-                + ":6-8; or, of the backup s3://backups/apps/db/060-db-0/, from"
+                + ":6-8; or, with the backup s3://backups/apps/db/060-db-0/, a time from"
                 + " 2026-11-22T11:00:00Z on");
   }
 

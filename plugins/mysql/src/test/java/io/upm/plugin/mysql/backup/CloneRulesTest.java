@@ -20,7 +20,7 @@ class CloneRulesTest {
     assertThatThrownBy(() -> CloneRules.checkRoom(mebibytes * MIB, enough * MIB - 1))
         .hasMessage(
             "the data volume has %d MiB free; a physical-backup needs %d MiB there for a copy of the"
-                + " data and what is written meanwhile: grow the volume, or take a logical-backup",
+                + " data and the changes during the copy: expand the volume, or take a logical-backup",
             enough - 1, enough);
   }
 
@@ -45,7 +45,7 @@ class CloneRulesTest {
     assertThatCode(() -> CloneRules.checkEngines("")).doesNotThrowAnyException();
     assertThatThrownBy(() -> CloneRules.checkEngines("shop.old (MyISAM)"))
         .hasMessage(
-            "table shop.old (MyISAM) is not InnoDB's, and would be empty in a copy: take"
+            "table shop.old (MyISAM) doesn't use InnoDB, and would be empty in a clone: take"
                 + " a logical-backup, or ALTER TABLE … ENGINE=InnoDB");
   }
 }

@@ -34,7 +34,7 @@ class LogFilesPropertyTest {
     LogFiles files = LogFiles.of(left, left.getFirst().previous());
     if (!upTo(known).contains(left.getFirst().previous())) {
       assertThatThrownBy(() -> files.beyond(upTo(known)))
-          .hasMessageContaining("which is not archived: have a unit do it whose do, or take a")
+          .hasMessageContaining("which is not archived: use a unit that still has them, or take a")
           .hasMessageContaining(left.getFirst().previous().minus(upTo(known)).toString());
       return;
     }
@@ -60,7 +60,7 @@ class LogFilesPropertyTest {
   void whatAServerGotWithACopyIsInNoFile() {
     assertThat(justBegun(upTo(5)).leadOnFrom(upTo(3))).isFalse();
     assertThatThrownBy(() -> justBegun(upTo(5)).beyond(upTo(3)))
-        .hasMessageStartingWith("this unit's binary logs don't hold " + SERVER + ":4-5, which");
+        .hasMessageStartingWith("this unit's binary logs lack " + SERVER + ":4-5, which");
     assertThat(justBegun(upTo(5)).beyond(upTo(5))).isEmpty();
     assertThat(justBegun(upTo(5)).reached()).isEqualTo(upTo(5));
   }

@@ -58,7 +58,7 @@ class LogScanTest {
   @Test
   void soIsWhatIsNoLog() {
     assertThatThrownBy(() -> read(new byte[] {(byte) 0xfd, 'b', 'i', 'n'}))
-        .hasMessage("it is no binary log, or an encrypted one");
+        .hasMessage("it is not a binary log, or it is encrypted");
   }
 
   /** Ends are those of a file that was cut anywhere. */

@@ -20,7 +20,7 @@ class MysqlRestoreRulesTest {
   void andToNoOther(String backup, String here) {
     assertThatThrownBy(() -> MysqlRestoreRules.checkVersion(backup, EngineVersion.parse(here)))
         .hasMessageContaining("a backup of MySQL %s can be restored".formatted(backup))
-        .hasMessageContaining("and not on " + here);
+        .hasMessageContaining("but not on " + here);
   }
 
   @ParameterizedTest
@@ -35,7 +35,7 @@ class MysqlRestoreRulesTest {
   void andToNoEarlierOne(String backup, String here) {
     assertThatThrownBy(() -> MysqlRestoreRules.checkNotOlder(backup, EngineVersion.parse(here)))
         .hasMessage(
-            "spec.parameters.source: a backup of MySQL %s can be restored on %s and later, and not on %s",
+            "spec.parameters.source: a backup of MySQL %s can be restored on %s and later, but not on %s",
             backup, backup, here);
   }
 }

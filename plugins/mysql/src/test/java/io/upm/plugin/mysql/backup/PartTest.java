@@ -27,9 +27,9 @@ class PartTest {
   @CsvSource({
     "database, , , 'spec.parameters.backupType: \"database\" is not allowed: full, or'",
     "incremental, , , 'spec.parameters.backupType: \"incremental\" is not allowed: full, or'",
-    "full, shop, , 'spec.parameters.backupType: \"full\" is not allowed: database, as'",
-    "table, shop, , 'spec.parameters.backupType: \"table\" is not allowed: database, as'",
-    "database, shop, t, 'spec.parameters.backupType: \"database\" is not allowed: table, as'",
+    "full, shop, , 'spec.parameters.backupType: \"full\" is not allowed: database, because'",
+    "table, shop, , 'spec.parameters.backupType: \"table\" is not allowed: database, because'",
+    "database, shop, t, 'spec.parameters.backupType: \"database\" is not allowed: table, because'",
     ", , t, 'spec.parameters.database is missing: the database that the tables are in'"
   })
   void isNothingThatContradictsItself(String type, String database, String table, String says) {

@@ -51,20 +51,20 @@ class TailTest {
   @Test
   void nothingThatIsKnownMayComeLater() {
     assertThatThrownBy(() -> tail(log(rows(A, 7), rows(A, 2))))
-        .hasMessage("%1$s:7 is not known, and the later %1$s:2 is".formatted(A));
+        .hasMessage("the new source lacks %1$s:7 but has the later %1$s:2".formatted(A));
   }
 
   @Test
   void anEncryptedLogIsRefused() {
     assertThatThrownBy(() -> tail(new byte[] {(byte) 0xfd, 'b', 'i', 'n'}))
-        .hasMessage("it is no binary log, or an encrypted one");
+        .hasMessage("it is not a binary log, or it is encrypted");
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, -9223372036854775805L})
   void aNumberThatNoServerGivesIsRefused(long number) {
     assertThatThrownBy(() -> tail(log(rows(A, 1), rows(A, number))))
-        .hasMessage("it holds %s:%d, which no server gives".formatted(A, number));
+        .hasMessage("it holds the invalid GTID %s:%d".formatted(A, number));
   }
 
   /** All but what is InnoDB's alone. */
@@ -73,7 +73,7 @@ class TailTest {
       strings = {"COMMIT", "XA END X'78',X'',1", "INSERT INTO t VALUES (1)", "DROP TABLE `x`"})
   void statementsWithoutATransactionOfInnodbAreRefused(String text) {
     assertThatThrownBy(() -> tail(log(gtid(A, 3), statement("shop", text, false))))
-        .hasMessageStartingWith("it holds a change that isn't InnoDB's alone");
+        .hasMessageStartingWith("it holds a change outside InnoDB");
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class TailTest {
       })
   void whatMayMakeFilesInAnotherWayIsRefused(String text) {
     assertThatThrownBy(() -> tail(log(change(A, 3, "shop", text))))
-        .hasMessage("it holds a statement that may make or remove files");
+        .hasMessage("it holds a statement that may create or remove files");
   }
 
   /** XA PREPARE, a user variable, and a transaction whose GTID has a tag or that has none. */

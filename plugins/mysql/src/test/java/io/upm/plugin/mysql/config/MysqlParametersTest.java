@@ -54,7 +54,8 @@ class MysqlParametersTest {
         .contains("ALTER USER", "mysql_native_password");
     assertThat(OwnOptions.instead("default_authentication_plugin", EngineVersion.parse("9.7.4")))
         .hasValueSatisfying(advice -> assertThat(advice).doesNotContain("ALTER USER"));
-    assertThat(OwnOptions.instead("server-id", version)).hasValue("leave it out, as UPM sets it");
+    assertThat(OwnOptions.instead("server-id", version))
+        .hasValue("leave it out, because UPM sets it");
     assertThat(MysqlParameters.of(version).all())
         .extracting(Parameter::name)
         .allSatisfy(name -> assertThat(OwnOptions.instead(name, version)).isEmpty());
@@ -95,7 +96,7 @@ class MysqlParametersTest {
         .hasSizeGreaterThan(20)
         .allSatisfy(name ->
             assertThat(OwnOptions.instead(name, instance.version()))
-                .hasValue("leave it out, as UPM sets it"));
+                .hasValue("leave it out, because UPM sets it"));
     assertThat(OwnOptions.instead("log_slave_updates", instance.version())).isPresent();
   }
 

@@ -102,7 +102,7 @@ class InitializationTest {
 
     assertThatThrownBy(() -> lifecycle.start(instance))
         .isInstanceOf(PluginException.class)
-        .hasMessageContaining("which is no server_id");
+        .hasMessageContaining("which is not a server_id");
   }
 
   @Test

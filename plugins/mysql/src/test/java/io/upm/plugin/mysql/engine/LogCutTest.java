@@ -114,7 +114,7 @@ class LogCutTest {
 
     assertThat(new HeldStart().awaited(instance)).isEmpty();
     assertThatThrownBy(() -> LogCut.run(layout, LIFE, KNOWN, NOW))
-        .hasMessage("what it committed wasn't always on disk");
+        .hasMessage("its commits were not always flushed to disk");
     assertUntouched();
     LateWrites.forget(layout);
     assertThat(new HeldStart().awaited(instance)).isPresent();
@@ -146,10 +146,10 @@ class LogCutTest {
   @Test
   void soIsOneThatWasStartedSinceOrHasTablesInANewDatabase() throws IOException {
     assertThatThrownBy(() -> LogCut.run(layout, A + "/binlog.000006", KNOWN, NOW))
-        .hasMessage("the server was started since");
+        .hasMessage("the server has been started since");
     Files.writeString(layout.server().resolve("late/t.ibd"), "");
     assertThatThrownBy(() -> LogCut.run(layout, LIFE, KNOWN, NOW))
-        .hasMessage("the folder of database late isn't empty");
+        .hasMessage("the directory of database late isn't empty");
     assertUntouched();
   }
 

@@ -81,7 +81,7 @@ class GroupDecideTest {
   void beginsNoGroupWhileAServerWasNotSeen() {
     model.server("c").reachable = false;
 
-    waitsFor("every member is seen before the group is begun; c can't be reached");
+    waitsFor("every member is available, so that the group can be bootstrapped: c is unreachable");
   }
 
   @Test
@@ -93,7 +93,7 @@ class GroupDecideTest {
     model.apply(model.decide());
 
     assertThat(model.memory.intent()).isEmpty();
-    waitsFor("a can't be reached");
+    waitsFor("a is unreachable");
   }
 
   @Test
@@ -112,7 +112,7 @@ class GroupDecideTest {
     model.server("a").executed = transactions("1-9");
     model.server("b").executed = transactions("1-8:10");
 
-    WaitFor wait = waitsFor("a, which has most, lacks " + transactions("10"));
+    WaitFor wait = waitsFor("a has the most, but lacks " + transactions("10"));
     assertThat(wait.unblock()).contains("upm promote NAME --to a --accept-data-loss");
   }
 
@@ -130,7 +130,7 @@ class GroupDecideTest {
   void anObserverThatSeesNobodyOrAFewDoesNothing() {
     running();
     model.servers.values().forEach(server -> server.reachable = false);
-    waitsFor("can't be reached");
+    waitsFor("is unreachable");
 
     model.server("b").reachable = true;
 
@@ -143,7 +143,7 @@ class GroupDecideTest {
   void aMemberThatIsLeftGoesOnWhenTheOthersCameBackOutside() {
     running();
     crash("b", "c");
-    WaitFor wait = waitsFor("the group has lost its majority");
+    WaitFor wait = waitsFor("The group has lost its majority");
     assertThat(wait.unblock()).contains("{to: a, epoch: 1, acceptDataLoss: true}");
     start("b", "c");
 
@@ -173,7 +173,7 @@ class GroupDecideTest {
     model.server("a").uuid = GroupModel.uuid("new disk");
     model.server("a").executed = GtidSet.EMPTY;
 
-    waitsFor("a has lost the data that it had");
+    waitsFor("a has lost its data");
   }
 
   @Test
@@ -183,7 +183,7 @@ class GroupDecideTest {
     start("b");
     model.spec = GroupModel.spec(List.of("b"));
 
-    waitsFor("a was a member and is not in the spec, c was a member and is not in the spec");
+    waitsFor("a was a member but is not in the spec, c was a member but is not in the spec");
   }
 
   @Test
@@ -191,10 +191,10 @@ class GroupDecideTest {
     running();
     crash("a", "b", "c");
     start("b");
-    waitsFor("every member is seen");
+    waitsFor("every member is available");
 
     model.promote("b", model.memory.epoch() + 1);
-    waitsFor("every member is seen");
+    waitsFor("every member is available");
     model.promote("b", model.memory.epoch());
     model.apply(model.decide());
     decides(GroupSteps.FOUND, "b");
@@ -206,7 +206,7 @@ class GroupDecideTest {
     crash("b");
     start("b");
 
-    waitsFor("every member is seen");
+    waitsFor("every member is available");
     assertThat(model.memory.epoch()).isEqualTo(epoch);
   }
 
@@ -219,7 +219,8 @@ class GroupDecideTest {
     start("c");
     model.server("c").executed = transactions("1:77");
 
-    WaitFor wait = waitsFor("c has transactions that the group lacks: " + transactions("77"));
+    WaitFor wait =
+        waitsFor("c has errant transactions that the group lacks: " + transactions("77"));
 
     assertThat(wait.unblock()).contains("commit empty transactions");
   }
@@ -277,7 +278,7 @@ class GroupDecideTest {
 
     model.demand("a");
     assertThat(GroupReport.report(model.situation()).message())
-        .isEqualTo("a is to become the primary");
+        .isEqualTo("a switchover to a is pending");
     assertThat(model.settle()).isInstanceOf(Nothing.class);
 
     assertThat(model.memory.source()).contains("a");
@@ -301,7 +302,7 @@ class GroupDecideTest {
 
     crash("b", "c");
 
-    waitsFor("the group has lost its majority");
+    waitsFor("The group has lost its majority");
     start("b", "c");
     model.settle();
     crash("c");
@@ -311,7 +312,7 @@ class GroupDecideTest {
     model.settle();
     crash("a");
     start("c");
-    waitsFor("the group has lost its majority");
+    waitsFor("The group has lost its majority");
   }
 
   @Test
@@ -335,7 +336,7 @@ class GroupDecideTest {
     running();
     model.server("a").closed = true;
 
-    assertThat(waitsFor("the primary a takes writes").unblock()).contains("read_only=OFF");
+    assertThat(waitsFor("the primary a is writable").unblock()).contains("read_only=OFF");
   }
 
   /** It fetches data from somebody whom only the runtime can't reach. */
@@ -381,7 +382,7 @@ class GroupDecideTest {
             WaitFor.class,
             wait ->
                 assertThat(wait.predicate())
-                    .contains("c is in one, and a takes part in another that commits"));
+                    .contains("c and a are in different groups that both commit"));
     assertThat(routes(withAnswer("c", forced))).containsExactly("none", "none", "READWRITE");
   }
 

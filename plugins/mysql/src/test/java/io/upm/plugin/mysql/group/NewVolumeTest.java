@@ -54,15 +54,14 @@ class NewVolumeTest {
   void thatOfThePrimaryIsMissed() {
     empty("a");
 
-    assertThat(waits().predicate()).contains("a has lost the data that it had");
+    assertThat(waits().predicate()).contains("a has lost its data");
   }
 
   @Test
   void thoseOfMostMembersAreMissed() {
     empty("b", "c");
 
-    assertThat(waits().predicate())
-        .contains("b has lost the data that it had, c has lost the data that it had");
+    assertThat(waits().predicate()).contains("b has lost its data, c has lost its data");
   }
 
   @Test
@@ -70,7 +69,7 @@ class NewVolumeTest {
     empty("a", "b", "c");
 
     WaitFor wait = waits();
-    assertThat(wait.predicate()).contains("the data directory of each is a new one");
+    assertThat(wait.predicate()).contains("Every data directory is new");
     assertThat(wait.unblock())
         .contains("restore a backup into another UnitSet")
         .contains("upm promote NAME --to a --accept-data-loss");

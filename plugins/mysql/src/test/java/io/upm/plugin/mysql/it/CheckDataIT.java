@@ -36,7 +36,7 @@ class CheckDataIT {
 
       ActionResult sound = run(unit, executed, told);
 
-      assertThat(sound.message()).isEqualTo("3 tables with 3004 rows are sound");
+      assertThat(sound.message()).isEqualTo("3 tables with 3004 rows are intact");
       assertThat(sound.values())
           .containsEntry("tables", "3")
           .containsEntry("rows", "3004")
@@ -78,7 +78,7 @@ class CheckDataIT {
             };
 
         assertThatThrownBy(() -> new CheckData().run(new CheckData.Wanted(null), context))
-            .hasMessage("it was cancelled while shop.orders was read");
+            .hasMessage("the check was cancelled while it read shop.orders");
 
         assertThat(waiting(unit)).isFalse();
       } catch (java.sql.SQLException e) {

@@ -63,7 +63,7 @@ class CloneUnitIT {
       ActionResult result = clone("db-0", "true", donor, unit);
 
       assertThat(result.message())
-          .startsWith("the data of unit db-0 are here; the previous data stays in replaced-");
+          .startsWith("the data of unit db-0 was cloned; the previous data stays in replaced-");
       assertThat(result.values()).containsEntry("gtidExecuted", donor.value(GTIDS));
       assertThat(leftovers(unit)).isEmpty();
       unit.start();
@@ -89,19 +89,20 @@ class CloneUnitIT {
                 .run(
                     new CloneUnit.Wanted("db-0", "true", null, null),
                     context(donor, unit, EngineVersion.parse("8.0.26"))))
-        .hasMessageContaining("and this one 8.0.26, and its data can't be copied: bring both to");
+        .hasMessageContaining(
+            "and this one 8.0.26, so its data can't be cloned: run the same version on both");
     donor.run("REVOKE BACKUP_ADMIN ON *.* FROM replication@'%'");
     assertThatThrownBy(() -> clone("db-0", "true", donor, unit))
         .hasMessageContaining("GRANT BACKUP_ADMIN ON *.* TO 'replication'@'%'");
     donor.run("GRANT BACKUP_ADMIN ON *.* TO replication@'%'");
     donor.run("CREATE TABLE shop.old (n INT) ENGINE=MyISAM");
     assertThatThrownBy(() -> clone("db-0", "true", donor, unit))
-        .hasMessageContaining("table shop.old (MyISAM) is not InnoDB's");
+        .hasMessageContaining("table shop.old (MyISAM) doesn't use InnoDB");
     donor.run("DROP TABLE shop.old");
     // It is told once it has been begun: what was made for it goes again.
     donor.run("ALTER USER replication@'%' ACCOUNT LOCK");
     assertThatThrownBy(() -> clone("db-0", "true", donor, unit))
-        .hasMessageStartingWith("unit db-0 can't be copied: ")
+        .hasMessageStartingWith("unit db-0 can't be cloned: ")
         .hasMessageNotContaining("漢");
     donor.run("ALTER USER replication@'%' ACCOUNT UNLOCK");
     assertThat(leftovers(unit)).isEmpty();

@@ -34,7 +34,7 @@ class CutLogIT {
       "SELECT GROUP_CONCAT(CONCAT(n, what) ORDER BY n) FROM shop.orders";
   private static final String SECRET = "root secret";
   private static final String LEFT_ALONE =
-      "the binary log can't be cut, so the server starts with all that it has: ";
+      "the binary log can't be truncated, so the server starts with all of it: ";
 
   /** Each waits for the other server, in a session of its own. */
   private static final List<String> WAITING =
@@ -68,7 +68,7 @@ class CutLogIT {
       leaveWaiting(source, other, WAITING);
       assertThat(cut(source, other, "any"))
           .as("while it runs")
-          .isEqualTo(LEFT_ALONE + "the server runs");
+          .isEqualTo(LEFT_ALONE + "the server is running");
       source.kill();
       String before = other.value(EXECUTED);
       String rows = other.value(ROWS);
@@ -76,7 +76,8 @@ class CutLogIT {
       String said = cut(source, other, life(source));
 
       assertThat(said)
-          .startsWith("what nobody else has is cut from the binary log, and kept in cut-");
+          .startsWith(
+              "unreplicated transactions were truncated from the binary log, and are kept in cut-");
       assertThat(mysqlbinlog(source)).contains("nobody was told", "CREATE USER 'late'");
       Path folder = MysqlDataLayout.of(source.instance()).server().resolve("late");
       assertThat(folder).doesNotExist();
@@ -116,7 +117,8 @@ class CutLogIT {
     }
     source.kill();
 
-    assertThat(cut(source, other, life(source))).startsWith("what nobody else has is cut");
+    assertThat(cut(source, other, life(source)))
+        .startsWith("unreplicated transactions were truncated");
 
     source.start();
     GtidSet executed = GtidSet.parse(source.value(EXECUTED));

@@ -58,13 +58,13 @@ class DatabaseBackupIT {
           .doesNotContainKeys("gtidExecuted", "tables");
       assertThat(table.values()).containsEntry("tables", "1");
       assertThat(whole.message())
-          .endsWith("; tables without transactions may be of a later moment: shop.old");
+          .endsWith("; these non-transactional tables may include later changes: shop.old");
       assertThat(table.message()).endsWith("is complete");
 
       wrongBackups();
       assertThatThrownBy(() -> restore(place(whole), null))
           .hasMessageContaining("spec.parameters.targetDatabase: \"shop\" is not allowed: ")
-          .hasMessageContaining("there are 8 tables, routines and events in that one");
+          .hasMessageContaining("this one has 8 tables, routines and events");
       assertThatThrownBy(() -> restore(full, null))
           .hasMessageContaining("a logical-backup with the parameter database of MySQL");
       assertThatThrownBy(() ->
@@ -74,8 +74,8 @@ class DatabaseBackupIT {
 
       ActionResult copied = restore(place(whole), "shop_copy");
       assertThat(copied.message())
-          .contains("as those of the first one may run: nightly")
-          .endsWith("; what is said there of database shop still means that one: nothing");
+          .contains("because those of the original may be running: nightly")
+          .endsWith("; these objects still refer to database shop: nothing");
       isThere("shop_copy");
       assertThat(unit.value(EVENTS.formatted("shop_copy"))).isEqualTo("DISABLED");
       assertThat(unit.value(EVENTS.formatted("shop"))).isEqualTo("ENABLED");
@@ -92,7 +92,8 @@ class DatabaseBackupIT {
           .as("by its own function")
           .isEqualTo("2 `shop`.`twice`(1),4 `shop`.`twice`(2),6 `shop`.`twice`(3)");
       assertThatThrownBy(() -> restore(place(whole), "shop_later"))
-          .hasMessageStartingWith("a view calls a function of database shop, which isn't there");
+          .hasMessageStartingWith(
+              "a view calls a function of database shop, which no longer exists");
       damaged(place(whole));
       restore(place(whole), null);
       isThere("shop");
@@ -100,7 +101,7 @@ class DatabaseBackupIT {
 
       unit.run("SET GLOBAL super_read_only = ON");
       assertThatThrownBy(() -> restore(place(whole), "shop_later"))
-          .hasMessageContaining("takes no writes");
+          .hasMessageContaining("is read-only");
     }
   }
 
@@ -152,12 +153,12 @@ class DatabaseBackupIT {
 
   private void wrongBackups() {
     wrong(null, "nowhere", null, "spec.parameters.database: \"nowhere\" is not allowed: ");
-    wrong(null, "mysql", null, "a database that isn't the server's own");
+    wrong(null, "mysql", null, "a database that isn't a system database");
     wrong(null, "shop", List.of("t", "away"), "spec.parameters.tables: \"away\" is not allowed: ");
     wrong(null, null, List.of("t"), "the database that the tables are in");
     wrong("database", null, null, "spec.parameters.backupType: \"database\" is not allowed: ");
     wrong("incremental", null, null, "binlog-backup");
-    wrong("full", "shop", null, "is not allowed: database, as there are no tables given");
+    wrong("full", "shop", null, "is not allowed: database, because no tables are given");
   }
 
   private void wrong(
@@ -178,7 +179,8 @@ class DatabaseBackupIT {
     assertThat(unit.value(DATABASES)).isEqualTo("shop_copy,shop_table");
     unit.run("CREATE DATABASE shop_empty");
     assertThatThrownBy(() -> restore(place, "shop_empty"))
-        .hasMessageContaining("is in database shop_empty: drop it before the next attempt");
+        .hasMessageContaining(
+            "database shop_empty is partly loaded: drop it before the next attempt");
     Files.write(file, content);
   }
 

@@ -32,7 +32,8 @@ class GtidPurgeIT {
       assertThat(first.message()).isEqualTo("added %s:1-5,%s:7".formatted(OTHER, MORE));
       ActionResult second = run(unit, OTHER + ":3-9," + own);
       assertThat(second.message()).isEqualTo("added %s:6-9".formatted(OTHER));
-      assertThat(run(unit, OTHER + ":1-9").message()).isEqualTo("all of them are there already");
+      assertThat(run(unit, OTHER + ":1-9").message())
+          .isEqualTo("the server has already executed all of them");
 
       assertThat(executed(unit)).contains(own, OTHER + ":1-9", MORE + ":7");
       assertThat(second.values().get("gtidExecuted")).isEqualTo(executed(unit));
@@ -45,7 +46,8 @@ class GtidPurgeIT {
               + " SOURCE_AUTO_POSITION = 1");
       unit.run("START REPLICA IO_THREAD");
       assertThatThrownBy(() -> run(unit, MORE + ":8"))
-          .hasMessageContaining("it replicates, and gets what it lacks that way");
+          .hasMessageContaining(
+              "it is a replica, and gets missing transactions through replication");
     }
   }
 
@@ -69,7 +71,7 @@ class GtidPurgeIT {
                   .containsEntry("replica_io_running", "Yes"));
 
       assertThatThrownBy(() -> run(source, OTHER + ":1-5"))
-          .hasMessageContaining("another server replicates from it and would miss them for ever");
+          .hasMessageContaining("another server replicates from it and would never get them");
       assertThat(executed(source)).doesNotContain(OTHER);
     }
   }

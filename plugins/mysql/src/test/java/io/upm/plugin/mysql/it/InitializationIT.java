@@ -81,7 +81,7 @@ record InitializationIT(String image) {
         unit.configure();
         assertThatThrownBy(() -> unit.lifecycle().initialize(unit.instance()))
             .isInstanceOf(PluginException.class)
-            .hasMessageStartingWith("the password of \"replication\" can't be kept")
+            .hasMessageStartingWith("the password of \"replication\" can't be stored")
             .message()
             .doesNotContain(password);
         assertThat(unit.lifecycle().isInitialized(unit.instance())).isFalse();

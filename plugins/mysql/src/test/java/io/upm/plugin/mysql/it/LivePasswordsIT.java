@@ -165,8 +165,7 @@ final class LivePasswordsIT {
     assertThatThrownBy(() -> change(with("root", "next"), NONE))
         .isInstanceOf(PluginException.class)
         .hasMessage(
-            "the server refuses \"root\" with what the Secret says and with what it said: set the"
-                + " key to the password that the account has");
+            "the server refuses \"root\" with both the current and the previous password of the Secret: set the key to the account's actual password");
 
     unit.passwords().putAll(FIRST);
     assertThatCode(() -> change(FIRST, NONE)).doesNotThrowAnyException();

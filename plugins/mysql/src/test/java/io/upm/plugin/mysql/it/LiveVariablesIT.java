@@ -122,8 +122,8 @@ final class LiveVariablesIT {
                 assertThat(refused.kind())
                     .as(refused.getMessage())
                     .isEqualTo(PluginException.Kind.USER))
-        .hasMessageContaining("optimizer_switch could not become")
-        .hasMessageEndingWith("all variables have their former values");
+        .hasMessageContaining("optimizer_switch could not be set to")
+        .hasMessageEndingWith("all variables have their previous values");
 
     assertThat(values(changes)).isEqualTo(before);
     assertThat(live.drift(unit.instance(), former)).isEmpty();
@@ -138,7 +138,7 @@ final class LiveVariablesIT {
       List<ParameterChange> changes =
           dynamic(live.changes(unit.instance(), former, rendered(Map.of(limit, "1"))));
       assertThatThrownBy(() -> live.apply(unit.instance(), changes))
-          .hasMessageStartingWith(limit + " could not become \"1\": UPM and replication need");
+          .hasMessageStartingWith(limit + " could not be set to \"1\": UPM and replication need");
     }
 
     Path broken = rendered(Map.of("init_connect", "no such statement"));
@@ -265,7 +265,7 @@ final class LiveVariablesIT {
         .satisfiesExactly(
             kept ->
                 assertThat(kept)
-                    .startsWith("long_query_time is kept as \"3")
+                    .startsWith("long_query_time is set to \"3")
                     .endsWith("RESET PERSIST long_query_time"),
             set ->
                 assertThat(set)

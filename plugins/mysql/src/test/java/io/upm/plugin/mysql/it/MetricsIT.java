@@ -157,7 +157,7 @@ final class MetricsIT {
           .isInstanceOfSatisfying(
               PluginException.class,
               hung -> assertThat(hung.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
-          .hasMessageStartingWith("the server can't be asked: ");
+          .hasMessageStartingWith("the server can't be queried: ");
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(PATIENCE);
     } finally {
       unit.box().signal("CONT");

@@ -235,7 +235,8 @@ final class MysqlGroupReplicationIT {
                 .formatted(primary().value("SELECT @@global.gtid_executed")));
 
     Decision.WaitFor wait =
-        loop.settleWaiting("%s has transactions that the group lacks".formatted(name(member)));
+        loop.settleWaiting(
+            "%s has errant transactions that the group lacks".formatted(name(member)));
 
     assertThat(wait.predicate()).contains(own);
     assertThat(wait.unblock()).contains("commit empty transactions with these GTIDs");
@@ -270,7 +271,7 @@ final class MysqlGroupReplicationIT {
       writer.close();
       loop.use(GroupLoop.preferring("db-2", loop.spec()));
       late.start();
-      loop.settleWaiting("every member is seen before the group is begun");
+      loop.settleWaiting("every member is available, so that the group can be bootstrapped");
       UNITS.subList(0, 2).forEach(MysqlUnit::start);
 
       loop.settle();

@@ -56,7 +56,7 @@ final class MysqlProvisionIT {
   @Test
   void aDatabaseIsMadeOnceChangedAndDropped() {
     ActionResult made = database("utf8mb4", "utf8mb4_bin");
-    assertThat(made.message()).isEqualTo("database shop_eu is made");
+    assertThat(made.message()).isEqualTo("database shop_eu was created");
     assertThat(made.values())
         .containsEntry("characterSet", "utf8mb4")
         .containsEntry("collation", "utf8mb4_bin");
@@ -64,11 +64,10 @@ final class MysqlProvisionIT {
 
     String history = history();
     assertThat(database("utf8mb4", "utf8mb4_bin").message())
-        .isEqualTo("database shop_eu is as it is declared");
+        .isEqualTo("database shop_eu is up to date");
     assertThat(history()).as("nothing was written").isEqualTo(history);
 
-    assertThat(database("latin1", null).message())
-        .isEqualTo("database shop_eu has other defaults now");
+    assertThat(database("latin1", null).message()).isEqualTo("database shop_eu has new defaults");
     assertThat(unit.value("SELECT COUNT(*) FROM shop_eu.t")).isEqualTo("0");
 
     assertRefused(() -> database("klingon", null), "options: this server has no");
@@ -82,13 +81,13 @@ final class MysqlProvisionIT {
   void aUserIsGivenWhatIsMissingAndLosesWhatIsTooMuch() {
     database(null, null);
     assertThat(user(false, Privilege.SELECT, Privilege.INSERT).message())
-        .isEqualTo("user app@%: is made; is given privileges in shop_eu");
+        .isEqualTo("user app@%: was created; gains privileges in shop_eu");
     assertThat(privileges()).containsExactlyInAnyOrder("shop\\_eu SELECT", "shop\\_eu INSERT");
     assertThat(takes("first")).isTrue();
 
     String history = history();
     assertThat(user(false, Privilege.SELECT, Privilege.INSERT).message())
-        .isEqualTo("user app@%: is as it is declared");
+        .isEqualTo("user app@%: is up to date");
     assertThat(history()).as("nothing was written").isEqualTo(history);
 
     unit.run("GRANT SELECT ON `shop_eu`.* TO 'app'@'%' WITH GRANT OPTION");
@@ -109,7 +108,7 @@ final class MysqlProvisionIT {
     unit.run("GRANT SELECT ON `shop\\_eu`.* TO 'App'@'%'");
 
     assertThat(user(false, Privilege.SELECT).message())
-        .isEqualTo("user app@%: is made; is given privileges in shop_eu");
+        .isEqualTo("user app@%: was created; gains privileges in shop_eu");
 
     unit.run("DROP USER 'App'@'%'");
   }
@@ -121,8 +120,7 @@ final class MysqlProvisionIT {
     try {
       user(false, Privilege.SELECT);
       assertThat(privileges()).containsExactly("shop_eu SELECT");
-      assertThat(user(false, Privilege.SELECT).message())
-          .isEqualTo("user app@%: is as it is declared");
+      assertThat(user(false, Privilege.SELECT).message()).isEqualTo("user app@%: is up to date");
       assertThat(reads("shop_eu")).isTrue();
     } finally {
       unit.run("SET GLOBAL partial_revokes = 0");
@@ -145,7 +143,7 @@ final class MysqlProvisionIT {
     assertThat(user(true).values()).doesNotContainKey("formerPasswordKept");
     assertThat(takes("first")).isFalse();
     assertThat(takes("second")).isTrue();
-    assertThat(user(true).message()).isEqualTo("user app@%: is as it is declared");
+    assertThat(user(true).message()).isEqualTo("user app@%: is up to date");
 
     // Changed again just when the former one was to go: nobody is refused.
     secret.put("app", "third");
@@ -156,10 +154,10 @@ final class MysqlProvisionIT {
 
   @Test
   void aUserFromElsewhereIsLookedAtTooAndDropped() {
-    assertThat(userFrom("10.%").message()).startsWith("user app@10.%: is made");
-    assertThat(userFrom("10.%").message()).isEqualTo("user app@10.%: is as it is declared");
+    assertThat(userFrom("10.%").message()).startsWith("user app@10.%: was created");
+    assertThat(userFrom("10.%").message()).isEqualTo("user app@10.%: is up to date");
     secret.put("app", "second");
-    assertThat(userFrom("10.%").message()).isEqualTo("user app@10.%: has another password");
+    assertThat(userFrom("10.%").message()).isEqualTo("user app@10.%: has a new password");
 
     new DropUser().run(new DropUser.Wanted("app", "10.%"), new Context());
     new DropUser().run(new DropUser.Wanted("app", "10.%"), new Context());
@@ -171,7 +169,7 @@ final class MysqlProvisionIT {
     for (String plain : List.of("a", "x".repeat(213), "pässword ✓", " $A$005$ ' \" \\ ")) {
       secret.put("app", plain);
       user(false);
-      assertThat(user(false).message()).isEqualTo("user app@%: is as it is declared");
+      assertThat(user(false).message()).isEqualTo("user app@%: is up to date");
       assertThat(takes(plain)).isTrue();
     }
   }
@@ -213,7 +211,7 @@ final class MysqlProvisionIT {
         .isInstanceOfSatisfying(
             PluginException.class,
             e -> assertThat(e.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
-        .hasMessage("this server takes no writes now");
+        .hasMessage("this server is read-only");
   }
 
   private static void assertRefused(

@@ -208,7 +208,7 @@ final class MysqlReplicationIT {
                 .isInstanceOf(TimeoutException.class));
     await()
         .untilAsserted(
-            () -> assertThat(loop.report("db-0").problem()).startsWith("its commits wait"));
+            () -> assertThat(loop.report("db-0").problem()).startsWith("its commits are blocked"));
     // Stopped in order, the server would say that it is committed.
     assertThat(a.lifecycle().stop(a.instance(), MysqlUnit.PATIENCE).signal())
         .isEqualTo(StopRequest.Signal.KILL);
@@ -229,8 +229,8 @@ final class MysqlReplicationIT {
         .isInstanceOfSatisfying(
             PluginException.class,
             e -> assertThat(e.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
-        .hasMessageContaining("would keep everybody from logging in");
-    assertThat(passwordsAgain()).get().asString().contains("would keep everybody");
+        .hasMessageContaining("would block all logins");
+    assertThat(passwordsAgain()).get().asString().contains("would block all logins");
     a.session("root", a.passwords().get("root")).close();
 
     b.run("START REPLICA IO_THREAD");
@@ -239,7 +239,7 @@ final class MysqlReplicationIT {
     await().until(this::passwordsAgain, Optional::isEmpty);
     b.run("STOP REPLICA IO_THREAD");
     c.run("STOP REPLICA IO_THREAD");
-    assertThat(declareUser()).as("nothing to be written").contains("is as it is declared");
+    assertThat(declareUser()).as("nothing to be written").contains("is up to date");
   }
 
   private String declareUser() {
@@ -411,7 +411,8 @@ final class MysqlReplicationIT {
                 .formatted(a.value("SELECT @@global.gtid_executed")));
     b.run("STOP REPLICA");
 
-    Decision.WaitFor wait = loop.settleWaiting("db-1 has transactions that the source db-0 lacks");
+    Decision.WaitFor wait =
+        loop.settleWaiting("db-1 has errant transactions that the source db-0 lacks");
 
     assertThat(wait.predicate()).contains(own);
     assertThat(loop.journal()).containsExactly("set-read-only db-1");

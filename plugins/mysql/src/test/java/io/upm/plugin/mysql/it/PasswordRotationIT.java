@@ -42,8 +42,7 @@ record PasswordRotationIT(Trio trio) {
       // Replicas may be asked first: they say what they wait for.
       assertThat(change(trio.b(), wanted))
           .contains(
-              "this server has not got the new password of \"root\", \"replication\" from the one"
-                  + " that takes writes yet");
+              "the new password of \"root\", \"replication\" has not been replicated to this server yet");
       // The runtime has read the Secret already, and the databases know nothing of it.
       trio.loop().changePassword(NEXT);
       trio.loop().settle();

@@ -212,7 +212,7 @@ class PhysicalBackupIT {
       fill(unit);
       unit.run("CREATE TABLE shop.old (n INT) ENGINE=MyISAM");
       assertThatThrownBy(() -> backUp(unit, null))
-          .hasMessageContaining("table shop.old (MyISAM) is not InnoDB's");
+          .hasMessageContaining("table shop.old (MyISAM) doesn't use InnoDB");
       unit.run("DROP TABLE shop.old");
       refusesWithoutRoom(unit);
       Path foreign = Files.createDirectories(unit.data().resolve("backup-of-mine"));
@@ -300,7 +300,7 @@ class PhysicalBackupIT {
       try (var load = new Load(source)) {
         load.awaitRows(50);
         assertThatThrownBy(() -> backUp(replica, null))
-            .hasMessageContaining("spec.parameters.encryption is missing: AES256: ");
+            .hasMessageContaining("spec.parameters.encryption is missing: AES256, because ");
         DataSafety.verify(
             "the replica has the database of its source",
             () ->

@@ -100,7 +100,7 @@ class PointInTimeIT {
           () -> assertThat(unit.value(ROWS)).isEqualTo("1,2,3,4,5,6,7,8"));
 
       write(20, 21);
-      assertThatThrownBy(this::archive).hasMessageContaining("its history is another one");
+      assertThatThrownBy(this::archive).hasMessageContaining("Its history has diverged");
       gap();
     }
   }
@@ -150,7 +150,7 @@ class PointInTimeIT {
     List<Map<String, String>> files = unit.rows("SHOW BINARY LOGS");
     unit.run("PURGE BINARY LOGS TO '%s'".formatted(files.getLast().get("log_name")));
     assertThatThrownBy(this::archive)
-        .hasMessageContaining("which is not archived: have a unit do it whose do");
+        .hasMessageContaining("which is not archived: use a unit that still has them");
   }
 
   private String backUp() {

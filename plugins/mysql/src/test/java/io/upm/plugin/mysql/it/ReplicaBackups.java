@@ -55,8 +55,7 @@ final class ReplicaBackups {
                     new BackupParameters("s3://backups/", null, null, "none", null),
                     new MysqlUnitContext(replica).withStore(ofReplica)))
         .hasMessageStartingWith(
-            "this unit's binary logs don't hold %s:"
-                .formatted(source.value("SELECT @@server_uuid")))
+            "this unit's binary logs lack %s:".formatted(source.value("SELECT @@server_uuid")))
         .hasMessageContaining("which is not archived");
   }
 

@@ -59,10 +59,9 @@ class StrictParametersIT {
       store = new FolderStore(made.box());
       fill();
       ActionResult all = backUp(null);
-      assertThat(all.message())
-          .endsWith(", without views of what isn't there any more: shop.lost, shop.lost_too");
+      assertThat(all.message()).endsWith(", without these invalid views: shop.lost, shop.lost_too");
       String shop = place(backUp("shop"));
-      assertThat(check()).isEqualTo("1 tables with 1 rows are sound");
+      assertThat(check()).isEqualTo("1 tables with 1 rows are intact");
       unit.run("SET GLOBAL wait_timeout = 1");
       assertThat(unit.value("SELECT @@SESSION.wait_timeout")).as("UPM's own").isEqualTo("28800");
       unit.run("SET GLOBAL wait_timeout = DEFAULT");

@@ -67,8 +67,8 @@ record TimeZonesIT(String image) {
           .isInstanceOfSatisfying(
               PluginException.class,
               refused -> assertThat(refused.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
-          .hasMessageContaining("default_time_zone could not become \"Asia/Tokyo\"")
-          .hasMessageContaining("all variables have their former values; load-time-zones");
+          .hasMessageContaining("default_time_zone could not be set to \"Asia/Tokyo\"")
+          .hasMessageContaining("all variables have their previous values; load-time-zones");
 
       Files.copy(
           wanted.resolve("my.cnf"), former.resolve("my.cnf"), StandardCopyOption.REPLACE_EXISTING);
@@ -84,7 +84,7 @@ record TimeZonesIT(String image) {
       var context = new MysqlUnitContext(unit);
       new LoadTimeZones().run(new LoadTimeZones.Wanted(), context);
       assertThat(new LoadTimeZones().run(new LoadTimeZones.Wanted(), context).message())
-          .matches("the server knows \\d{3} time zones by name; .*");
+          .matches("the server has \\d{3} named time zones; .*");
       live.apply(unit.instance(), changes);
       assertThat(unit.value(PRESENT)).isEqualTo("Asia/Tokyo");
       assertThat(live.drift(unit.instance(), wanted)).isEmpty();

@@ -28,6 +28,6 @@ final class BufferPoolTest {
   void saysWhatItWaitsFor() {
     assertThat(BufferPool.said(Map.of("innodb_buffer_pool_resize_status", "Withdrawing blocks.")))
         .isEqualTo("Withdrawing blocks.");
-    assertThat(BufferPool.said(Map.of())).isEqualTo("it doesn't say why");
+    assertThat(BufferPool.said(Map.of())).isEqualTo("the server reports no progress");
   }
 }

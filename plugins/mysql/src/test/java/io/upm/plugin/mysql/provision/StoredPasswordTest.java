@@ -84,7 +84,7 @@ class StoredPasswordTest {
                 Optional.of(new StoredPassword("auth_socket", new byte[0])), Password.of("next")))
         .isInstanceOf(PluginException.class)
         .hasMessage(
-            "the user is there, and logs in by auth_socket, which knows no password: drop it first");
+            "the user already exists and logs in with auth_socket, which uses no password: drop it first");
   }
 
   @Test

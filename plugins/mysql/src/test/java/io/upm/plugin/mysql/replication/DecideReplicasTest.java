@@ -19,7 +19,7 @@ class DecideReplicasTest extends DecideScene {
   void doesNotThrowAwayWhatAReplicaReceivedAndDidNotApply() {
     running("rpl_semi_sync").server("b").follow("c").retrieved = gtids("c", 1, 1);
 
-    waitsFor("b has transactions that the source a lacks");
+    waitsFor("b has errant transactions that the source a lacks");
   }
 
   @Test
@@ -29,7 +29,7 @@ class DecideReplicasTest extends DecideScene {
     assertThat(model.decide()).isInstanceOf(Nothing.class);
 
     model.server("b").retrieved = gtids("b", 1, 1);
-    waitsFor("b has transactions that the source a lacks");
+    waitsFor("b has errant transactions that the source a lacks");
   }
 
   @Test
@@ -37,7 +37,7 @@ class DecideReplicasTest extends DecideScene {
     running("rpl_semi_sync").server("b").retrieved = gtids("a", 10, 10);
     model.server("b").running = false;
 
-    waitsFor("b has transactions that the source a lacks");
+    waitsFor("b has errant transactions that the source a lacks");
   }
 
   @Test
@@ -82,7 +82,7 @@ class DecideReplicasTest extends DecideScene {
             wait -> {
               assertThat(wait.predicate())
                   .endsWith(
-                      "b applies changes 3600 seconds late (SOURCE_DELAY), which UPM does not"
+                      "b delays replication by 3600 seconds (SOURCE_DELAY), which UPM does not"
                           + " support");
               assertThat(wait.unblock()).contains("SOURCE_DELAY = 0");
             });
@@ -105,7 +105,7 @@ class DecideReplicasTest extends DecideScene {
     running("rpl_semi_sync").server("b").running = false;
     model.server("b").has(model.server("b").executed.plus(gtids("b", 1, 2)));
 
-    waitsFor("b has transactions that the source a lacks: " + MysqlModel.uuid("b") + ":1-2");
+    waitsFor("b has errant transactions that the source a lacks: " + MysqlModel.uuid("b") + ":1-2");
   }
 
   @Test
@@ -140,7 +140,7 @@ class DecideReplicasTest extends DecideScene {
         .isInstanceOfSatisfying(
             Decision.Call.class, call -> assertThat(call.parameters()).containsEntry("donor", "a"));
     model.server("a").version = "8.0.36";
-    waitsFor("a server has the version of b, which can then be filled from there; b lacks");
+    waitsFor("a donor with the version of b is available. It must be re-cloned: b lacks");
   }
 
   @Test
@@ -213,7 +213,7 @@ class DecideReplicasTest extends DecideScene {
     model.server("b").plugins = false;
     model.server("c").plugins = false;
 
-    waitsFor("1 replicas acknowledge");
+    waitsFor("1 replicas send acknowledgements");
   }
 
   @Test

@@ -43,11 +43,11 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void opensNobodyBeforeEverybodyWasSeen() {
     model.server("c").reachable = false;
-    waitsFor("c not yet");
+    waitsFor("not yet: c");
 
     model.server("c").reachable = true;
     model.server("a").reachable = false;
-    waitsFor("a not yet");
+    waitsFor("not yet: a");
   }
 
   @Test
@@ -62,7 +62,7 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void opensNobodyWhileAnotherHasMoreData() {
     model.server("b").has(gtids("b", 1, 3));
-    waitsFor("a has every transaction; b has some that it lacks");
+    waitsFor("a has every transaction. Currently b has some that it lacks");
   }
 
   @Test
@@ -135,7 +135,7 @@ class MysqlDecideTest extends DecideScene {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("a").has(gtids("a", 1, 8));
 
-    waitsFor("a has every transaction; b has some");
+    waitsFor("a has every transaction. Currently b has some");
   }
 
   @Test
@@ -143,7 +143,10 @@ class MysqlDecideTest extends DecideScene {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("b").retrieved = gtids("a", 9, 10);
 
-    waitsFor("a has every transaction; b has some that it lacks: " + MysqlModel.uuid("a") + ":10");
+    waitsFor(
+        "a has every transaction. Currently b has some that it lacks: "
+            + MysqlModel.uuid("a")
+            + ":10");
   }
 
   @Test
@@ -151,7 +154,8 @@ class MysqlDecideTest extends DecideScene {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("b").opened().has(gtids("a", 1, 12));
 
-    waitsFor("no other server is writable; b is, and has transactions that a lacks");
+    waitsFor(
+        "no other server is writable. Currently b is writable, and has transactions that a lacks");
   }
 
   @Test
@@ -168,11 +172,11 @@ class MysqlDecideTest extends DecideScene {
     running("rpl_async").server("a").restart(true);
     model.server("a").uuid = MysqlModel.uuid("new");
     model.server("a").has(io.upm.plugin.mysql.client.GtidSet.EMPTY);
-    waitsFor("a has the data of the source that it was");
+    waitsFor("a has the data that it had as the source");
 
     model.server("b").reachable = false;
     model.server("c").reachable = false;
-    waitsFor("a has the data of the source that it was");
+    waitsFor("a has the data that it had as the source");
 
     model.server("a").opened();
     decides(MysqlSteps.CLOSE, "a");
@@ -193,7 +197,7 @@ class MysqlDecideTest extends DecideScene {
     running("rpl_async").server("a").reachable = false;
     model.server("b").running = false;
 
-    waitsFor("the source a can be reached");
+    waitsFor("the source a is reachable");
   }
 
   @Test
@@ -245,7 +249,7 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void opensNobodyWhoReplicates() {
     model.server("a").follow("c");
-    waitsFor("a does not replicate from c.db any more");
+    waitsFor("a no longer replicates from c.db");
   }
 
   @Test

@@ -76,7 +76,7 @@ class MysqlFailoverTest extends DecideScene {
   void aSourceThatAReplicaStillHearsIsLeftAlone() {
     lose("a");
     model.heard = Set.of("c");
-    waitsFor("c still hears it");
+    waitsFor("c is still connected to it");
   }
 
   @Test
@@ -84,7 +84,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("a");
     model.heard = Set.of("b", "c");
     model.withdrawn = Set.of("b");
-    waitsFor("still hears it");
+    waitsFor("is still connected to it");
     model.withdrawn = Set.of("a");
 
     begins();
@@ -114,7 +114,7 @@ class MysqlFailoverTest extends DecideScene {
             WaitFor.class, wait -> assertThat(wait.predicate()).startsWith("c has applied"));
 
     model.server("c").retrieved = gtids("a", 1, 9);
-    waitsFor("one of the replicas of a can be a source and has everything");
+    waitsFor("a replica of a can be promoted and has everything");
     model.server("b").has(gtids("a", 1, 12));
     settles();
     assertThat(model.memory.source()).contains("b");
@@ -132,7 +132,7 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(model.spec.source().name()).isEqualTo("a");
     TopologyReport report = MysqlReport.report(model.situation());
     assertThat(report.ready()).isTrue();
-    assertThat(report.message()).isEqualTo("every server is well; b stays the source");
+    assertThat(report.message()).isEqualTo("all servers are healthy; b stays the source");
 
     lose("c");
     waitsFor("c is reachable");
@@ -142,7 +142,7 @@ class MysqlFailoverTest extends DecideScene {
   void withoutAReplicaThatMayHoldMoreNobodyTakesOver() {
     lose("a");
     lose("c");
-    waitsFor("c may hold commits that nobody else has");
+    waitsFor("c may have commits that no other server has");
   }
 
   @Test
@@ -177,7 +177,7 @@ class MysqlFailoverTest extends DecideScene {
     settled();
 
     lose("a");
-    waitsFor("c may hold commits that nobody else has");
+    waitsFor("c may have commits that no other server has");
   }
 
   /** It writes on alone when it is cut off. */
@@ -187,7 +187,7 @@ class MysqlFailoverTest extends DecideScene {
     settles();
 
     lose("a");
-    waitsFor("it may have acknowledged commits that no replica has");
+    waitsFor("the source may have acknowledged commits that no replica has");
     assertThat(next())
         .isInstanceOfSatisfying(
             WaitFor.class,
@@ -208,7 +208,7 @@ class MysqlFailoverTest extends DecideScene {
 
     lose("a");
     lose("c");
-    waitsFor("c may hold commits that nobody else has");
+    waitsFor("c may have commits that no other server has");
   }
 
   /** It still acknowledges, and nobody knows of what it does while the source is away. */
@@ -235,14 +235,14 @@ class MysqlFailoverTest extends DecideScene {
     settles();
 
     lose("a");
-    waitsFor("it may have acknowledged commits that no replica has");
+    waitsFor("the source may have acknowledged commits that no replica has");
   }
 
   @Test
   void aReplicaThatStartedAnewIsNoWitness() {
     model.server("c").restart(true);
     lose("a");
-    waitsFor("c may hold commits that nobody else has");
+    waitsFor("c may have commits that no other server has");
   }
 
   @Test
@@ -250,7 +250,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("a");
     model.server("a").gone = true;
     begins();
-    waitsFor("a is started again in its place");
+    waitsFor("a has restarted");
 
     model.server("a").reachable = true;
     model.server("a").gone = false;
@@ -266,7 +266,7 @@ class MysqlFailoverTest extends DecideScene {
     model.server("a").gone = true;
     begins();
     model.server("a").gone = false;
-    waitsFor("a is started again in its place");
+    waitsFor("a has restarted");
   }
 
   @Test
@@ -388,7 +388,7 @@ class MysqlFailoverTest extends DecideScene {
 
     lose("a");
     lose("c");
-    waitsFor("c may hold commits that nobody else has");
+    waitsFor("c may have commits that no other server has");
   }
 
   @Test
@@ -406,7 +406,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("c");
     long epoch = model.memory.epoch();
     model.spec = promoting("b", epoch - 1);
-    waitsFor("c may hold commits that nobody else has");
+    waitsFor("c may have commits that no other server has");
 
     model.spec = promoting("b", epoch);
     settled();

@@ -42,7 +42,7 @@ class MysqlReportTest {
     TopologyReport report = report();
 
     assertThat(report.ready()).isTrue();
-    assertThat(report.message()).isEqualTo("every server is as the spec wants it");
+    assertThat(report.message()).isEqualTo("all servers are healthy");
     assertThat(report.nodes())
         .extracting(NodeReport::role)
         .containsExactly("Source", "Replica", "Replica");
@@ -64,7 +64,7 @@ class MysqlReportTest {
 
     assertThat(report("a").route()).isEmpty();
     assertThat(report("a").role()).isEqualTo("Source");
-    assertThat(report().message()).isEqualTo("no server takes writes");
+    assertThat(report().message()).isEqualTo("no server is writable");
     assertThat(report().ready()).isFalse();
   }
 
@@ -73,7 +73,7 @@ class MysqlReportTest {
     model.server("b").opened();
 
     assertThat(routes().subList(1, 2)).containsExactly(Optional.empty());
-    assertThat(report("b").problem()).isEqualTo("it is writable and not the source");
+    assertThat(report("b").problem()).isEqualTo("it is writable but is not the source");
   }
 
   @Test
@@ -137,7 +137,7 @@ class MysqlReportTest {
     assertThat(report("b").route()).isEmpty();
     assertThat(report("b").problem())
         .isEqualTo(
-            "b applies changes 3600 seconds late (SOURCE_DELAY), which UPM does not support");
+            "b delays replication by 3600 seconds (SOURCE_DELAY), which UPM does not support");
   }
 
   @Test
@@ -145,7 +145,7 @@ class MysqlReportTest {
     model.server("c").follow("b");
 
     assertThat(report("c").route()).isEmpty();
-    assertThat(report("c").problem()).isEqualTo("it replicates from elsewhere");
+    assertThat(report("c").problem()).isEqualTo("it replicates from another source");
   }
 
   @Test
@@ -175,7 +175,8 @@ class MysqlReportTest {
     model.server("c").running = false;
 
     assertThat(report("a").problem())
-        .isEqualTo("its commits wait: 1 replicas have to acknowledge, and fewer are connected");
+        .isEqualTo(
+            "its commits are blocked: they need acknowledgements from 1 replicas, and fewer are connected");
     assertThat(report("a").route()).contains(Route.READWRITE);
   }
 

@@ -160,10 +160,11 @@ class MysqlSwitchoverTest extends DecideScene {
   @Test
   void beginsOnlyWithACandidateThatFollowsClosely() {
     model.server("b").lag = 6;
-    waitsFor("b can take over from the source a: it is more than 5 seconds behind");
+    waitsFor(
+        "b can take over from the source a. The switchover is blocked: it is more than 5 seconds behind");
     model.server("b").lag = 0;
     model.server("b").delay = 3600;
-    waitsFor("b applies changes 3600 seconds late (SOURCE_DELAY), which UPM does not support");
+    waitsFor("b delays replication by 3600 seconds (SOURCE_DELAY), which UPM does not support");
     model.server("b").delay = 0;
     model.server("b").plugins = false;
     waitsFor("it lacks the semi-synchronous plugins");
@@ -171,7 +172,7 @@ class MysqlSwitchoverTest extends DecideScene {
     model.server("b").applierError = new Channel.Error(1062, "duplicate", 1);
     waitsFor("b can't apply what it received (error 1062)");
     model.server("b").reachable = false;
-    waitsFor("it can't be reached");
+    waitsFor("it is unreachable");
 
     assertThat(model.open()).extracting(server -> server.name).containsExactly("a");
     assertThat(model.memory.intent()).isEmpty();
@@ -182,7 +183,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(MysqlSteps.CLOSE);
     model.server("a").has(gtids("a", 1, 14));
 
-    waitsFor("b has every transaction of a; it lacks " + MysqlModel.uuid("a") + ":10-14");
+    waitsFor("b has every transaction of a (missing: " + MysqlModel.uuid("a") + ":10-14)");
 
     model.replicate();
     assertThat(until(MysqlSteps.OPEN)).isInstanceOf(Perform.class);
@@ -194,7 +195,7 @@ class MysqlSwitchoverTest extends DecideScene {
     model.server("a").has(gtids("a", 1, 14));
     model.now = model.now.plus(MysqlSwitchover.LIMIT);
 
-    abandons("it was not done within 20 s: b lacks " + MysqlModel.uuid("a") + ":10-14");
+    abandons("it did not finish within 20 s: b lacks " + MysqlModel.uuid("a") + ":10-14");
     writesAreBackOnA();
 
     model.replicate();
@@ -211,7 +212,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(after);
     model.server("b").reachable = false;
 
-    abandons("b can't be reached");
+    abandons("b is unreachable");
     assertThat(until(MysqlSteps.OPEN)).isInstanceOf(Perform.class);
     assertThat(model.open()).extracting(server -> server.name).containsExactly("a");
     model.server("b").reachable = true;
@@ -224,7 +225,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(after);
     model.spec = spec("rpl_semi_sync");
 
-    abandons("the spec wants another source");
+    abandons("the spec now prefers another source");
     assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
     assertThat(model.open()).extracting(server -> server.name).containsExactly("a");
     assertThat(model.memory.facts())
@@ -244,7 +245,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(MysqlSteps.CLOSE);
     model.server("b").opened();
 
-    abandons("b was made writable by somebody else");
+    abandons("b was made writable outside UPM");
   }
 
   @Test
@@ -252,7 +253,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(MysqlSteps.CLOSE);
     model.server("a").reachable = false;
 
-    waitsFor("a, the source until now, can be reached");
+    waitsFor("the old source a is reachable");
     assertThat(model.open()).isEmpty();
   }
 
@@ -275,7 +276,7 @@ class MysqlSwitchoverTest extends DecideScene {
     model.apply(model.decide());
     model.server("b").reachable = false;
 
-    waitsFor("the source b can be reached");
+    waitsFor("the source b is reachable");
     assertThat(model.open()).isEmpty();
   }
 

@@ -130,7 +130,7 @@ final class Statements {
       }
       SimulatedMysql source = other.receiving.source;
       if (source != null && other.receiving.receiver && former.contains(source.name)) {
-        throw changed(step, "%s receives from %s".formatted(other.name, source.name));
+        throw changed(step, "%s replicates from %s".formatted(other.name, source.name));
       }
     }
   }
@@ -177,7 +177,7 @@ final class Statements {
       throw changed(step, "a server does not answer");
     }
     if (!source.uuid().equals(step.argument("sourceUuid"))) {
-      throw changed(step, "the source is another server");
+      throw changed(step, "the source was replaced by another server");
     }
     if (!source.executed.set().plus(replica.flushes.set()).contains(read(replica).received())) {
       throw changed(step, "it has transactions that the source lacks");
@@ -187,7 +187,7 @@ final class Statements {
   void act(Step step) {
     SimulatedMysql server = server(step.node());
     if (!server.uuid().equals(step.argument("serverUuid"))) {
-      throw changed(step, "it is another server");
+      throw changed(step, "it was replaced by another server");
     }
     switch (step.kind()) {
       case "set-read-only" -> close(server, step);
@@ -228,7 +228,7 @@ final class Statements {
   /** Empty transactions, of the same names. */
   private void adopt(SimulatedMysql server, Step step) {
     if (server.readOnly) {
-      throw changed(step, "it takes no writes");
+      throw changed(step, "it is read-only");
     }
     GtidSet names = GtidSet.parse(step.argument("gtidExecuted"));
     for (SimulatedMysql other : servers.values()) {
@@ -261,7 +261,7 @@ final class Statements {
       throw changed(step, "it has lost transactions");
     }
     if (server.receiving.source != null && !careless) {
-      throw changed(step, "it has a source");
+      throw changed(step, "it has a replication channel");
     }
     if (Boolean.parseBoolean(step.argument("semiSync"))) {
       server.setWaits(true);
@@ -278,7 +278,7 @@ final class Statements {
     }
     server.receiving.stopReceiver();
     if (!server.executed.set().contains(server.received())) {
-      throw changed(step, "it has received more than it has applied");
+      throw changed(step, "it has received transactions that it has not applied yet");
     }
     server.receiving.applier = false;
     server.receiving.forget();
@@ -318,14 +318,14 @@ final class Statements {
     requireClosed(server, step);
     SimulatedMysql source = server.receiving.source;
     if (source == null || !(source.name + ".db").equals(step.argument("sourceHost"))) {
-      throw changed(step, "it has another source");
+      throw changed(step, "it replicates from another source");
     }
     server.receiving.start();
   }
 
   private static void semiSyncReplica(SimulatedMysql server, Step step) {
     if (enabled(step) && server.receiving.state() != Channel.Receiver.YES) {
-      throw changed(step, "it does not receive");
+      throw changed(step, "its receiver thread is not connected");
     }
     server.receiving.acknowledges = enabled(step);
     if (isActive(server)) {
@@ -351,6 +351,8 @@ final class Statements {
 
   private static PluginException changed(Step step, String how) {
     return PluginException.retryable(
-        "%s on %s was skipped because the state changed: %s".formatted(step.kind(), step.node(), how), null);
+        "%s on %s was skipped because the state changed: %s"
+            .formatted(step.kind(), step.node(), how),
+        null);
   }
 }

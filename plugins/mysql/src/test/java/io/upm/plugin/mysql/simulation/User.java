@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * one anew that lacks some of what clients were told is safe, or has more than the source.
  */
 final class User {
-  private static final Pattern REBUILD = Pattern.compile("build \\w+ anew|bring its data back");
+  private static final Pattern REBUILD = Pattern.compile("rebuild \\w+|restore its data");
 
   private final List<SimulatedMysql> servers;
   private final World world;
