@@ -276,7 +276,7 @@ class BackupIT {
 
     assertThat(Cluster.at(refused, "status", "message"))
         .asString()
-        .contains("the name of a database that isn't there or is empty");
+        .contains("the name of a database that is absent or empty");
     assertThat(Cluster.at(beside, "status", "message"))
         .isEqualTo("backup %s is restored as database single_before".formatted(place));
     DataSafety.verify(

@@ -161,7 +161,7 @@ class DeclaredDatabasesIT {
 
     assertThat(Cluster.at(call, "status", "phase")).isEqualTo("Failed");
     assertThat(String.valueOf(Cluster.at(call, "status", "message")))
-        .contains("optimizer_switch", "1231", "all variables have their former values");
+        .contains("optimizer_switch", "1231", "all variables have their previous values");
     assertThat(database.read("SELECT @@GLOBAL.max_user_connections").getFirst()).isEqualTo(before);
   }
 

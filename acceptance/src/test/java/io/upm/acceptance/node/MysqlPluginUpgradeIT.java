@@ -26,7 +26,7 @@ class MysqlPluginUpgradeIT {
   private static final String ENGINE = "mysql";
   private static final String OLD = "0.1.0";
   private static final String NEW = "0.2.0";
-  private static final String SHOWN = "Servers that follow the source.";
+  private static final String SHOWN = "Servers that replicate from the source.";
 
   @TempDir private static Path zips;
 

@@ -14,8 +14,8 @@ enum Replicated {
       "MysqlReplication",
       "mysql",
       "mysqld",
-      "still hears it",
-      "may hold commits that nobody else has") {
+      "is still connected to it",
+      "may have commits that no other server has") {
     @Override
     String manifest(String name, int units) {
       return Manifests.secret(name + "-secret") + "---\n" + Manifests.replicated(name, units);
