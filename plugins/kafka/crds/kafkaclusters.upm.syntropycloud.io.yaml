@@ -36,10 +36,10 @@ spec:
             spec:
               properties:
                 acceptDataLoss:
-                  description: "Name of the recovery from lost volumes that may be carried out, as status.waitingFor proposes it. It gives up what only those volumes had. Yours to set."
+                  description: "Name of the recovery from lost volumes that you approve, as proposed in status.waitingFor. Data that only those volumes had is lost. You can edit this field."
                   type: string
                 aesSecret:
-                  description: "Where the AES key lies, when the password is in the old encrypted format."
+                  description: "Location of the AES key, if the password is in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
@@ -53,7 +53,7 @@ spec:
                       type: string
                   type: object
                 leaving:
-                  description: "Who is to go, and is kept until it has neither partitions nor a vote."
+                  description: Units that are being removed. Each is kept until it has no partition replicas and is not a voter.
                   items:
                     properties:
                       host:
@@ -65,7 +65,7 @@ spec:
                         minLength: 1
                         type: string
                       outside:
-                        description: Where clients outside of Kubernetes reach it.
+                        description: Address for clients outside Kubernetes.
                         properties:
                           host:
                             description: DNS name or address.
@@ -96,10 +96,10 @@ spec:
                         type: integer
                       unscheduled:
                         default: false
-                        description: "Whether its Pod is on no node, so that those two aren't known."
+                        description: "Whether its Pod is not scheduled yet, so that zone and outside are unknown."
                         type: boolean
                       zone:
-                        description: "Zone of its node, which is its rack."
+                        description: "Zone of its Kubernetes node, used as broker.rack."
                         pattern: "^(?:[A-Za-z0-9._-]*)$"
                         type: string
                     required:
@@ -109,7 +109,7 @@ spec:
                     type: object
                   type: array
                 members:
-                  description: The Units that stay.
+                  description: Units that are members of the cluster.
                   items:
                     properties:
                       host:
@@ -121,7 +121,7 @@ spec:
                         minLength: 1
                         type: string
                       outside:
-                        description: Where clients outside of Kubernetes reach it.
+                        description: Address for clients outside Kubernetes.
                         properties:
                           host:
                             description: DNS name or address.
@@ -152,10 +152,10 @@ spec:
                         type: integer
                       unscheduled:
                         default: false
-                        description: "Whether its Pod is on no node, so that those two aren't known."
+                        description: "Whether its Pod is not scheduled yet, so that zone and outside are unknown."
                         type: boolean
                       zone:
-                        description: "Zone of its node, which is its rack."
+                        description: "Zone of its Kubernetes node, used as broker.rack."
                         pattern: "^(?:[A-Za-z0-9._-]*)$"
                         type: string
                     required:
@@ -167,28 +167,28 @@ spec:
                   type: array
                 rebalance:
                   default: {}
-                  description: How partitions are moved. Yours to set.
+                  description: Settings for partition reassignment. You can edit this field.
                   properties:
                     approved:
-                      description: Name of the proposal that may be carried out.
+                      description: Name of the proposal that you approve.
                       type: string
                     leastReplicas:
                       default: 1
-                      description: "Copies that every partition is given at least, if there are as many brokers."
+                      description: "Minimum replication factor of every partition, if there are enough brokers."
                       format: int32
                       maximum: 9
                       minimum: 1
                       type: integer
                     mibPerSecond:
                       default: 50
-                      description: MiB a second that each broker copies of partitions that move to it.
+                      description: "Replication throttle, in MiB per second, for each broker that receives reassigned partitions."
                       format: int32
                       maximum: 100000
                       minimum: 1
                       type: integer
                     needsApproval:
                       default: false
-                      description: "Whether moves are only proposed, in status.waitingFor, until you approve them."
+                      description: "Whether reassignments are only proposed, in status.waitingFor, until you approve them."
                       type: boolean
                   type: object
                 roles:
@@ -222,13 +222,13 @@ spec:
                       type: string
                   type: object
                 unguardedTopics:
-                  description: Topics that don't hold up a restart; they refuse writes during it. Yours to set.
+                  description: "Topics that don't block a restart, and so may reject writes during it. You can edit this field."
                   items:
                     type: string
                   type: array
                 upgradeHoldSeconds:
                   default: 3600
-                  description: "How long all run a new version before metadata.version is raised, after which there is no way back. Yours to set."
+                  description: "Seconds that all nodes must run a new version before metadata.version is raised. After that, a downgrade is not possible. You can edit this field."
                   format: int32
                   minimum: 0
                   type: integer

@@ -33,7 +33,7 @@ spec:
             spec:
               properties:
                 aesSecret:
-                  description: "Where the AES key lies, when the password is in the old encrypted format."
+                  description: "Location of the AES key, if the password is in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
@@ -47,18 +47,18 @@ spec:
                       type: string
                   type: object
                 leaving:
-                  description: "Servers that are to go. Their slots are moved to the others, which then forget them."
+                  description: "Servers to remove. Their slots are migrated to the other masters, and then the cluster forgets them."
                   items:
                     properties:
                       announceHost:
-                        description: "DNS name or IPv4 address where clients reach it, if that isn't host: what the cluster tells them."
+                        description: "DNS name or IPv4 address that the cluster announces to clients, if it differs from host."
                         type: string
                       announcePort:
-                        description: "Port at which they do, if that isn't port. The other servers then reach it at the same port of relay."
+                        description: "Port announced to clients, if it differs from port. The other servers then connect to this port of relay."
                         format: int32
                         type: integer
                       announceTlsPort:
-                        description: The same for clients that use TLS.
+                        description: Port announced to clients that use TLS.
                         format: int32
                         type: integer
                       host:
@@ -66,7 +66,7 @@ spec:
                         minLength: 1
                         type: string
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. For a Unit, use the Unit's name."
                         minLength: 1
                         type: string
                       port:
@@ -76,7 +76,7 @@ spec:
                         minimum: 1
                         type: integer
                       relay:
-                        description: "IP address at which the other servers reach it at announcePort, and at the bus' own port."
+                        description: IP address at which the other servers reach this server's announcePort and its cluster bus port.
                         type: string
                     required:
                       - host
@@ -89,14 +89,14 @@ spec:
                     items:
                       properties:
                         announceHost:
-                          description: "DNS name or IPv4 address where clients reach it, if that isn't host: what the cluster tells them."
+                          description: "DNS name or IPv4 address that the cluster announces to clients, if it differs from host."
                           type: string
                         announcePort:
-                          description: "Port at which they do, if that isn't port. The other servers then reach it at the same port of relay."
+                          description: "Port announced to clients, if it differs from port. The other servers then connect to this port of relay."
                           format: int32
                           type: integer
                         announceTlsPort:
-                          description: The same for clients that use TLS.
+                          description: Port announced to clients that use TLS.
                           format: int32
                           type: integer
                         host:
@@ -104,7 +104,7 @@ spec:
                           minLength: 1
                           type: string
                         name:
-                          description: "Name, that of the Unit where there is one."
+                          description: "Name of the server. For a Unit, use the Unit's name."
                           minLength: 1
                           type: string
                         port:
@@ -114,7 +114,7 @@ spec:
                           minimum: 1
                           type: integer
                         relay:
-                          description: "IP address at which the other servers reach it at announcePort, and at the bus' own port."
+                          description: IP address at which the other servers reach this server's announcePort and its cluster bus port.
                           type: string
                       required:
                         - host
@@ -122,18 +122,18 @@ spec:
                         - port
                       type: object
                     type: array
-                  description: "Servers of each shard by its name; at least 3 shards. The first of a new shard takes its writes, the others follow it. Another shard gets slots from all others."
+                  description: "Servers of each shard, by shard name. At least 3 shards are required. The first server of a new shard becomes its master, and the others become replicas. An added shard gets slots from all others."
                   minProperties: 1
                   type: object
                 rebalance:
-                  description: Asks for slots to be spread anew. Status says what would be moved; nothing is until that is approved.
+                  description: "Requests a rebalance of the slots. The status shows a proposal, and no slot moves until you approve it."
                   properties:
                     approved:
-                      description: Name of the proposal in status that is to be carried out.
+                      description: Name of the proposal in the status that you approve.
                       type: string
                     by:
                       default: slots
-                      description: "What shards are to have as much of: slots or memory."
+                      description: "What to balance across the shards: slots or memory."
                       minLength: 1
                       type: string
                   type: object
@@ -146,7 +146,7 @@ spec:
                       type: string
                     redis:
                       default: redis
-                      description: "Key, and user, that replication is managed with. A server that knows no such user is given the password alone."
+                      description: "Key in the Secret, and name of the user that manages replication. If a server has no such user, UPM logs in with the password alone."
                       minLength: 1
                       type: string
                   required:

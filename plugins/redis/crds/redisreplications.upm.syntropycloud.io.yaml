@@ -36,7 +36,7 @@ spec:
             spec:
               properties:
                 aesSecret:
-                  description: "Where the AES key lies, when the password is in the old encrypted format."
+                  description: "Location of the AES key, if the password is in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
@@ -50,17 +50,17 @@ spec:
                       type: string
                   type: object
                 monitor:
-                  description: "A Sentinel beside each server: they decide who takes over from a source that failed. UPM sets them up, and follows them."
+                  description: Runs a Sentinel in each server's Pod. The Sentinels perform failovers; UPM configures them and adopts the source that they promote.
                   properties:
                     downAfterMilliseconds:
                       default: 3000
-                      description: Milliseconds without an answer of the source until a Sentinel takes it for lost.
+                      description: Milliseconds without a reply from the source after which a Sentinel considers it down.
                       format: int32
                       maximum: 600000
                       minimum: 500
                       type: integer
                     name:
-                      description: What clients ask the Sentinels for.
+                      description: Master name that clients ask the Sentinels for.
                       minLength: 1
                       type: string
                     port:
@@ -74,14 +74,14 @@ spec:
                     - name
                   type: object
                 replica:
-                  description: Servers that follow the source.
+                  description: Replicas of the source.
                   items:
                     properties:
                       announceHost:
-                        description: "Where replicas reach it as a source, if that isn't host."
+                        description: Host at which replicas connect to it when it is the source. Defaults to host.
                         type: string
                       announcePort:
-                        description: "Port at which they do, if that isn't port."
+                        description: Port at which replicas connect to it when it is the source. Defaults to port.
                         format: int32
                         type: integer
                       host:
@@ -90,14 +90,14 @@ spec:
                         type: string
                       isolated:
                         default: false
-                        description: "Taken out: kept read-only, replication stopped, not served to clients."
+                        description: "Isolates the server: it stays read-only, doesn't replicate, and gets no client traffic."
                         type: boolean
                       lost:
                         default: false
-                        description: "Gone for good: writes that only it has don't count, so that others need not wait for it. Only together with isolated."
+                        description: "Declares the server permanently lost. A failover no longer waits for it, and writes that only it has are lost. Requires isolated."
                         type: boolean
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. For a Unit, use the Unit's name."
                         minLength: 1
                         type: string
                       port:
@@ -124,14 +124,14 @@ spec:
                       type: string
                     redis:
                       default: redis
-                      description: "Key, and user, that replication is managed with. A server that knows no such user is given the password alone."
+                      description: "Key in the Secret, and name of the user that manages replication. If a server has no such user, UPM logs in with the password alone."
                       minLength: 1
                       type: string
                   required:
                     - name
                   type: object
                 sentinel:
-                  description: "Names of Sentinels, which then decide who is the source. UPM sets up those that are units of type redis-sentinel. With others it only observes, and changes nothing."
+                  description: "Names of Sentinels that are responsible for failover. UPM configures those that are Units of type redis-sentinel. With any others, it only observes and changes nothing."
                   items:
                     type: string
                   type: array
@@ -149,10 +149,10 @@ spec:
                   description: The preferred source.
                   properties:
                     announceHost:
-                      description: "Where replicas reach it, if that isn't host."
+                      description: Host at which replicas connect to it. Defaults to host.
                       type: string
                     announcePort:
-                      description: "Port at which replicas reach it, if that isn't port."
+                      description: Port at which replicas connect to it. Defaults to port.
                       format: int32
                       type: integer
                     host:
@@ -160,7 +160,7 @@ spec:
                       minLength: 1
                       type: string
                     name:
-                      description: "Name, that of the Unit where there is one."
+                      description: "Name of the server. For a Unit, use the Unit's name."
                       minLength: 1
                       type: string
                     port:

@@ -36,7 +36,7 @@ spec:
             spec:
               properties:
                 aesSecret:
-                  description: "Where the AES key lies, when the password is in the old encrypted format."
+                  description: "Location of the AES key, if the password is in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
@@ -50,7 +50,7 @@ spec:
                       type: string
                   type: object
                 leaving:
-                  description: "Who is to go, and is kept until it has no vote any more."
+                  description: Members that are being removed. Each is kept until it is no longer a voter.
                   items:
                     properties:
                       host:
@@ -74,7 +74,7 @@ spec:
                     type: object
                   type: array
                 members:
-                  description: "Who is to vote: Units in mode ensemble."
+                  description: Voting members. Each is a Unit in mode ensemble.
                   items:
                     properties:
                       host:
@@ -102,7 +102,7 @@ spec:
                   description: Secret with the administrator's password.
                   properties:
                     admin:
-                      description: "The administrator's name, which is the key of its password."
+                      description: "Name of the administrator, which is also the key of its password in the Secret."
                       minLength: 1
                       type: string
                     name:
@@ -124,7 +124,7 @@ spec:
                       type: string
                   type: object
                 yielding:
-                  description: "Member that is not to lead, as it is about to be restarted."
+                  description: "Member that must not be the leader, because it is about to be restarted."
                   type: string
               required:
                 - members

@@ -12,7 +12,7 @@ import io.upm.spi.instance.Peer;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What Kafka is to UPM. */
+/** Describes the Kafka engine: its ports, modes, accounts and release series. */
 public final class KafkaEngine {
   public static final String KIND = "KafkaCluster";
   public static final String COMBINED = "combined";
@@ -20,10 +20,10 @@ public final class KafkaEngine {
   public static final String BROKERS = "broker";
   public static final List<String> CLUSTERED = List.of(COMBINED, CONTROLLERS, BROKERS);
 
-  /** Variable of a set of brokers, with the name of their controllers' UnitSet. */
+  /** The variable of a broker UnitSet that names its controllers' UnitSet. */
   public static final String CONTROLLERS_SET = "KAFKA_CONTROLLERS";
 
-  /** Ids of nodes that are only controllers begin here; a broker's is its unit's number. */
+  /** The first node id of dedicated controllers. A broker's id is its Unit's ordinal. */
   public static final int FIRST_CONTROLLER = 9000;
 
   public static final Port CLIENT = new Port("kafka", 9092, true);
@@ -31,28 +31,36 @@ public final class KafkaEngine {
   public static final Port OUTSIDE = new Port("outside", 9094, true);
   public static final Port OUTSIDE_TLS = new Port("outside-tls", 9095, true);
 
-  /** This and the next keep their numbers, as nodes that nobody has told yet ask there. */
+  /**
+   * The replication and controller ports are fixed, because nodes connect to them before they have
+   * any metadata.
+   */
   public static final Port REPLICATION = new Port("replication", 9091, false);
 
   public static final Port CONTROLLER = new Port("controller", 9090, false);
 
   public static final Account ADMIN =
-      new Account("admin", "ADM_USER", "admin", true, "For people and tools; no ACL holds for it.");
+      new Account(
+          "admin",
+          "ADM_USER",
+          "admin",
+          true,
+          "Superuser for people and tools. ACLs don't apply to it.");
   public static final Account NODE =
       new Account(
           "node",
           "REPL_USER",
           "replication",
           true,
-          "Nodes and UPM log in at nodes with its password.");
+          "Nodes and UPM log in to nodes with its password.");
 
-  /** Apache's own image has musl, on which the agent doesn't run. */
+  /** Apache's own image uses musl, on which the agent doesn't run. */
   private static final String IMAGE = "quay.io/strimzi/kafka:latest-kafka-{version}";
 
   public static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("kafka", "Kafka")
-          // 3.9.0 doesn't run on the Java of later images, and earlier ones can't change their
-          // voters.
+          // 3.9.0 doesn't run on the Java version of newer images, and older versions can't change
+          // their voters.
           .series(EngineSeries.of("3.9", "3.9.1", "3.10", IMAGE))
           .series(EngineSeries.of("4.x", "4.0", "5.0", IMAGE))
           .port(CLIENT)
@@ -70,18 +78,24 @@ public final class KafkaEngine {
           .mode(
               new Mode("standalone", 1, "", "One node, which can become a combined cluster later."))
           .mode(
-              new Mode(COMBINED, 1, KIND, "Each unit is a broker and a controller; up to 5 vote."))
-          .mode(new Mode(CONTROLLERS, 1, KIND, "Controllers for a set of brokers; up to 5 vote."))
+              new Mode(
+                  COMBINED, 1, KIND, "Each unit is a broker and a controller. Up to 5 are voters."))
           .mode(
               new Mode(
-                  BROKERS, 1, KIND, "Brokers of the controllers that KAFKA_CONTROLLERS names."))
+                  CONTROLLERS,
+                  1,
+                  KIND,
+                  "Dedicated controllers for a UnitSet of brokers. Up to 5 are voters."))
+          .mode(
+              new Mode(
+                  BROKERS, 1, KIND, "Brokers that use the controllers named in KAFKA_CONTROLLERS."))
           .userId(1000)
           .minimum(new Limits(768L << 20, 100))
           .build();
 
   private KafkaEngine() {}
 
-  /** Its {@code node.id}. */
+  /** Returns the {@code node.id}. */
   public static int id(String mode, int ordinal) {
     return mode.equals(CONTROLLERS) ? FIRST_CONTROLLER + ordinal : ordinal;
   }
@@ -90,7 +104,7 @@ public final class KafkaEngine {
     return id(instance.mode(), instance.identity().ordinal());
   }
 
-  /** One of {@link #CLUSTERED}: a node on its own is a combined one. */
+  /** Returns one of {@link #CLUSTERED}. A standalone node counts as combined. */
   public static String roles(Instance instance) {
     return CLUSTERED.contains(instance.mode()) ? instance.mode() : COMBINED;
   }
@@ -99,14 +113,14 @@ public final class KafkaEngine {
     return !instance.mode().equals(CONTROLLERS);
   }
 
-  /** Where UPM and other nodes reach a node of that mode. */
+  /** The port at which UPM and other nodes connect to a node of this mode. */
   public static int nodePort(String mode) {
     return (mode.equals(CONTROLLERS) ? CONTROLLER : REPLICATION).number();
   }
 
   /**
-   * Hosts that are asked for the leader. One of the first three units is in every majority, as at
-   * most five vote; and they are the same at any size of the set.
+   * The bootstrap controllers. There are at most five voters, so every majority includes one of the
+   * first three Units. The list doesn't depend on the UnitSet's size.
    */
   public static List<String> controllers(Instance instance) {
     Instance.Identity self = instance.identity();

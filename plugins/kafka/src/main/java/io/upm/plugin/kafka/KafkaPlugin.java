@@ -22,7 +22,7 @@ import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
 
-/** Kafka 3.9 and 4. */
+/** The plugin for Kafka 3.9 and 4. */
 public final class KafkaPlugin implements EnginePlugin {
   @Override
   public EngineDescriptor descriptor() {

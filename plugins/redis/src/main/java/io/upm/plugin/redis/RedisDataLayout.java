@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where one server keeps its files.
+ * The paths of one server's files.
  *
- * @param server snapshots and append-only files
- * @param users the users' file: those of UPM, and what {@code ACL SAVE} adds
- * @param nodes what a server of a cluster knows of itself and the others; it writes it itself, and
- *     is another server without it
- * @param socket socket for people in the container
- * @param pidFile file with the process id
- * @param login what a replica logs in with; written before each start, as it holds a password
+ * @param server the directory of RDB snapshots and AOF files
+ * @param users the ACL file, with UPM's users and whatever {@code ACL SAVE} adds
+ * @param nodes the cluster's {@code nodes.conf}, which Redis writes; without it the server gets a
+ *     new node ID
+ * @param socket the Unix socket for users in the container
+ * @param pidFile the file with the process id
+ * @param login the replication credentials; written before each start, because they include a
+ *     password
  * @param configuration the configuration file
- * @param start the file that the server is started with, in a directory of its own
- * @param sentinel directory of the Sentinel beside it, where there is one
+ * @param start the file that the server is started with, in its own directory
+ * @param sentinel the directory of the Sentinel in the same Pod, if there is one
  */
 public record RedisDataLayout(
     Path server,
@@ -35,35 +36,35 @@ public record RedisDataLayout(
   /** Name of the configuration file in its directory. */
   public static final String FILE = "redis.conf";
 
-  /** Name of a snapshot in the server's directory. */
+  /** Name of the RDB snapshot in the server's directory. */
   public static final String SNAPSHOT = "dump.rdb";
 
-  /** Name of the directory of append-only files in the server's directory. */
+  /** Name of the AOF directory in the server's directory. */
   public static final String APPEND_ONLY = "appendonlydir";
 
-  /** Of append-only files: the one that the first of them begins with. */
+  /** Name of the first base file of an AOF. */
   public static final String FIRST_BASE = "appendonly.aof.1.base.rdb";
 
-  /** Of append-only files: which there are, in their order. */
+  /** Name of the manifest that lists the AOF's files in order. */
   public static final String MANIFEST = "appendonly.aof.manifest";
 
   /**
-   * There as long as the server has begun with an empty volume, and was given no data since: on the
-   * volume, as that may take several starts.
+   * Exists while the server has started with an empty volume and received no data since. It is on
+   * the volume, because that can last for several starts.
    */
   public Path newVolume() {
     return server.resolveSibling("new-volume");
   }
 
-  /** Data that only a later series can read, until the unit has got them anew. */
+  /** Holds data that only a newer release series can read, until the Unit has resynced. */
   public Path unreadable() {
     return server.resolveSibling("unreadable");
   }
 
   /**
-   * There while the server's files may lack what it acknowledged: it appends nothing to them, or
-   * goes on from files to which nothing was appended, and has had no data of others since. Among
-   * them, as others may take their place.
+   * Exists while the data files may lack acknowledged writes: the AOF is disabled, or the server
+   * started from files without a current AOF and has not resynced since. It is in the data
+   * directory, so that it is replaced together with the data.
    */
   public Path outdated() {
     return server.resolve("appendonly-outdated");
@@ -75,43 +76,48 @@ public record RedisDataLayout(
     }
   }
 
-  /** Names the append-only files, once they are complete. */
+  /** The AOF manifest, which exists once the AOF is complete. */
   public Path manifest() {
     return server.resolve(APPEND_ONLY).resolve(MANIFEST);
   }
 
-  /** There when its data were written with modules; among them, as others may take their place. */
+  /**
+   * Exists if the data was written with modules loaded. It is in the data directory, so that it is
+   * replaced together with the data.
+   */
   public Path modules() {
     return server.resolve("written-with-modules");
   }
 
-  /** How many databases the server's data need. */
+  /** Holds the number of databases that the data requires. */
   public Path databases() {
     return server.resolveSibling("databases");
   }
 
   /**
-   * There while the server still uses other files than its configuration says, or than somebody has
-   * set since: then with that word.
+   * Exists while the server's {@code appendonly} differs from its configuration. If a user has set
+   * a value since the start, the file contains it.
    */
   public Path switching() {
     return start.resolveSibling("appendonly-differs");
   }
 
   /**
-   * Tells up to when its files had been written before it waited for its place among others; there
-   * until it has that, as the server may be started more than once meanwhile.
+   * Records when the data files were last written before the server began waiting for its role. It
+   * is kept until the server has a role, because the server may restart meanwhile.
    */
   public Path readUntil() {
     return server.resolve("read-until");
   }
 
-  /** How other data take the place of the server's. Users and what a cluster knows stay. */
+  /** Swaps in restored data. The ACL file and {@code nodes.conf} are kept. */
   public DataExchange exchange() {
     return new DataExchange(server, List.of(), Optional.of(restored()));
   }
 
-  /** Where builds without the kit's exchange look for restored data, also after a rollback. */
+  /**
+   * Where plugin versions without {@link DataExchange} expect restored data, also after a rollback.
+   */
   public Path restored() {
     return server.resolveSibling("restored");
   }

@@ -10,46 +10,46 @@ import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.Instance;
 import java.util.Set;
 
-/** What Redis is to UPM, as data. */
+/** Describes the Redis engine: its ports, modes, accounts and release series. */
 public final class RedisEngine {
-  /** Clients, and replicas. */
+  /** The port for clients and replicas. */
   public static final Port REDIS = new Port("redis", 6379, true);
 
-  /** Clients, and replicas, of servers that have a certificate. */
+  /** The TLS port for clients and replicas, on servers that have a certificate. */
   public static final Port TLS = new Port("redis-tls", 6380, true);
 
-  /** Where clients ask who the source is, when there are Sentinels. */
+  /** The port at which clients ask a Sentinel for the source. */
   public static final Port SENTINEL = new Port("sentinel", 26_379, false);
 
-  /** Where the servers of a cluster talk with each other, who ask nobody for a password. */
+  /** The cluster bus port, which has no authentication. */
   public static final Port BUS = new Port("redis-bus", 16_379, false);
 
   public static final String DATA = "data";
 
-  /** Instances that have nothing to do with each other. */
+  /** The mode with independent instances. */
   public static final String STANDALONE = "standalone";
 
-  /** One source, and replicas that follow it. */
+  /** The mode with one source and its replicas. */
   public static final String REPLICATION_MODE = "replication";
 
   public static final String REPLICATION_KIND = "RedisReplication";
 
-  /** The same, and a Sentinel beside each server. */
+  /** Replication with a Sentinel in each server's Pod. */
   public static final String SENTINEL_MODE = "sentinel";
 
-  /** Shards, each with a part of the keys. */
+  /** Redis Cluster, which shards the keys. */
   public static final String CLUSTER_MODE = "cluster";
 
   public static final String CLUSTER_KIND = "RedisCluster";
 
   private static final int CLUSTER_UNITS = 3;
 
-  /** Fewer Sentinels can't outvote a lost one. */
+  /** Fewer Sentinels have no majority once one fails. */
   private static final int SENTINEL_UNITS = 3;
 
   /**
-   * Whom a server follows that is to follow nobody and take no writes: there is no other way to
-   * have it refuse them, and others who would take its data for theirs. Nobody listens there.
+   * An address at which nothing listens. Replicating from it is the only way to make Redis reject
+   * both writes and replicas, which would replace their data with its own.
    */
   public static final String NOBODY_HOST = "127.0.0.1";
 
@@ -61,7 +61,7 @@ public final class RedisEngine {
           "ADM_USER",
           "admin",
           true,
-          "Administrator, who may do everything; UPM itself logs in with it.");
+          "Administrator with all permissions. UPM logs in as this user.");
 
   public static final Account APPLICATION =
       new Account(
@@ -69,9 +69,10 @@ public final class RedisEngine {
           "APP_USER",
           "default",
           false,
-          "Applications, which may do everything but administration. \"default\" is who gives a"
-              + " password and no name; without a password of its own it has the administrator's,"
-              + " and may do the same.");
+          "Applications, which may run all commands except administrative ones."
+              + " \"default\" is the user of clients that send only a password. If it has"
+              + " no password of its own, it gets the administrator's password and"
+              + " permissions.");
 
   public static final Account REPLICATION =
       new Account(
@@ -79,23 +80,26 @@ public final class RedisEngine {
           "REPL_USER",
           "replication",
           false,
-          "What replicas log in with, and may do nothing else; without it they log in as the"
-              + " administrator.");
+          "The user that replicas log in as, with no other permissions. Without it,"
+              + " they log in as the administrator.");
 
   public static final Account MONITOR =
       new Account(
-          "monitor", "MON_USER", "monitor", false, "Reads the server's state, and no data.");
+          "monitor", "MON_USER", "monitor", false, "Reads the server's state, but no data.");
 
-  /** Variable of a UnitSet whose servers load the modules that their image has. */
+  /** The UnitSet variable that makes servers load the modules in their image. */
   public static final String MODULES = "REDIS_MODULES";
 
-  /** Value of it: those of the image. */
+  /** The value of {@link #MODULES} that loads the image's modules. */
   public static final String MODULES_OF_IMAGE = "image";
 
-  /** Value of it for servers that had some, and whose data need none. */
+  /**
+   * The value of {@link #MODULES} that confirms that the data needs none of the modules that were
+   * loaded before.
+   */
   public static final String NO_MODULES = "none";
 
-  /** Least that a server with its agent and a few thousand keys runs in. */
+  /** The minimum resources for a server, its agent and a few thousand keys. */
   public static final Limits MINIMUM = new Limits(256L << 20, 100);
 
   /** User and group of the official image. */
@@ -116,35 +120,35 @@ public final class RedisEngine {
           .account(APPLICATION)
           .account(REPLICATION)
           .account(MONITOR)
-          .mode(new Mode(STANDALONE, 1, "", "Instances that have nothing to do with each other."))
+          .mode(new Mode(STANDALONE, 1, "", "Independent instances without replication."))
           .mode(
               new Mode(
                   REPLICATION_MODE,
                   1,
                   REPLICATION_KIND,
-                  "One source and replicas that follow it; another one takes over when the source"
-                      + " fails."))
+                  "One source and its replicas. UPM promotes a replica when the source fails."))
           .mode(
               new Mode(
                   SENTINEL_MODE,
                   SENTINEL_UNITS,
                   REPLICATION_KIND,
-                  "The same with a Sentinel beside each server: they decide who takes over, and tell"
-                      + " clients that ask Sentinels where to write."))
+                  "Replication with a Sentinel in each server's Pod. The Sentinels perform"
+                      + " failovers, and Sentinel-aware clients ask them for the source."))
           .mode(
               new Mode(
                   CLUSTER_MODE,
                   CLUSTER_UNITS,
                   CLUSTER_KIND,
-                  "Shards, each with a part of the keys and, from six units on, with a replica that"
-                      + " takes over when its source fails. For clients that know Redis Cluster."))
+                  "Redis Cluster, which shards the keys. With six or more units, each shard"
+                      + " has a replica that takes over when its master fails. Requires"
+                      + " cluster-aware clients."))
           .userId(USER_ID)
           .minimum(MINIMUM)
           .build();
 
   private RedisEngine() {}
 
-  /** Where a server listens: its unit's own number, or the usual one. */
+  /** The server's port: the one that is set for the Unit, or the default. */
   public static int port(Instance instance) {
     return instance.ports().getOrDefault(REDIS.name(), REDIS.number());
   }
@@ -153,22 +157,22 @@ public final class RedisEngine {
     return instance.ports().getOrDefault(TLS.name(), TLS.number());
   }
 
-  /** Where the Sentinel beside a server listens. */
+  /** The Sentinel's port. */
   public static int sentinelPort(Instance instance) {
     return instance.ports().getOrDefault(SENTINEL.name(), SENTINEL.number());
   }
 
-  /** Where a cluster's servers talk with each other. */
+  /** The cluster bus port. */
   public static int busPort(Instance instance) {
     return instance.ports().getOrDefault(BUS.name(), BUS.number());
   }
 
-  /** Whether its servers load the modules of their image. */
+  /** Whether the server loads the modules in its image. */
   public static boolean loadsModules(Instance instance) {
     return MODULES_OF_IMAGE.equals(instance.settings().get(MODULES));
   }
 
-  /** The administrator may be {@code default}, the user of clients that give no name. */
+  /** The administrator may be {@code default}, the user of clients that send no user name. */
   public static boolean sharesUser(Set<String> purposes) {
     return purposes.equals(Set.of(ADMIN.purpose(), APPLICATION.purpose()));
   }
@@ -177,7 +181,7 @@ public final class RedisEngine {
     return mode.equals(CLUSTER_MODE);
   }
 
-  /** Whether instances of a mode follow each other as UPM says, and so start without writes. */
+  /** Whether UPM manages replication in this mode, so that servers start read-only. */
   public static boolean replicates(String mode) {
     return mode.equals(REPLICATION_MODE) || hasSentinels(mode);
   }

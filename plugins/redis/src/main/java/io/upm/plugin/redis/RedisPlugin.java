@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Redis 7 and 8. */
+/** The plugin for Redis 7 and 8. */
 public final class RedisPlugin implements EnginePlugin {
   private final RedisConfig config = new RedisConfig();
 
@@ -56,7 +56,7 @@ public final class RedisPlugin implements EnginePlugin {
         : EnginePlugin.super.copies(mode, ordinal, units);
   }
 
-  /** A server of a cluster replicates from the port that it sends clients to. */
+  /** In a Redis Cluster, replicas use the same port that is announced to clients. */
   @Override
   public boolean announcesOnePort(String mode) {
     return RedisEngine.isCluster(mode);

@@ -15,7 +15,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Sentinels that run on their own. The RedisReplication that names them tells them what to do. */
+/**
+ * The plugin for Sentinels that run as their own Units. The RedisReplication that lists them
+ * configures them.
+ */
 public final class SentinelPlugin implements EnginePlugin {
   @Override
   public EngineDescriptor descriptor() {
@@ -30,9 +33,9 @@ public final class SentinelPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return switch (name.strip().toLowerCase(Locale.ROOT).replace('_', '-')) {
-      case "quorum" -> Optional.of("leave it out: it is more than half of spec.sentinel");
+      case "quorum" -> Optional.of("leave it out: the quorum is a majority of spec.sentinel");
       case "master-reboot-down-after-period" ->
-          Optional.of("leave it out: a source that was restarted is replaced at once");
+          Optional.of("leave it out: a restarted source is replaced at once");
       default -> Optional.empty();
     };
   }

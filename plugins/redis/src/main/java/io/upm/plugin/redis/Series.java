@@ -4,13 +4,13 @@ import io.upm.spi.engine.EngineVersion;
 import java.util.Optional;
 
 /**
- * Series of versions, such as 7.0 and 7.2. Each may write snapshots that no former one can read, be
- * it to a file or to a replica.
+ * Compares release series, such as 7.0 and 7.2. A series may write an RDB format that older ones
+ * can't read, both in files and in a full sync.
  */
 public final class Series {
   private Series() {}
 
-  /** Whether a version is of a later series than another one. */
+  /** Whether the first version belongs to a newer release series than the second. */
   public static boolean isLater(EngineVersion one, EngineVersion other) {
     return number(one) > number(other);
   }
@@ -19,16 +19,16 @@ public final class Series {
     return 1000 * version.at(0) + version.at(1);
   }
 
-  /** A number that is greater for a later series, of what a server says of its version. */
+  /** Maps a {@code redis_version} to a number that is higher for a newer release series. */
   public static int number(String version) {
     return EngineVersion.tryParse(version).map(Series::number).orElse(0);
   }
 
   /**
-   * Why a replica hears nothing of a source that is there.
+   * Describes why a replica is not connected to a running source.
    *
-   * @param replica what the server says of its version
-   * @param source the same of its source
+   * @param replica the replica's {@code redis_version}
+   * @param source the source's {@code redis_version}
    */
   public static String silence(String replica, Optional<String> source) {
     String later =
@@ -38,6 +38,6 @@ public final class Series {
                 one -> EngineVersion.tryParse(replica).filter(own -> isLater(one, own)).isPresent())
             .map(one -> "; Redis %s may not be able to read what %s sends".formatted(replica, one))
             .orElse("");
-    return "it does not hear its source" + later;
+    return "it is not connected to its source" + later;
   }
 }

@@ -1,3 +1,3 @@
-/** Redis for UPM: what the engine is, and where its parts are. */
+/** The Redis and Redis Sentinel plugins. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis;

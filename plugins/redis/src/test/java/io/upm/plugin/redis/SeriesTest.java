@@ -10,7 +10,7 @@ class SeriesTest {
   void tellsThatAReplicaMayBeTooOldForItsSource() {
     assertThat(Series.silence("8.6.2", Optional.of("8.8.0")))
         .isEqualTo(
-            "it does not hear its source; Redis 8.6.2 may not be able to read what 8.8.0 sends");
+            "it is not connected to its source; Redis 8.6.2 may not be able to read what 8.8.0 sends");
     assertThat(Series.silence("8.6.2", Optional.of("8.6.9"))).doesNotContain("able");
     assertThat(Series.silence("8.6.2", Optional.of("7.4.0"))).doesNotContain("able");
   }

@@ -9,7 +9,7 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.Instance;
 
-/** What ZooKeeper is to UPM. */
+/** Describes the ZooKeeper engine: its ports, modes, accounts and release series. */
 public final class ZookeeperEngine {
   public static final String ENSEMBLE = "ensemble";
   public static final String KIND = "ZookeeperEnsemble";
@@ -25,14 +25,14 @@ public final class ZookeeperEngine {
           "ADM_USER",
           "admin",
           true,
-          "Changes the ensemble's members; no ACL holds for it.");
+          "Superuser that reconfigures the ensemble. ACLs don't apply to it.");
   public static final Account MEMBER =
       new Account(
           "member",
           "REPL_USER",
           "replication",
           true,
-          "Members log in at each other with its password.");
+          "Members authenticate to each other with its password.");
   public static final Account APPLICATION =
       new Account("client", "CLIENT_USER", "client", false, "For applications that log in.");
 
@@ -43,7 +43,7 @@ public final class ZookeeperEngine {
 
   public static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("zookeeper", "ZooKeeper")
-          // Earlier ones let anybody in as a member, whatever the password (CVE-2023-44981).
+          // Older versions accept any server as a member, whatever its password (CVE-2023-44981).
           .series(EngineSeries.of("3.8", "3.8.3", "3.9", IMAGE))
           .series(EngineSeries.of("3.9", "3.9.1", "3.10", IMAGE))
           .port(CLIENT)
@@ -60,7 +60,7 @@ public final class ZookeeperEngine {
                   ENSEMBLE,
                   1,
                   KIND,
-                  "Members of one ensemble; 3 outlive the loss of one, 5 of two."))
+                  "Members of one ensemble. 3 tolerate the failure of one member, and 5 of two."))
           .userId(USER_ID)
           .minimum(new Limits(512L << 20, 100))
           .build();
@@ -71,7 +71,7 @@ public final class ZookeeperEngine {
     return instance.ports().getOrDefault(port.name(), port.number());
   }
 
-  /** Its {@code myid}. */
+  /** Returns the server's {@code myid}. */
   public static int id(Instance instance) {
     return instance.identity().ordinal() + 1;
   }

@@ -24,7 +24,7 @@ import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
 
-/** ZooKeeper 3.8 and 3.9. */
+/** The plugin for ZooKeeper 3.8 and 3.9. */
 public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public EngineDescriptor descriptor() {

@@ -19,8 +19,8 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
 /**
- * Runs Kafka, and tells the agent of its MBeans at a socket in the run directory. They say what it
- * does before it takes connections, and JMX itself would need a port and a login.
+ * Runs Kafka, and serves its MBeans to the agent on a Unix socket in the run directory. They show
+ * Kafka's state before it accepts connections, and remote JMX would need a port and credentials.
  */
 public final class KafkaLauncher {
 
@@ -28,7 +28,7 @@ public final class KafkaLauncher {
 
   private KafkaLauncher() {}
 
-  /** Takes the path of {@code server.properties}. */
+  /** Starts Kafka. The only argument is the path of {@code server.properties}. */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     Path socket = Path.of(System.getProperty("upm.run"), "beans.sock");
     Files.deleteIfExists(socket);
@@ -46,7 +46,7 @@ public final class KafkaLauncher {
     Class.forName("kafka.Kafka").getMethod("main", String[].class).invoke(null, (Object) arguments);
   }
 
-  /** Takes one line of names with blanks between, and gives a line for each. */
+  /** Reads one line of space-separated names, and replies with one line for each. */
   private static void answer(SocketChannel client) throws IOException, JMException {
     try (client) {
       var lines = new StringBuilder();
@@ -58,7 +58,10 @@ public final class KafkaLauncher {
     }
   }
 
-  /** Of {@code domain/type/name/attribute}; where only beans with more keys are, their sum. */
+  /**
+   * Reads {@code domain/type/name/attribute}. If only MBeans with additional keys match, returns
+   * their sum.
+   */
   private static String value(String path) throws JMException {
     String[] parts = path.split("/", -1);
     String name = parts[0] + ":type=" + parts[1] + (parts[2].isEmpty() ? "" : ",name=" + parts[2]);
@@ -84,12 +87,13 @@ public final class KafkaLauncher {
   }
 
   /**
-   * A broker waits five minutes for a controller to take its partitions, also when all stop at
-   * once. Interrupted, it closes its logs in order; killed, it would have to check them.
+   * Aborts a controlled shutdown that hangs. A broker waits five minutes for a controller to move
+   * its partitions, even if all nodes stop at once. If interrupted, it closes its logs cleanly; if
+   * killed, it would need log recovery.
    */
   private static void giveUpHandOver() throws InterruptedException {
     Thread.sleep(HAND_OVER_MS);
-    // Its MBeans are gone by now, so only the stack tells what it waits for.
+    // Its MBeans are unregistered by now, so only the stack shows what it is waiting for.
     Thread.getAllStackTraces()
         .forEach((thread, stack) -> {
           for (int at = 1; at < stack.length; at++) {

@@ -17,9 +17,10 @@ import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
- * Both ends of a login between nodes. It reads the agent's file each time, so passwords change
- * while the server runs; and controllers need no quorum to let each other in. Each line has a name
- * and a secret that are taken; the first is what this node logs in with.
+ * The client and server callback handler for logins between nodes. It reads the agent's file on
+ * every login, so passwords can change while the server runs, and controllers can authenticate each
+ * other without a quorum. Each line has an accepted name and secret. This node logs in with the
+ * first.
  */
 public final class NodeLoginHandler implements AuthenticateCallbackHandler {
   private static final int ITERATIONS = 4096;

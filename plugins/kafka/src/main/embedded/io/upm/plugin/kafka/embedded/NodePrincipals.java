@@ -4,7 +4,10 @@ import org.apache.kafka.common.security.auth.AuthenticationContext;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 
-/** Whoever has logged in at a port for nodes is a node. No client can be, as those are users. */
+/**
+ * Gives the node principal to every connection that is authenticated on a node listener. No client
+ * can get it, because clients have the principal type User.
+ */
 public final class NodePrincipals extends DefaultKafkaPrincipalBuilder {
   public NodePrincipals() {
     super(null, null);

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a user its password, its rights and its quotas. */
+/** Sets a declared user's password, ACLs and quotas. */
 public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.DeclaredClient> {
   private static final String RESOURCE =
       "cluster:|(group|transactionalId):[^\\s]+|[A-Za-z0-9._-]+\\*?|\\*";
@@ -39,23 +39,23 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
           String name,
       @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
       @JsonPropertyDescription(
-              "All that the user may do from any host; what else it may is taken away.")
+              "All of the user's permissions, from any host. Other permissions are revoked.")
           List<TopicGrant> grants,
-      @JsonPropertyDescription("Its quotas on each broker; those that are left out are taken away.")
+      @JsonPropertyDescription("The user's quotas on each broker. Omitted quotas are removed.")
           @Nullable ClientQuotas options,
-      @JsonPropertyDescription("Of no effect: Kafka keeps one password.")
+      @JsonPropertyDescription("Has no effect, because Kafka stores only one password.")
           @Nullable Boolean discardFormer) {}
 
-  /** What a user may do with one resource, or with all whose names begin alike. */
+  /** A user's permissions on one resource, or on all resources with a name prefix. */
   public record TopicGrant(
       @JsonPropertyDescription(
               "A topic, group:NAME, transactionalId:NAME or cluster:. A name may end with *.")
           @NotNull
           @Pattern(regexp = RESOURCE, message = RESOURCE_WORDS)
           String database,
-      @JsonPropertyDescription("Kafka's operations.") @NotEmpty List<Operation> privileges) {}
+      @JsonPropertyDescription("Kafka ACL operations.") @NotEmpty List<Operation> privileges) {}
 
-  /** Those of Kafka's that clients have a use for. */
+  /** The Kafka ACL operations that apply to clients. */
   public enum Operation {
     ALL,
     READ,
@@ -69,18 +69,18 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
     IDEMPOTENT_WRITE
   }
 
-  /** What only Kafka has. */
+  /** The Kafka-specific options of a declared user. */
   public record ClientQuotas(
-      @JsonPropertyDescription("Bytes a second that it may write.")
+      @JsonPropertyDescription("Bytes per second that the user may produce.")
           @Pattern(regexp = RATE, message = RATE_WORDS)
           @Nullable String producerByteRate,
-      @JsonPropertyDescription("Bytes a second that it may read.")
+      @JsonPropertyDescription("Bytes per second that the user may consume.")
           @Pattern(regexp = RATE, message = RATE_WORDS)
           @Nullable String consumerByteRate,
-      @JsonPropertyDescription("Percent of one thread's time that its requests may take.")
+      @JsonPropertyDescription("Percentage of one thread's time that the user's requests may take.")
           @Pattern(regexp = RATE, message = RATE_WORDS)
           @Nullable String requestPercentage,
-      @JsonPropertyDescription("Partitions a second that it may create or delete.")
+      @JsonPropertyDescription("Partitions per second that the user may create or delete.")
           @Pattern(regexp = RATE, message = RATE_WORDS)
           @Nullable String controllerMutationRate) {
     static final ClientQuotas NONE = new ClientQuotas(null, null, null, null);
@@ -113,6 +113,6 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
       rights.limit(Objects.requireNonNullElse(wanted.options(), ClientQuotas.NONE));
       ScramUsers.set(wire, wanted.name(), password);
     }
-    return new ActionResult("user %s is as declared".formatted(wanted.name()), Map.of());
+    return new ActionResult("user %s is up to date".formatted(wanted.name()), Map.of());
   }
 }

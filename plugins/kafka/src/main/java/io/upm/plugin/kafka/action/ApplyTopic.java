@@ -31,11 +31,15 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 
-/** Makes a topic, or gives one its declared partitions and settings. Other settings stay. */
+/**
+ * Creates a declared topic, or applies its partition count and settings. Other settings are left
+ * unchanged.
+ */
 public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
   static final String NAME = "(_?[A-Za-z0-9.-][A-Za-z0-9._-]{0,247})";
   static final String NAME_WORDS =
-      "up to 248 letters, digits, dots, dashes and underscores, and not two underscores first";
+      "up to 248 letters, digits, dots, dashes and underscores, not starting with"
+          + " two underscores";
 
   private static final int DEFAULT = -1;
 
@@ -46,12 +50,13 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
           @Pattern(regexp = NAME, message = NAME_WORDS)
           String name,
       @JsonPropertyDescription(
-              "Any of partitions, replicas, and Kafka's settings of a topic, such as retention.ms.")
+              "The options partitions and replicas, and any Kafka topic settings, such as"
+                  + " retention.ms.")
           Map<String, String> options) {}
 
   @Override
   public String description() {
-    return "Creates a declared topic, or gives it more partitions and its settings.";
+    return "Creates a declared topic, or adds partitions to it and applies its settings.";
   }
 
   @Override
@@ -78,7 +83,7 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
     try (KafkaWire wire = LocalNode.of(context).connect()) {
       List<PartitionState> present = PartitionState.readTopic(wire, wanted.name());
       if (present.isEmpty()) {
-        // Kafka would take the defaults that the active controller has started with.
+        // Kafka would use the defaults that the active controller was started with.
         Path configuration = context.instance().layout().config();
         var topic =
             new CreatableTopic()
@@ -90,9 +95,9 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
                 .setReplicationFactor(
                     replicas == DEFAULT ? defaultReplicas(wire, configuration) : (short) replicas);
         create(wire, topic, settings);
-        return new ActionResult("topic %s is created".formatted(wanted.name()), Map.of());
+        return new ActionResult("topic %s was created".formatted(wanted.name()), Map.of());
       }
-      // A number that can't be applied must not hold back a longer retention.
+      // Apply the settings first, so that an invalid count doesn't block a longer retention.
       DynamicConfigs.alter(wire, wanted.name(), settings);
       if (partitions > present.size()) {
         addPartitions(wire, wanted.name(), partitions);
@@ -101,9 +106,10 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
           partitions == DEFAULT || partitions >= present.size(),
           "partitions",
           partitions,
-          "at least the %s that the topic has, as Kafka takes none away".formatted(present.size()));
+          "at least the %s that the topic has, because Kafka can't remove partitions"
+              .formatted(present.size()));
       requireReplicas(replicas, present);
-      return new ActionResult("topic %s is as declared".formatted(wanted.name()), Map.of());
+      return new ActionResult("topic %s is up to date".formatted(wanted.name()), Map.of());
     }
   }
 
@@ -113,7 +119,7 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
             .get("default_replication_factor"));
   }
 
-  /** Those that serve, and those that are down for now and hold a replica. */
+  /** Counts the live brokers, and those that are down but have a replica. */
   private static int countBrokers(KafkaWire wire) {
     var brokers = new HashSet<>(NodeAnswer.read(wire, true).live());
     PartitionState.read(wire, _ -> true).forEach(one -> brokers.addAll(one.replicas()));
@@ -156,7 +162,7 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
     wire.ask(request);
   }
 
-  /** Takes it out of the settings. */
+  /** Removes a count from the settings, and returns it. */
   private static int number(Map<String, String> settings, String name) {
     String text = Objects.requireNonNullElse(settings.remove(name), "");
     require(text.matches("|[1-9]\\d{0,3}"), name, text, "a whole number from 1 to 9999");

@@ -45,6 +45,6 @@ public final class DropKafkaUser implements AgentAction<DropKafkaUser.FormerClie
       rights.revokeAll();
       rights.limit(ApplyKafkaUser.ClientQuotas.NONE);
     }
-    return new ActionResult("user %s is gone".formatted(user.name()), Map.of());
+    return new ActionResult("user %s was removed".formatted(user.name()), Map.of());
   }
 }

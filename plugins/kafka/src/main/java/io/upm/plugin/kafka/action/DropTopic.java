@@ -45,6 +45,6 @@ public final class DropTopic implements AgentAction<DropTopic.FormerTopic> {
           request.setTopics(List.of(new DeleteTopicState().setName(topic.name()))),
           Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
-    return new ActionResult("topic %s is gone".formatted(topic.name()), Map.of());
+    return new ActionResult("topic %s was deleted".formatted(topic.name()), Map.of());
   }
 }

@@ -15,33 +15,36 @@ import jakarta.validation.constraints.Pattern;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives a stopped node its cluster and its place, as the topology has decided. */
+/** Assigns a stopped node its cluster id and its placement, as the topology has decided. */
 public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
   public static final String NAME = "place";
 
   static final String ID = "[A-Za-z0-9_-]{22}";
-  static final String CHANGED = "the volume has changed since, and is left as it is";
+  static final String CHANGED =
+      "the volume has changed since this call was decided, so nothing was done";
 
   /** Parameters of the action. */
   public record Placing(
       @JsonPropertyDescription(
-              "State of the volume that this was decided for; the topology gives it.")
+              "Token of the volume state that this call was decided for. The topology sets it.")
           @NotNull
           @Pattern(regexp = ID)
           String token,
-      @JsonPropertyDescription("Id of the cluster; the same as token for its founder.")
+      @JsonPropertyDescription(
+              "Cluster id. It equals token for the node that bootstraps the cluster.")
           @NotNull
           @Pattern(regexp = ID)
           String cluster,
       @JsonPropertyDescription(
-              "Rack, outside host and its two ports, with commas between; or retired.")
+              "Rack, external host and its two ports, separated by commas; or retired.")
           @NotNull
           @Pattern(regexp = NodePlace.TEXT)
           String place) {}
 
   @Override
   public String description() {
-    return "Makes the unit a node of its cluster, or gives it another address. The topology does this by itself.";
+    return "Adds the unit to its cluster, or changes its address. The topology runs"
+        + " this automatically.";
   }
 
   @Override
@@ -61,10 +64,12 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
             wanted.place(),
             new NodeStart(context.instance(), context.accounts(), context.processes())));
     return new ActionResult(
-        note.isPresent() ? "it is of cluster " + wanted.cluster() : CHANGED, Map.of());
+        note.isPresent() ? "the node belongs to cluster " + wanted.cluster() : CHANGED, Map.of());
   }
 
-  /** The note, if the volumes are still as the topology saw them. Fails for foreign volumes. */
+  /**
+   * Returns the volume state if it is still what the topology observed. Fails for foreign volumes.
+   */
   static Optional<NodeNote> unchangedNote(NodeVolumes volumes, String token, String cluster) {
     volumes
         .misfit()

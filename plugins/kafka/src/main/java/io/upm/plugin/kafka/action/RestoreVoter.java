@@ -18,7 +18,7 @@ public final class RestoreVoter implements AgentAction<RestoreVoter.PreviousVote
   /** Parameters of the action. */
   public record PreviousVoter(
       @JsonPropertyDescription(
-              "State of the volume that this was decided for; the topology gives it.")
+              "Token of the volume state that this call was decided for. The topology sets it.")
           @NotNull
           @Pattern(regexp = PlaceNode.ID)
           String token,

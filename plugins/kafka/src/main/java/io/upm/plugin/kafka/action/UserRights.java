@@ -27,9 +27,12 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/** ACLs and quotas of one user. */
+/** The ACLs and quotas of one user. */
 record UserRights(KafkaWire wire, String user) {
-  /** Adds before it takes away. Denials and ACLs for single hosts are made by hand, and stay. */
+  /**
+   * Adds missing ACLs before it removes others. Deny rules and host-specific ACLs were created
+   * manually, and are kept.
+   */
   void grant(List<ApplyKafkaUser.TopicGrant> grants) {
     List<AclBinding> wanted =
         grants.stream()
@@ -101,7 +104,7 @@ record UserRights(KafkaWire wire, String user) {
         new AccessControlEntryFilter("User:" + user, host, AclOperation.ANY, permission));
   }
 
-  /** No topic has a colon in its name. */
+  /** Parses a resource. The prefix is unambiguous, because a topic name can't contain a colon. */
   private static ResourcePattern pattern(String text) {
     String name = text.substring(text.indexOf(':') + 1);
     ResourceType type =

@@ -1,3 +1,3 @@
-/** What is done beside a server: its place in the cluster, topics and users. */
+/** Actions that the agent runs on its Kafka node: cluster membership, topics and users. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kafka.action;

@@ -13,9 +13,12 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterC
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Settings that the cluster keeps: of topics, of one broker, and the defaults of all brokers. */
+/**
+ * Reads and alters dynamic configs: those of topics, of one broker, and the cluster-wide broker
+ * defaults.
+ */
 public final class DynamicConfigs {
-  /** Stands where a topic's name does, for the defaults of all brokers. */
+  /** Used in place of a topic name for the cluster-wide broker defaults. */
   public static final String ALL_BROKERS = "";
 
   private static final byte SET = 0;
@@ -23,13 +26,15 @@ public final class DynamicConfigs {
   private static final byte FROM_TOPIC = 1;
 
   /**
-   * @param inherited whether a topic has it from the brokers
+   * A setting's value.
+   *
+   * @param inherited whether a topic inherits it from the brokers
    */
   public record Value(String text, boolean inherited) {}
 
   private DynamicConfigs() {}
 
-  /** These settings, by topic and name; without those that have no value. */
+  /** Returns the settings by topic and name, except those without a value. */
   public static Map<String, Map<String, Value>> read(
       KafkaWire wire, Collection<String> topics, Collection<String> names) {
     var request = new DescribeConfigsRequestData();
@@ -56,7 +61,7 @@ public final class DynamicConfigs {
     return found;
   }
 
-  /** All of them or none; an empty value takes a setting away. */
+  /** Alters the settings atomically. An empty value deletes a setting. */
   public static void alter(KafkaWire wire, String topic, Map<String, String> values) {
     alter(wire, type(topic), topic, values);
   }

@@ -30,9 +30,10 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 
 /**
- * A connection to one node, with one deadline for all that is asked on it. Kafka's own admin client
- * asks any node that it likes, on threads of its own, and leaves a security provider behind that
- * keeps the plugin loaded. Requests are those of 3.9, which later series understand.
+ * A connection to one node, with one deadline for all its requests. Kafka's admin client is not
+ * used, because it picks any node, starts its own threads, and registers a security provider that
+ * prevents the plugin from being unloaded. Requests use the versions of 3.9, which newer releases
+ * support.
  */
 public final class KafkaWire implements AutoCloseable {
   /** How long a node waits for the controller. */
@@ -43,7 +44,7 @@ public final class KafkaWire implements AutoCloseable {
 
   private final Socket socket = new Socket();
 
-  /** A name may still lead to the former address of a Pod. */
+  /** The connect timeout is short, because DNS may still return a Pod's old address. */
   private static final int CONNECT_MS = 2500;
 
   private final String host;
@@ -74,7 +75,7 @@ public final class KafkaWire implements AutoCloseable {
     }
   }
 
-  /** Whether that is why {@link #open} failed. */
+  /** Whether {@link #open} failed because of the password. */
   public static boolean isWrongPassword(PluginException failure) {
     return failure.getCause() instanceof SaslAuthenticationException;
   }
@@ -91,17 +92,17 @@ public final class KafkaWire implements AutoCloseable {
   }
 
   /**
-   * The answer to a request.
+   * Sends a request and returns the response.
    *
-   * @param tolerated errors that are left to the caller
-   * @throws PluginException for any other, wherever in the answer it is
+   * @param tolerated the errors that the caller handles
+   * @throws PluginException for any other error, anywhere in the response
    */
   @SuppressWarnings("TypeParameterUnusedInFormals")
   public <A extends ApiMessage> A ask(ApiMessage request, Errors... tolerated) {
     return askInVersion(ApiKeys.forId(request.apiKey()).latestVersion(false), request, tolerated);
   }
 
-  /** The same in an older version of the request. */
+  /** Sends a request in an older version. */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   <A extends ApiMessage> A askInVersion(short version, ApiMessage request, Errors... tolerated) {
     var header = new RequestHeader(ApiKeys.forId(request.apiKey()), version, "upm", ++asked);
@@ -129,7 +130,7 @@ public final class KafkaWire implements AutoCloseable {
       var in = new DataInputStream(socket.getInputStream());
       int size = in.readInt();
       if (size < 0 || size > LARGEST_ANSWER) {
-        throw new IOException("an answer of %s bytes".formatted(size));
+        throw new IOException("the response has an invalid size of %s bytes".formatted(size));
       }
       var answer = new byte[size];
       in.readFully(answer);
@@ -139,10 +140,14 @@ public final class KafkaWire implements AutoCloseable {
     }
   }
 
-  /** Each kind of answer has its words in another place. */
+  /**
+   * Each response type has its error message in a different field, so the message is extracted from
+   * the response's text.
+   */
   private static PluginException refusal(Errors error, AbstractResponse answer) {
     Matcher words = WORDS.matcher(answer.data().toString());
-    String sentence = "Kafka says: " + (words.find() ? words.group(1) : error.message());
+    String sentence =
+        "Kafka returned an error: " + (words.find() ? words.group(1) : error.message());
     boolean passes =
         error.exception() instanceof RetriableException
             || EnumSet.of(
@@ -165,7 +170,7 @@ public final class KafkaWire implements AutoCloseable {
 
   private PluginException silent(Exception cause) {
     return PluginException.retryable(
-        "%s can't be asked: %s".formatted(host, cause.getClass().getSimpleName()), cause);
+        "the request to %s failed: %s".formatted(host, cause.getClass().getSimpleName()), cause);
   }
 
   @Override

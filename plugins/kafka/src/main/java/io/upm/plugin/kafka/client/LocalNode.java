@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The server beside the agent. */
+/** The Kafka server in the agent's Pod. */
 public record LocalNode(Instance instance, Accounts accounts) {
   public static final String STATE = "kafka.server/KafkaServer/BrokerState/Value";
 
@@ -32,7 +32,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
     return new LocalNode(context.instance(), context.accounts());
   }
 
-  /** Values of MBeans, by names as the launcher takes them; empty for one that isn't there. */
+  /** Reads MBean values by the launcher's names. A missing MBean has an empty value. */
   public Map<String, String> beans(List<String> names) {
     // The agent interrupts a call that takes too long, which closes the channel.
     try (SocketChannel channel =
@@ -46,31 +46,31 @@ public record LocalNode(Instance instance, Accounts accounts) {
       }
       return values;
     } catch (IOException e) {
-      throw PluginException.retryable("its Java doesn't answer", e);
+      throw PluginException.retryable("its JVM doesn't answer", e);
     }
   }
 
-  /** Whether it is a broker that takes clients; fails when there is no server. */
+  /** Whether it is a broker that accepts clients. Fails if the server is not running. */
   public boolean serves() {
     return RUNNING.equals(beans(List.of(STATE)).get(STATE));
   }
 
-  /** To its broker. */
+  /** Connects to the local broker. */
   public KafkaWire connect() {
     if (!serves()) {
       throw KafkaEngine.isBroker(instance)
-          ? PluginException.retryable("its broker doesn't serve yet", null)
-          : PluginException.user("these are controllers: name the UnitSet of their brokers");
+          ? PluginException.retryable("its broker is still starting", null)
+          : PluginException.user("these units are controllers: use the UnitSet of their brokers");
     }
     return connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), USUAL);
   }
 
-  /** To any node of its cluster. */
+  /** Connects to any node of the cluster. */
   public KafkaWire connect(String host, int port, Duration limit) {
     return KafkaWire.open(host, port, password(KafkaEngine.NODE), limit);
   }
 
-  /** Fails when the Secret has none. */
+  /** Returns an account's password. Fails if the Secret has none. */
   public Password password(Account account) {
     String user = instance.user(account);
     return accounts
@@ -81,7 +81,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
                 "the Secret has no password under the key \"%s\"".formatted(user)));
   }
 
-  /** Gives the administrator its password at the ports for clients. */
+  /** Sets the administrator's SCRAM password for the client listeners. */
   public void setAdmin(KafkaWire wire) {
     ScramUsers.set(wire, instance.user(KafkaEngine.ADMIN), password(KafkaEngine.ADMIN));
   }

@@ -12,11 +12,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
- * How far one replica of a partition has got. Its size in bytes doesn't say that: retention and
- * compaction shrink the replicas that are up to date, and not one whose broker was down.
+ * The position of one partition replica. Its size in bytes can't be used instead: retention and
+ * compaction shrink the replicas that are up to date, but not one whose broker was down.
  *
- * @param lastEpoch leader epoch of its last record; 0 if it has no records
- * @param endOffset offset after its last record, committed or not
+ * @param lastEpoch the leader epoch of its last record; 0 if it has no records
+ * @param endOffset the offset after its last record, committed or not
  */
 public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
   /** The last version of Fetch that names a topic by its name. */
@@ -46,7 +46,8 @@ public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
     long start = offset(wire, topic, partition, ListOffsetsRequest.EARLIEST_TIMESTAMP).offset();
     ListOffsetsPartitionResponse end =
         offset(wire, topic, partition, ListOffsetsRequest.LATEST_TIMESTAMP);
-    // That answer has the partition's current epoch. The last record's is found by bisection.
+    // The response has the partition's current epoch. The last record's epoch is found by
+    // bisection.
     int low = 0;
     int high = end.leaderEpoch();
     while (low < high) {
@@ -65,7 +66,7 @@ public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
     return new LogPosition(start, low, end.offset());
   }
 
-  /** Only to the replica id for debugging does a follower tell its offsets. */
+  /** A follower returns its offsets only for the debugging replica id. */
   private static ListOffsetsPartitionResponse offset(
       KafkaWire wire, String topic, int partition, long timestamp) {
     var wanted =

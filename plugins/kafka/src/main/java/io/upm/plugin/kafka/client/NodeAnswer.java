@@ -11,12 +11,12 @@ import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 
 /**
- * What a node says of itself and of its cluster.
+ * The state that a node reported about itself and its cluster.
  *
- * @param live ids of the brokers that serve; of a controller, those of the controllers
- * @param supported highest {@code metadata.version} that it understands
- * @param finalized the one that the cluster uses
- * @param quorum empty when it neither leads nor reaches the leader
+ * @param live the ids of the live brokers or, from a controller, of the controllers
+ * @param supported the highest {@code metadata.version} that it supports
+ * @param finalized the {@code metadata.version} that the cluster uses
+ * @param quorum empty if it is not the active controller and can't reach it
  */
 public record NodeAnswer(
     String cluster, Set<Integer> live, int supported, int finalized, Optional<QuorumState> quorum) {

@@ -11,8 +11,8 @@ import javax.security.auth.callback.PasswordCallback;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
- * What nodes log in with. SCRAM knows one password for a name, so each password gets a name of its
- * own: a server can then take two while the Secret changes.
+ * The credentials that nodes log in with. SCRAM allows one password per name, so the name is
+ * derived from the password. A server can then accept two passwords while the Secret is rotated.
  */
 public record NodeLogin(String name, Password secret) implements CallbackHandler {
   public static NodeLogin of(Password password) {

@@ -16,10 +16,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition and its copies, by the ids of their brokers.
+ * A partition and its replicas, by broker id.
  *
- * @param leader negative when it has none
- * @param replicas with those that come and go in a move; the first is the preferred leader
+ * @param leader negative if it has none
+ * @param replicas including those being added or removed by a reassignment; the first is the
+ *     preferred leader
  */
 public record PartitionState(
     String topic,
@@ -32,14 +33,18 @@ public record PartitionState(
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   /**
-   * Those that are wanted, at least as fresh as the controller had them when this began. Moves are
-   * listed before and after, as a partition in the middle of one seems to have more copies.
+   * Reads the matching partitions, with metadata at least as new as the controller's at the start
+   * of the call. Reassignments are listed before and after, because a partition that is being
+   * reassigned seems to have more replicas.
    */
   public static List<PartitionState> read(KafkaWire wire, Predicate<PartitionState> wanted) {
     return read(wire, new DescribeTopicPartitionsRequestData(), wanted);
   }
 
-  /** The same for one topic, without listing the others; none if there is no such topic. */
+  /**
+   * Reads one topic's partitions without listing other topics. Returns none if the topic doesn't
+   * exist.
+   */
   public static List<PartitionState> readTopic(KafkaWire wire, String topic) {
     var request = new DescribeTopicPartitionsRequestData();
     request.topics().add(new DescribeTopicPartitionsRequestData.TopicRequest().setName(topic));
@@ -82,7 +87,10 @@ public record PartitionState(
     return found.stream().map(one -> one.in(moves.get(one.name()))).toList();
   }
 
-  /** Until a broker has applied all that is committed now. It tells how far it is as an epoch. */
+  /**
+   * Waits until the broker has applied all metadata that is committed now. It reports its applied
+   * offset as the finalized features epoch.
+   */
   public static void awaitMetadata(KafkaWire wire) {
     long committed = QuorumState.read(wire).committed();
     while (NodeAnswer.versions(wire).finalizedFeaturesEpoch() < committed - 1) {
@@ -118,12 +126,12 @@ public record PartitionState(
     return !adding.isEmpty() || !removing.isEmpty();
   }
 
-  /** Its copies when the move has ended. */
+  /** The replicas after the reassignment. */
   public List<Integer> target() {
     return replicas.stream().filter(id -> !removing.contains(id)).toList();
   }
 
-  /** Whether that broker has a copy that could be in sync, and isn't. */
+  /** Whether the broker has a replica that should be in the ISR, but is not. */
   public boolean isBehindOn(int id) {
     return leader >= 0 && target().contains(id) && !inSync.contains(id) && !adding.contains(id);
   }

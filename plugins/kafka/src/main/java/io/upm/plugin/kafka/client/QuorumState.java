@@ -9,26 +9,28 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 
 /**
- * The log of metadata, as its leader sees it.
+ * The state of the metadata quorum, as its leader reports it.
  *
- * @param committed offset after the last record that a majority has
- * @param readers voters, and all that have fetched lately, brokers too
+ * @param committed the high watermark
+ * @param replicas the voters, and the observers that have fetched recently, including brokers
  */
 public record QuorumState(int leader, long committed, List<LogReader> readers) {
   private static final long IN_STEP_MS = 3000;
 
   /**
-   * @param directory id of its copy of the log, which is another one on another volume
+   * A voter or an observer.
+   *
+   * @param directory the directory id of its metadata log, which changes with the volume
    */
   public record LogReader(int id, String directory, boolean votes, boolean inStep) {}
 
-  /** Of the leader, or of a broker, which passes the question on. */
+  /** Reads the state from the leader, or from a broker, which forwards the request. */
   public static QuorumState read(KafkaWire wire) {
     DescribeQuorumResponseData answer =
         wire.ask(
             DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)));
     var log = answer.topics().getFirst().partitions().getFirst();
-    // The leader tells its own clock as the time at which it had everything.
+    // The leader's own last caught-up time is its current clock.
     long now =
         log.currentVoters().stream().mapToLong(ReplicaState::lastCaughtUpTimestamp).max().orElse(0);
     return new QuorumState(

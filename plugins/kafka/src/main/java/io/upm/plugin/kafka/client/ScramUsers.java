@@ -14,7 +14,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/** Passwords of clients, for both of Kafka's mechanisms. A request may name a user only once. */
+/**
+ * Sets clients' passwords for both SCRAM mechanisms. Each needs its own request, because a request
+ * may name a user only once.
+ */
 public final class ScramUsers {
   public static final String NAME = "[A-Za-z0-9_.@-]{1,253}";
   public static final String NAME_WORDS = "letters, digits and any of _ . @ -";

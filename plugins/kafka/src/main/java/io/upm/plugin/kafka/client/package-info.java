@@ -1,3 +1,3 @@
-/** Kafka's protocol at the ports for nodes, and what is read by it. */
+/** A small Kafka client for the node listeners, and the state that it reads. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kafka.client;

@@ -18,11 +18,12 @@ import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Brokers and partitions, as one broker knows them that has all of the metadata.
+ * Brokers and partitions, as reported by one broker whose metadata is up to date.
  *
- * @param via name of that broker
- * @param registered those that leave, and that the cluster still knows
- * @param upgradeRefusal why the controller wouldn't raise the metadata to this broker's version
+ * @param via the name of that broker
+ * @param registered the brokers that are being removed and are still registered
+ * @param upgradeRefusal why the controller would reject raising {@code metadata.version} to this
+ *     broker's version
  * @param settings see {@link DynamicConfigs#read}
  */
 public record BrokersState(
@@ -37,7 +38,8 @@ public record BrokersState(
   public static final String RATE = "follower.replication.throttled.rate";
 
   static BrokersState read(KafkaWire wire, KafkaMember via, KafkaClusterSpec spec) {
-    // First: a broker that is fenced meanwhile must not seem gone with its partitions well.
+    // Read the brokers before the partitions. Otherwise a broker that is fenced in between would
+    // seem gone while its partitions seem healthy.
     PartitionState.awaitMetadata(wire);
     NodeAnswer cluster = NodeAnswer.read(wire, true);
     List<PartitionState> partitions = PartitionState.read(wire, _ -> true);
@@ -76,7 +78,10 @@ public record BrokersState(
     }
   }
 
-  /** 3.9 lists no broker that is away, but says whether a topic could be put on it. */
+  /**
+   * Kafka 3.9 doesn't list fenced brokers, so this validates a topic that is assigned to the
+   * broker.
+   */
   private static boolean isRegistered(KafkaWire wire, int serving, int id) {
     var topic =
         new CreatableTopic()
@@ -91,7 +96,7 @@ public record BrokersState(
     return answer.topics().find(topic.name()).errorCode() == Errors.NONE.code();
   }
 
-  /** What a topic has itself; empty where it inherits. */
+  /** The topic's own value of a setting, or an empty string if it inherits the value. */
   String own(String topic, String name) {
     return value(topic, name)
         .filter(value -> !value.inherited())

@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The user's consent to go on without what some empty volumes had. Pure.
+ * The user's consent to continue without the data of some lost volumes. Has no side effects.
  *
  * <p>A recovery is named after the tokens of those volumes, so a name that stays in the spec never
- * covers a later loss. The tokens are remembered, so the consent holds until the last of these
- * units has joined.
+ * covers a later loss. The tokens are persisted, so the consent holds until the last of these Units
+ * has joined.
  *
- * @param kind what is given up; consent to one kind is no consent to another
- * @param emptied the units whose volumes are empty
+ * @param kind the kind of data that is lost; consent to one kind doesn't cover another
+ * @param emptied the Units whose volumes are empty
  */
 record DataLossConsent(KafkaScene scene, String kind, List<KafkaMember> emptied) {
   /**
-   * What comes before the recovery; empty once the consent is remembered.
+   * Asks for consent, or records it. Returns empty once it is recorded.
    *
-   * @param awaited what the recovery would bring about
-   * @param explanation what it does and what is lost, in full sentences
+   * @param awaited the state that the recovery would reach
+   * @param explanation what the recovery does and what is lost, in full sentences
    */
   Optional<Decision> request(String awaited, String explanation) {
     var accepted = new NamesFact("accepted." + kind);
@@ -39,7 +39,7 @@ record DataLossConsent(KafkaScene scene, String kind, List<KafkaMember> emptied)
       return Optional.of(
           new Decision.Remember(
               accepted.into(scene.memory(), tokens),
-              "spec.acceptDataLoss gives up what the empty volumes of %s had"
+              "spec.acceptDataLoss accepts the loss of the volumes of %s"
                   .formatted(KafkaScene.someOf(emptied))));
     }
     return Optional.of(

@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Makes units the nodes of one cluster, and changes it while it serves. Kafka elects by itself. */
+/**
+ * Forms a Kafka cluster from Units, and changes it online. Kafka performs leader elections itself.
+ */
 public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, KafkaLook> {
   private static final Duration READ = Duration.ofSeconds(3);
   private static final Duration LONG = Duration.ofSeconds(15);
 
-  /** For the connection to give up by itself, with its own reason. */
+  /** Extra time for the connection to time out first, with a more specific error. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private static final TopologyDescriptor<KafkaClusterSpec> DESCRIPTOR =
@@ -101,7 +103,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
               LONG.plus(GRACE),
               node -> ask(spec, nodes, node, LONG, wire -> BrokersState.read(wire, via, spec))));
     } catch (PluginException e) {
-      // It has stopped since, or the leader has.
+      // The broker or the active controller has stopped since it answered.
       return Optional.empty();
     }
   }
@@ -163,7 +165,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
     return specFor(set, current, Memory.EMPTY);
   }
 
-  /** The host removes no unit that the spec names. */
+  /** The runtime removes no Unit that the spec still lists. */
   @Override
   public Optional<KafkaClusterSpec> specFor(
       SetView set, Optional<KafkaClusterSpec> current, Memory memory) {

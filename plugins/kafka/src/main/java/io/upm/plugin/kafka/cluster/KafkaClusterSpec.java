@@ -19,35 +19,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code spec} of a {@code KafkaCluster}. */
+/** The {@code spec} of a {@code KafkaCluster}. */
 public record KafkaClusterSpec(
     @JsonPropertyDescription("Secret with the password of the nodes.") @NotNull NodeSecret secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the password is in the old encrypted format.")
+            "Location of the AES key, if the password is in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
     @JsonPropertyDescription("Mode of the Units: combined, controller or broker.")
         @JsonProperty(defaultValue = "combined")
         @NotNull
         @Pattern(regexp = "combined|controller|broker")
         String roles,
-    @JsonPropertyDescription("The Units that stay.") @NotEmpty List<KafkaMember> members,
+    @JsonPropertyDescription("Units that are members of the cluster.") @NotEmpty
+        List<KafkaMember> members,
     @JsonPropertyDescription(
-            "Who is to go, and is kept until it has neither partitions nor a vote.")
+            "Units that are being removed. Each is kept until it has no partition"
+                + " replicas and is not a voter.")
         List<KafkaMember> leaving,
-    @JsonPropertyDescription("How partitions are moved. Yours to set.")
+    @JsonPropertyDescription("Settings for partition reassignment. You can edit this field.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         Rebalancing rebalance,
     @JsonPropertyDescription(
-            "Topics that don't hold up a restart; they refuse writes during it. Yours to set.")
+            "Topics that don't block a restart, and so may reject writes during it. You"
+                + " can edit this field.")
         List<String> unguardedTopics,
     @JsonPropertyDescription(
-            "How long all run a new version before metadata.version is raised, after which there is no way back. Yours to set.")
+            "Seconds that all nodes must run a new version before metadata.version is"
+                + " raised. After that, a downgrade is not possible. You can edit this field.")
         @JsonProperty(defaultValue = "3600")
         @Min(0)
         int upgradeHoldSeconds,
     @JsonPropertyDescription(
-            "Name of the recovery from lost volumes that may be carried out, as status.waitingFor proposes it. It gives up what only those volumes had. Yours to set.")
+            "Name of the recovery from lost volumes that you approve, as proposed in"
+                + " status.waitingFor. Data that only those volumes had is lost. You can edit"
+                + " this field.")
         Optional<String> acceptDataLoss,
     @JsonPropertyDescription("The Services.") @JsonProperty(defaultValue = "{}") @NotNull
         ClientServices service)
@@ -60,27 +66,28 @@ public record KafkaClusterSpec(
     unguardedTopics = List.copyOf(unguardedTopics);
   }
 
-  /** What the topology logs in with. */
+  /** The credentials that the topology logs in with. */
   public record NodeSecret(
       @JsonPropertyDescription("Name of the Secret.") @NotBlank String name,
       @JsonPropertyDescription("Key of the password.") @NotBlank String key) {}
 
-  /** {@code spec.rebalance}. */
+  /** The type of {@code spec.rebalance}. */
   public record Rebalancing(
       @JsonPropertyDescription(
-              "Whether moves are only proposed, in status.waitingFor, until you approve them.")
+              "Whether reassignments are only proposed, in status.waitingFor, until you"
+                  + " approve them.")
           @JsonProperty(defaultValue = "false")
           boolean needsApproval,
-      @JsonPropertyDescription("Name of the proposal that may be carried out.")
-          Optional<String> approved,
+      @JsonPropertyDescription("Name of the proposal that you approve.") Optional<String> approved,
       @JsonPropertyDescription(
-              "MiB a second that each broker copies of partitions that move to it.")
+              "Replication throttle, in MiB per second, for each broker that receives"
+                  + " reassigned partitions.")
           @JsonProperty(defaultValue = "50")
           @Min(1)
           @Max(100_000)
           int mibPerSecond,
       @JsonPropertyDescription(
-              "Copies that every partition is given at least, if there are as many brokers.")
+              "Minimum replication factor of every partition, if there are enough brokers.")
           @JsonProperty(defaultValue = "1")
           @Min(1)
           @Max(9)
@@ -112,12 +119,12 @@ public record KafkaClusterSpec(
     return KafkaEngine.id(roles, ordinal(member.name()));
   }
 
-  /** A unit's number, which is also the id of its broker. */
+  /** A Unit's ordinal, which is also its broker id. */
   static int ordinal(String unit) {
     return Integer.parseInt(unit.substring(unit.lastIndexOf('-') + 1));
   }
 
-  /** The name of a unit's UnitSet, which its KafkaCluster has too. */
+  /** The name of a Unit's UnitSet, which is also the name of its KafkaCluster. */
   static String setOf(String unit) {
     return unit.replaceFirst("-\\d+$", "");
   }

@@ -12,7 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The next thing to do for a cluster. What can be done comes before what has to wait. Pure. */
+/**
+ * Decides the next step for a Kafka cluster. Has no side effects.
+ *
+ * <p>The cluster id is settled first. Then it collects the pending voter changes, joins of empty
+ * nodes, restarts for a new placement, partition reassignments and removals. A step that can run
+ * now comes before any wait. {@code metadata.version} is raised last, because that can't be undone.
+ */
 record KafkaDecisions(KafkaScene scene) {
   private static final String UPGRADABLE = "upgradable";
 
@@ -20,7 +26,7 @@ record KafkaDecisions(KafkaScene scene) {
     return change().or(this::upgrade).orElseGet(Decision.Nothing::new);
   }
 
-  /** Empty when the nodes and partitions are as the spec wants them. */
+  /** Returns empty when the nodes and partitions match the spec. */
   Optional<Decision> change() {
     var admission = new NodeAdmission(scene);
     return admission
@@ -47,12 +53,15 @@ record KafkaDecisions(KafkaScene scene) {
         });
   }
 
-  /** What ends by itself must not hide what the user has to do. */
+  /**
+   * Orders actions first, then waits for the user, then waits that end by themselves, which must
+   * not hide the others.
+   */
   private static int rank(Decision decision) {
     return decision instanceof Decision.WaitFor wait ? (wait.deadline().isEmpty() ? 1 : 2) : 0;
   }
 
-  /** A unit that is back may get partitions again, so it has to be released anew. */
+  /** A Unit that is added again may get partitions again, so its release is revoked. */
   private Optional<Decision> returned() {
     Set<String> released = KafkaScene.RELEASED.in(scene.memory());
     return scene.spec().members().stream()
@@ -64,7 +73,10 @@ record KafkaDecisions(KafkaScene scene) {
                 KafkaScene.RELEASED.into(scene.memory(), released), name + " is added again"));
   }
 
-  /** Declared topics and users are applied there. It is the last that a scale-in removes. */
+  /**
+   * Selects the node on which declared topics and users are applied. The first Unit is the last
+   * that a scale-in removes.
+   */
   private Optional<Decision> source() {
     return scene.spec().members().stream()
         .filter(scene::isReady)
@@ -73,7 +85,7 @@ record KafkaDecisions(KafkaScene scene) {
         .filter(name -> !scene.memory().source().equals(Optional.of(name)))
         .map(name ->
             new Decision.Remember(
-                scene.memory().withSource(name), name + " is the first unit that is ready"));
+                scene.memory().withSource(name), name + " is the first ready unit"));
   }
 
   private Decision restart(KafkaMember member) {
@@ -91,10 +103,10 @@ record KafkaDecisions(KafkaScene scene) {
             .place(
                 member,
                 scene.holdsNothing(member) && scene.spec().leaving().contains(member)
-                    ? "it holds nothing, and stops"
-                    : "it has another address or zone")
+                    ? "it has no partitions and no vote, so it stops"
+                    : "its address or zone has changed")
         : Decision.WaitFor.forUser(
-            "%s can be restarted, for its address or zone%s"
+            "%s can be restarted to apply its new address or zone%s"
                 .formatted(
                     member.name(),
                     announcesOldAddress(member)
@@ -112,7 +124,10 @@ record KafkaDecisions(KafkaScene scene) {
         .isPresent();
   }
 
-  /** It has stopped by now, so no new topic can have put its only copy there. */
+  /**
+   * Releases a Unit only after it has stopped, so that no new topic can have its only replica
+   * there.
+   */
   private Optional<Decision> release(KafkaMember member) {
     Set<String> released = KafkaScene.RELEASED.in(scene.memory());
     if (!released.add(member.name()) || scene.isMisplaced(member)) {
@@ -124,7 +139,7 @@ record KafkaDecisions(KafkaScene scene) {
           new Decision.WaitFor(
               member.name() + " has stopped",
               scene.look().now().plus(PartitionMoves.SOON),
-              "nothing to do"));
+              "no action is needed"));
     }
     return Optional.of(
         scene
@@ -136,11 +151,11 @@ record KafkaDecisions(KafkaScene scene) {
                         KafkaSteps.UNREGISTER,
                         state.via(),
                         Map.of("id", String.valueOf(id)),
-                        member.name() + " has left")))
+                        member.name() + " has left the cluster")))
             .orElseGet(() ->
                 new Decision.Remember(
                     KafkaScene.RELEASED.into(scene.memory(), released),
-                    member.name() + " holds nothing, and may go")));
+                    member.name() + " has no partitions and no vote, so it can be removed")));
   }
 
   private Optional<Decision> unseen() {
@@ -148,11 +163,15 @@ record KafkaDecisions(KafkaScene scene) {
         ? Optional.empty()
         : Optional.of(
             Decision.WaitFor.forUser(
-                "a node answers that reaches the leader of the controllers",
-                "see to the units that are not ready; a majority of the controllers has to run with its data"));
+                "a node that is connected to the active controller answers",
+                "check the units that are not ready; a majority of the controllers must run"
+                    + " with their data"));
   }
 
-  /** Last of all, and not at once: until then the former version can still read the metadata. */
+  /**
+   * Raises {@code metadata.version} after the hold time. Until then, the previous Kafka version can
+   * still read the metadata.
+   */
   private Optional<Decision> upgrade() {
     List<NodeAnswer> answers =
         scene.spec().members().stream()
@@ -170,28 +189,30 @@ record KafkaDecisions(KafkaScene scene) {
       return since
           .<Decision>map(_ ->
               new Decision.Remember(
-                  scene.memory().without(UPGRADABLE), "no upgrade of the metadata is due"))
+                  scene.memory().without(UPGRADABLE), "no metadata.version upgrade is pending"))
           .or(() ->
               refusal
                   .filter(_ -> due)
                   .map(why ->
                       Decision.WaitFor.forUser(
                           "metadata.version can be raised. " + why,
-                          "upgrade the controllers, too. Kafka remembers the version of one that was scaled in: scale out to it once, and in again")));
+                          "upgrade the controllers too. Kafka remembers the version of a controller"
+                              + " that was scaled in: scale out to include it once, then scale in again")));
     }
     if (since.isEmpty()) {
       return Optional.of(
           new Decision.Remember(
               scene.memory().with(UPGRADABLE, scene.look().now().toString()),
-              "all nodes understand a later metadata.version"));
+              "all nodes support a newer metadata.version"));
     }
     Instant until = Instant.parse(since.get()).plusSeconds(scene.spec().upgradeHoldSeconds());
     return Optional.of(
         scene.look().now().isBefore(until)
             ? new Decision.WaitFor(
-                "the new version has proven itself; then metadata.version is raised, and there is no way back",
+                "the hold time for the new version has passed. Then metadata.version is"
+                    + " raised, and a downgrade is no longer possible",
                 until,
-                "set spec.upgradeHoldSeconds for another time")
+                "set spec.upgradeHoldSeconds to change the hold time")
             : new Decision.Perform(
                 new Step(
                     KafkaSteps.UPGRADE,

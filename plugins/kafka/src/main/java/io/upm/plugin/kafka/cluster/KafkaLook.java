@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was seen of a cluster.
+ * The state that was read from a Kafka cluster.
  *
- * @param agents what those say that aren't silent, by their units' names
- * @param quorum empty when no node reaches a leader
- * @param brokers empty then, too, and of controllers
+ * @param agents the health reports of the agents that answer, by Unit name
+ * @param quorum empty if no node is connected to an active controller
+ * @param brokers empty in that case too, and for a set of dedicated controllers
  */
 public record KafkaLook(
     Map<String, Health> agents,

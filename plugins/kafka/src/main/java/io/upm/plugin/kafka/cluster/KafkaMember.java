@@ -20,17 +20,18 @@ public record KafkaMember(
     @JsonPropertyDescription("Name of the Unit.") @NotBlank String name,
     @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
     @JsonPropertyDescription("Port for clients.") @Min(1) @Max(65535) int port,
-    @JsonPropertyDescription("Zone of its node, which is its rack.")
+    @JsonPropertyDescription("Zone of its Kubernetes node, used as broker.rack.")
         @Pattern(regexp = "[A-Za-z0-9._-]*")
         Optional<String> zone,
-    @JsonPropertyDescription("Where clients outside of Kubernetes reach it.")
+    @JsonPropertyDescription("Address for clients outside Kubernetes.")
         Optional<OutsidePorts> outside,
-    @JsonPropertyDescription("Whether its Pod is on no node, so that those two aren't known.")
+    @JsonPropertyDescription(
+            "Whether its Pod is not scheduled yet, so that zone and outside are unknown.")
         @JsonProperty(defaultValue = "false")
         boolean unscheduled)
     implements Participant {
 
-  /** A load balancer, or a node. */
+  /** The address of a load balancer or a Kubernetes node. */
   public record OutsidePorts(
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port without TLS.") @Min(1) @Max(65535) int port,

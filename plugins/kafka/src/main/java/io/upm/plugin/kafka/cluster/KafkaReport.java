@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
-/** What users are told of a cluster, and the host of who can be spared. Pure. */
+/**
+ * Builds the status for users, and reports to the runtime which nodes can be restarted. Has no side
+ * effects.
+ */
 record KafkaReport(KafkaScene scene) {
   static final List<String> ROLES =
       List.of("ActiveController", "Voter", "Observer", "Broker", "None");
@@ -25,10 +28,10 @@ record KafkaReport(KafkaScene scene) {
             .change()
             .map(decision ->
                 switch (decision) {
-                  case Decision.WaitFor wait -> "it waits until " + wait.predicate();
+                  case Decision.WaitFor wait -> "waiting until " + wait.predicate();
                   case Decision.Perform(Step step) -> step.reason();
                   case Decision.Call call -> call.node() + ": " + call.reason();
-                  default -> "it is being changed";
+                  default -> "a change is in progress";
                 })
             .or(() ->
                 nodes.stream()
@@ -56,9 +59,11 @@ record KafkaReport(KafkaScene scene) {
     return scene
             .brokers()
             .map(state ->
-                "%s brokers serve, and all copies are in sync; ".formatted(state.live().size()))
+                "%s brokers are online, and all replicas are in sync; "
+                    .formatted(state.live().size()))
             .orElse("")
-        + "%s controllers vote, and %s of them may fail".formatted(voters, (voters - 1) / 2);
+        + "the quorum has %s voters and tolerates the failure of %s"
+            .formatted(voters, (voters - 1) / 2);
   }
 
   private NodeReport node(KafkaMember member) {
@@ -88,8 +93,8 @@ record KafkaReport(KafkaScene scene) {
   }
 
   /**
-   * Of two that can each be spared, one goes first: the host restarts all at once that aren't
-   * ready, and doesn't know of this topology's own restarts.
+   * If two nodes could each be restarted, one of them goes first. The runtime restarts all Units
+   * that aren't ready at once, and doesn't know of the restarts that this topology triggers.
    */
   private String needed(KafkaMember member) {
     List<KafkaMember> members = scene.spec().members();
@@ -109,9 +114,9 @@ record KafkaReport(KafkaScene scene) {
                 && scene.needed(other).isEmpty())
         .findFirst()
         .map(other ->
-            "it can't be away together with "
+            "it can't be unavailable at the same time as "
                 + other.name()
-                + (scene.isReady(other) ? "" : "; see to that one if it doesn't become ready"))
+                + (scene.isReady(other) ? "" : "; check that unit if it doesn't become ready"))
         .orElse(own);
   }
 
@@ -129,17 +134,17 @@ record KafkaReport(KafkaScene scene) {
 
   private String problem(KafkaMember member) {
     if (scene.spec().leaving().contains(member)) {
-      return "it leaves";
+      return "it is being removed";
     }
     if (scene.isStranger(member)) {
-      return "its data are of another cluster or mode";
+      return "its data belongs to another cluster or mode";
     }
     if (!scene.isReady(member)) {
       return scene
           .agent(member)
           .map(Health::reason)
           .filter(reason -> !reason.isEmpty())
-          .orElse("its agent tells of no server");
+          .orElse("its agent reports no running server");
     }
     if (scene.answer(member).isEmpty()) {
       return "unknown: "
@@ -148,7 +153,7 @@ record KafkaReport(KafkaScene scene) {
               .orElse("");
     }
     if (scene.quorum().isEmpty() || (scene.spec().hasBrokers() && !scene.serves(member))) {
-      return "no controller says that it serves";
+      return "no controller reports it as online";
     }
     List<String> behind =
         scene
@@ -157,8 +162,8 @@ record KafkaReport(KafkaScene scene) {
             .map(PartitionState::name)
             .toList();
     if (!behind.isEmpty()) {
-      return "it is behind in " + KafkaScene.some(behind);
+      return "it is out of sync for " + KafkaScene.some(behind);
     }
-    return scene.voters().contains(member) && !scene.votes(member) ? "it has no vote yet" : "";
+    return scene.voters().contains(member) && !scene.votes(member) ? "it is not a voter yet" : "";
   }
 }

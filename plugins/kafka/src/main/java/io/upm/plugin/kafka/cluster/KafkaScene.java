@@ -17,17 +17,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A spec, a look and the memory together. Pure. */
+/**
+ * The input of a decision: the spec, the observation and the persisted state, with queries on them.
+ * Has no side effects.
+ */
 record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
   static final String CLUSTER = "cluster";
 
-  /** Units whose Pods may go. */
+  /** The Units whose Pods may be deleted. */
   static final NamesFact RELEASED = new NamesFact("released");
 
   private static final int MOST_VOTERS = 5;
   private static final int NAMED = 3;
 
-  /** Some names for a sentence, and how many more there are. */
+  /** Lists the first few names for a message, and how many more there are. */
   static String some(List<String> names) {
     String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
     return names.size() > NAMED ? "%s and %s more".formatted(first, names.size() - NAMED) : first;
@@ -53,12 +56,12 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return fact(member, NodeNote.FACT).map(NodeNote::parse);
   }
 
-  /** Whether it is known to have an empty volume. */
+  /** Whether the node is known to have an empty volume. */
   boolean isBlank(KafkaMember member) {
     return note(member).filter(NodeNote::blank).isPresent();
   }
 
-  /** The partitions that a unit with an empty volume has on its other volumes. */
+  /** The partitions that a Unit with an empty volume still has on its other volumes. */
   Set<String> intactPartitions(KafkaMember member) {
     return Set.copyOf(NamesFact.split(fact(member, NodeNote.INTACT_PARTITIONS).orElse("")));
   }
@@ -71,7 +74,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return agent(member).filter(Health::ready).isPresent();
   }
 
-  /** Ids of the cluster that a unit says it is of. */
+  /** The cluster ids that a Unit's agent and server report. */
   Stream<String> clusters(KafkaMember member) {
     return Stream.concat(
             note(member).map(NodeNote::cluster).stream(),
@@ -79,7 +82,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
         .filter(id -> !id.isEmpty());
   }
 
-  /** Whether its data are another cluster's, or were made for other roles. */
+  /** Whether its data belongs to another cluster, or was formatted for other roles. */
   boolean isStranger(KafkaMember member) {
     return (!cluster().isEmpty() && clusters(member).anyMatch(id -> !id.equals(cluster())))
         || note(member)
@@ -87,7 +90,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
             .isPresent();
   }
 
-  /** With a stranger it isn't known whose answer that was. */
+  /** Empty if any node has foreign data, because the reply may then describe the other cluster. */
   Optional<QuorumState> quorum() {
     return look.quorum()
         .filter(_ -> !cluster().isEmpty() && spec.all().stream().noneMatch(this::isStranger));
@@ -98,8 +101,9 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
   }
 
   /**
-   * An even number outlives no more than one less would. Those that leave count until their
-   * partitions have: that may never be.
+   * The desired voters. Their number is odd, because an even number tolerates no more failures.
+   * Units that are being removed still count until their partitions are reassigned, which may never
+   * happen.
    */
   List<KafkaMember> voters() {
     boolean drained =
@@ -120,7 +124,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return spec.hasControllers() ? all.subList(0, most - (most + 1) % 2) : List.of();
   }
 
-  /** Whether all is known that decisions about this set's nodes need. */
+  /** Whether everything that decisions about this set's nodes need was observed. */
   boolean isSeen() {
     return spec.hasBrokers() ? brokers().isPresent() : quorum().isPresent();
   }
@@ -138,7 +142,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
             .isPresent();
   }
 
-  /** Whether others count on it, though it may not be ready. */
+  /** Whether it is a caught-up voter or in an ISR, even if it is not ready. */
   boolean counts(KafkaMember member) {
     return votesInStep(member)
         || partitions(member)
@@ -157,7 +161,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return isSeen() && !votes(member) && partitions(member).findAny().isEmpty();
   }
 
-  /** As its note should have it; empty while that isn't known. */
+  /** The placement that its {@link NodeNote} should have; empty while that is unknown. */
   Optional<String> place(KafkaMember member) {
     if (!spec.hasBrokers()) {
       return Optional.of(NodePlace.NOWHERE.text());
@@ -168,7 +172,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return brokers().map(_ -> holdsNothing(member) ? NodePlace.RETIRED : member.place().text());
   }
 
-  /** Whether it has to restart for its place. */
+  /** Whether it must restart to apply a new placement. */
   boolean isMisplaced(KafkaMember member) {
     return note(member)
         .filter(note ->
@@ -176,24 +180,25 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
         .isPresent();
   }
 
-  /** Why the cluster can't do without it now; empty when it can, or has to anyway. */
+  /** Why the node can't be restarted now. Empty if it can, or if waiting would not help. */
   String needed(KafkaMember member) {
     if (agent(member)
         .filter(health -> health.facts().containsKey(KafkaLifecycle.RECOVERS))
         .isPresent()) {
-      return "it checks its logs, and would begin again";
+      return "it is recovering its logs, and a restart would start that over";
     }
     if (spec.all().size() == 1) {
       return "";
     }
     if (!isSeen()) {
-      return isReady(member) || mayCount(member) ? "it isn't known what the others have" : "";
+      return isReady(member) || mayCount(member) ? "the state of the other nodes is unknown" : "";
     }
     return neededByTopics(member).or(() -> neededByQuorum(member)).orElse("");
   }
 
   /**
-   * One look may fail. It isn't held in a cluster that is down, which a restart may have to mend.
+   * A single observation may fail, so a node that is connected to a controller is protected. It is
+   * not if the whole cluster is down, because a restart may be the fix.
    */
   private boolean mayCount(KafkaMember member) {
     return agent(member)
@@ -220,22 +225,27 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return tight.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ("without it %s would have fewer copies in sync than min.insync.replicas. Wait for the other copies, or lower that minimum;"
-                    + " or, in the KafkaCluster, give the topic more copies by spec.rebalance.leastReplicas or list it in spec.unguardedTopics")
+            ("without it, %s would have fewer in-sync replicas than min.insync.replicas."
+                    + " Wait for the other replicas, or lower that minimum; or, in the"
+                    + " KafkaCluster, add replicas with spec.rebalance.leastReplicas or list the"
+                    + " topic in spec.unguardedTopics")
                 .formatted(some(tight)));
   }
 
-  /** A single voter is restarted as it is: nothing could be awaited. */
+  /** A single voter never blocks its own restart, because there is nothing to wait for. */
   private Optional<String> neededByQuorum(KafkaMember member) {
     List<QuorumState.LogReader> voters = quorum().orElseThrow().voters();
     long others =
         voters.stream().filter(voter -> voter.inStep() && voter.id() != spec.id(member)).count();
 
-    return Optional.of("without it the controllers would have no majority")
+    return Optional.of("without it, the controller quorum would have no majority")
         .filter(_ -> votesInStep(member) && voters.size() > 1 && others <= voters.size() / 2);
   }
 
-  /** Parameters of a call to a node: its token, the cluster's id, and one of the action's own. */
+  /**
+   * The parameters of a call to a node: its token, the cluster id, and one parameter that is
+   * specific to the action.
+   */
   Map<String, String> callParameters(KafkaMember member, String name, String value) {
     return Map.of("token", note(member).orElseThrow().token(), "cluster", cluster(), name, value);
   }

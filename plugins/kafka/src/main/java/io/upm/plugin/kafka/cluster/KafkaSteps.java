@@ -18,20 +18,23 @@ import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Does a step. The controller checks each: it takes one change of the voters at a time. */
+/**
+ * Executes a step. The active controller validates each one, and accepts one voter change at a
+ * time.
+ */
 public final class KafkaSteps {
   public static final String ADD_VOTER = "add-voter";
   public static final String REMOVE_VOTER = "remove-voter";
   public static final String UNREGISTER = "unregister";
   public static final String UPGRADE = "raise-metadata-version";
 
-  /** Its arguments are "TOPIC SETTING", with the value; an empty one takes the setting away. */
+  /** Each argument maps "TOPIC SETTING" to a value. An empty value deletes the setting. */
   public static final String CONFIGURE = "configure";
 
-  /** Its arguments are "TOPIC PARTITION", with the brokers; none cancel the move. */
+  /** Each argument maps "TOPIC PARTITION" to broker ids. An empty list cancels the reassignment. */
   public static final String REASSIGN = "reassign";
 
-  /** Its arguments are "TOPIC PARTITION", with the units whose replicas are compared. */
+  /** Each argument maps "TOPIC PARTITION" to the Units whose replicas are compared. */
   public static final String ELECT = "elect-leaders";
 
   private KafkaSteps() {}
@@ -70,7 +73,7 @@ public final class KafkaSteps {
           byTopic(step.arguments())
               .forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
       case REASSIGN -> reassign(step.arguments(), wire);
-      default -> throw new IllegalArgumentException("step " + step.kind());
+      default -> throw new IllegalArgumentException("unknown step " + step.kind());
     }
   }
 

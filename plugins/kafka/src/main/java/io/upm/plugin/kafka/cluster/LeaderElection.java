@@ -17,7 +17,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Carries out the step {@link KafkaSteps#ELECT}: makes the most complete of the given replicas the
+ * Executes the step {@link KafkaSteps#ELECT}: makes the most complete of the given replicas the
  * leader of each partition that still has none.
  *
  * <p>Kafka's unclean election takes the first replica that is online. So the chosen one is put

@@ -51,7 +51,10 @@ final class LostReplicas {
     }
   }
 
-  /** With eligible leader replicas the in-sync set becomes empty; without, its last one stays. */
+  /**
+   * With eligible leader replicas, the ISR becomes empty. Without them, its last member stays in
+   * it.
+   */
   private boolean mayBeElected(KafkaMember member, PartitionState partition) {
     List<Integer> inSync = partition.inSync();
     return partition.replicas().size() > 1
@@ -63,7 +66,7 @@ final class LostReplicas {
     return held.containsKey(member) && next().isPresent();
   }
 
-  /** Empty when no broker is held back, or only by partitions of which no replica is left. */
+  /** Returns empty if no broker is held back, or only by partitions that have no replica left. */
   Optional<Decision> next() {
     List<PartitionState> orphans = held.values().stream().flatMap(List::stream).distinct().toList();
     if (orphans.isEmpty()) {
@@ -104,7 +107,7 @@ final class LostReplicas {
     return intact.getOrDefault(member, Set.of()).contains(partition.name());
   }
 
-  /** Brokers that may have a replica, don't run, and could be started. */
+  /** Brokers that may have a replica, are not running, and could be started. */
   private Stream<KafkaMember> missing(PartitionState partition) {
     return replicas(partition)
         .filter(member -> !isRunning(member) && !held.containsKey(member))

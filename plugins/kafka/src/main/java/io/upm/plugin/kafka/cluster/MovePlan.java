@@ -12,14 +12,17 @@ import java.util.SortedMap;
 import java.util.function.BiConsumer;
 
 /**
- * Which partitions go where. A plan is made anew from each look, and any beginning of it brings the
- * cluster nearer to its end: so moves go on after any interruption. Counts copies, not bytes. Pure.
+ * Plans partition reassignments. The plan is recomputed from each observation, and any prefix of it
+ * brings the cluster closer to the goal, so reassignment resumes after any interruption. It
+ * balances replica counts, not bytes. Has no side effects.
  */
 final class MovePlan {
   private static final int COPIES_OF_INTERNAL = 3;
 
   /**
-   * @param to the first is the preferred leader
+   * The reassignment of one partition.
+   *
+   * @param to the new replicas; the first is the preferred leader
    */
   record Move(PartitionState partition, List<Integer> to) {
     List<Integer> added() {
@@ -32,7 +35,9 @@ final class MovePlan {
   private final Map<List<Object>, Integer> counts = new HashMap<>();
 
   /**
-   * @param racks of the brokers that stay, by their ids
+   * Prepares a plan.
+   *
+   * @param racks the racks of the remaining brokers, by broker id
    */
   MovePlan(List<PartitionState> partitions, SortedMap<Integer, String> racks) {
     this.partitions = partitions;
@@ -40,7 +45,7 @@ final class MovePlan {
     partitions.forEach(one -> count(one.topic(), one.target(), 1));
   }
 
-  /** The moves of the first stage that has any. Can be asked once. */
+  /** Returns the reassignments of the first stage that has any. Call it only once per instance. */
   List<Move> moves(int leastReplicas, boolean balance) {
     List<Move> moves =
         stage((topic, to) ->
@@ -56,7 +61,7 @@ final class MovePlan {
     return moves.isEmpty() && balance ? stage((_, to) -> lead(to)) : moves;
   }
 
-  /** The change sees the counts without the partition that it is about. */
+  /** Applies a change to each partition. During the change, the counts exclude that partition. */
   private List<Move> stage(BiConsumer<String, List<Integer>> change) {
     var moves = new ArrayList<Move>();
     for (PartitionState one : partitions) {
@@ -73,7 +78,7 @@ final class MovePlan {
     return moves;
   }
 
-  /** Replaces copies on brokers that don't stay, and adds those that are missing. */
+  /** Replaces replicas on brokers that are being removed, and adds missing replicas. */
   private void complete(String topic, List<Integer> to, int least) {
     for (int at = 0; at < to.size(); at++) {
       if (!racks.containsKey(to.get(at))) {
@@ -86,7 +91,7 @@ final class MovePlan {
     }
   }
 
-  /** Each copy goes to a better broker if there is one, and stays where that is just as good. */
+  /** Moves each replica to a better broker, and leaves it in place on a tie. */
   private void even(String topic, List<Integer> to) {
     for (int at = 0; at < to.size(); at++) {
       int present = to.remove(at);
@@ -95,7 +100,7 @@ final class MovePlan {
     }
   }
 
-  /** Changes only the order, for which nothing is copied. */
+  /** Changes only the order of the replicas, so no data is copied. */
   private void lead(List<Integer> to) {
     Collections.swap(
         to,
@@ -110,7 +115,10 @@ final class MovePlan {
         .orElseThrow();
   }
 
-  /** Fewer of the other copies in its rack, then fewer of the topic, then fewer of all topics. */
+  /**
+   * Prefers the rack with the fewest of the partition's other replicas, then the broker with the
+   * fewest replicas of the topic, then the fewest overall.
+   */
   private Comparator<Integer> better(String topic, List<Integer> others) {
     return Comparator.<Integer>comparingLong(id ->
             others.stream()
@@ -124,7 +132,7 @@ final class MovePlan {
     return counts.getOrDefault(key, 0);
   }
 
-  /** By broker, by broker and topic, and by broker as the preferred leader. */
+  /** Updates the counts by broker, by broker and topic, and by preferred leader. */
   private void count(String topic, List<Integer> copies, int change) {
     for (int id : copies) {
       counts.merge(List.of(id), change, Integer::sum);

@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Which cluster this is, and when an empty volume may be part of it. Pure. */
+/**
+ * Determines the cluster id, and when a node with an empty volume may join. Has no side effects.
+ */
 record NodeAdmission(KafkaScene scene) {
-  /** Empty when the cluster's id is remembered, and no unit is of another. */
+  /** Returns empty once the cluster id is recorded and no Unit belongs to another cluster. */
   Optional<Decision> identity() {
     List<KafkaMember> strangers = scene.spec().all().stream().filter(scene::isStranger).toList();
     if (!strangers.isEmpty()) {
@@ -26,13 +28,14 @@ record NodeAdmission(KafkaScene scene) {
     List<String> found = scene.spec().all().stream().flatMap(scene::clusters).distinct().toList();
     if (found.size() > 1) {
       return awaits(
-          "the units have data of one cluster", "give those of the other one empty volumes");
+          "all units have data of the same cluster",
+          "give the units of the unwanted cluster empty volumes");
     }
     List<String> silent = names(scene.spec().members(), member -> scene.note(member).isEmpty());
     if (!silent.isEmpty() && scene.spec().all().stream().noneMatch(this::hasMetadata)) {
       return awaits(
           "there is an answer from %s, which may have data".formatted(KafkaScene.some(silent)),
-          "see to it that the Pods run");
+          "check that the Pods are running");
     }
     String id =
         found.isEmpty()
@@ -50,15 +53,16 @@ record NodeAdmission(KafkaScene scene) {
         new Decision.Remember(
             next,
             (found.isEmpty()
-                    ? "no unit has data, so the first founds cluster "
-                    : "the units are of cluster ")
+                    ? "no unit has data, so the first one bootstraps cluster "
+                    : "the units belong to cluster ")
                 + id));
   }
 
-  /** Emptying a volume is advised only if another unit has this cluster's data. */
+  /** Advises emptying a volume only if another Unit has this cluster's data. */
   private String adviceOnForeignData(List<KafkaMember> strangers) {
     if (scene.spec().all().stream().anyMatch(one -> hasMetadata(one) && !strangers.contains(one))) {
-      return "set spec.topology.mode or spec.storages back if you changed it; else give it its own volumes, or empty ones";
+      return "revert spec.topology.mode or spec.storages if you changed it; otherwise"
+          + " give the unit its original volumes, or empty ones";
     }
     String keep = "keep these volumes, as they may be the only copy of the data. ";
     Optional<String> owner =
@@ -79,11 +83,15 @@ record NodeAdmission(KafkaScene scene) {
             .allMatch(note -> note.roles().equals(scene.spec().roles()));
     return keep
         + (onlyClusterDiffers
-            ? "They belong to another Kafka cluster. To go on with that one, delete this KafkaCluster"
+            ? "They belong to another Kafka cluster. To continue with that cluster,"
+                + " delete this KafkaCluster"
             : "Set spec.topology.mode and spec.storages back to what they were");
   }
 
-  /** What units with empty volumes need: a quorum, leaders for their partitions, and a place. */
+  /**
+   * Starts Units with empty volumes once there is a quorum, their partitions have leaders, and
+   * their placement is known.
+   */
   Stream<Decision> joins() {
     var lost = new LostReplicas(scene);
     List<KafkaMember> waiting =
@@ -104,25 +112,25 @@ record NodeAdmission(KafkaScene scene) {
                 place(
                     member,
                     isFounder(member)
-                        ? "it founds the cluster"
-                        : "its volume is empty, and it joins"));
+                        ? "it bootstraps the cluster"
+                        : "it joins with an empty volume"));
     return Stream.concat(new QuorumRecovery(scene).next().or(lost::next).stream(), joins);
   }
 
-  /** Every unit has an empty volume, so no broker runs that could describe the partitions. */
+  /** Every Unit has an empty volume, so no broker is running that could describe the partitions. */
   private Optional<Decision> startFirst(List<KafkaMember> waiting) {
     List<KafkaMember> all = scene.spec().all();
     if (all.stream().anyMatch(this::isFounder)) {
       return waiting.stream()
           .filter(this::isFounder)
           .findFirst()
-          .map(member -> place(member, "it founds the cluster"));
+          .map(member -> place(member, "it bootstraps the cluster"));
     }
     boolean allEmpty = all.stream().noneMatch(this::hasMetadata);
     if (allEmpty && scene.spec().hasControllers()) {
       return awaits(
           "a unit has the cluster's data; all volumes are empty",
-          "give the volumes back, or delete this KafkaCluster to begin without data");
+          "restore the volumes, or delete this KafkaCluster to start without data");
     }
     Optional<KafkaMember> first =
         waiting.stream()
@@ -133,14 +141,14 @@ record NodeAdmission(KafkaScene scene) {
         allEmpty ? !hadBrokers() : all.size() == 1 || !scene.spec().hasBrokers();
     return first.map(member ->
         nothingToLose
-            ? place(member, "no other broker has a copy")
+            ? place(member, "no other broker has a replica")
             : new DataLossConsent(scene, LostReplicas.RECORDS, all)
                 .request(
                     "a broker has all its volumes: the cluster had data, and each broker has an empty volume",
                     ("Otherwise %s starts first. Partitions that it has lost may then start empty,"
                             + " which truncates their other replicas, also on volumes that come back later.")
                         .formatted(member.name()))
-                .orElseGet(() -> place(member, "it starts without what its empty volumes had")));
+                .orElseGet(() -> place(member, "it starts without the data of its lost volumes")));
   }
 
   private boolean isFounder(KafkaMember member) {

@@ -15,18 +15,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Carries a {@link MovePlan} out, some partitions at a time. Their topics are remembered, then
- * throttled, then moved, and get their settings back before the next ones begin. Pure.
+ * Executes a {@link ReassignmentPlan} in batches. A batch's topics are recorded, throttled and
+ * reassigned, and their settings are restored before the next batch starts. Has no side effects.
  */
 record PartitionMoves(KafkaScene scene, BrokersState state) {
-  /** Fact with the brokers that partitions were spread over last; by hand they may be elsewhere. */
+  /**
+   * The fact that lists the brokers of the last rebalance. Partitions may have been reassigned
+   * manually since.
+   */
   static final String BALANCED = "balanced";
 
   static final Duration SOON = Duration.ofSeconds(2);
 
   /**
-   * Begins the fact of a topic being moved: its lowered minimum, a comma, and the one that it had
-   * itself.
+   * Prefix of the name of a topic that is being reassigned. The value is its lowered {@code
+   * min.insync.replicas}, a comma, and its original override.
    */
   private static final String MOVING = "moving.";
 
@@ -63,7 +66,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
             .map(move -> move.partition().topic())
             .collect(Collectors.toCollection(TreeSet::new));
     if (!batch.isEmpty() && remembered().keySet().containsAll(topics)) {
-      return configure(throttles(batch), "moves are throttled")
+      return configure(throttles(batch), "reassignments must be throttled")
           .or(() -> Optional.of(reassign(batch, plan.size())));
     }
     if (!remembered().isEmpty()) {
@@ -82,7 +85,8 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
       return Optional.of(
           new Decision.Remember(
               scene.memory().with(facts),
-              "partitions of %s are to move".formatted(KafkaScene.some(List.copyOf(topics)))));
+              "partitions of %s must be reassigned"
+                  .formatted(KafkaScene.some(List.copyOf(topics)))));
     }
     return obstacle
         .or(() -> stuck(plan))
@@ -90,7 +94,7 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
             Optional.<Decision>of(
                     new Decision.Remember(
                         scene.memory().with(BALANCED, brokers(spec, _ -> true)),
-                        "partitions are spread over all brokers"))
+                        "partitions are balanced across all brokers"))
                 .filter(_ -> !balanced));
   }
 
@@ -105,9 +109,9 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
     if (!wide.isEmpty()) {
       return Optional.of(
           Decision.WaitFor.forUser(
-              "no topic has more copies than the %s brokers that stay; %s has"
+              "no topic has more replicas than the %s remaining brokers; %s has more"
                   .formatted(spec.members().size(), KafkaScene.some(wide)),
-              "set spec.units back, or take copies away with kafka-reassign-partitions.sh"));
+              "revert spec.units, or remove replicas with kafka-reassign-partitions.sh"));
     }
     List<String> away =
         spec.members().stream()
@@ -117,8 +121,8 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
     if (!away.isEmpty() && (!plan.isEmpty() || !balanced)) {
       return Optional.of(
           Decision.WaitFor.forUser(
-              "%s serves, before partitions move".formatted(KafkaScene.some(away)),
-              "see to the units that are not ready"));
+              "%s is online, so that partitions can be reassigned".formatted(KafkaScene.some(away)),
+              "check the units that are not ready"));
     }
     String name =
         Integer.toHexString(
@@ -149,11 +153,11 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
         ? Optional.empty()
         : Optional.of(
             Decision.WaitFor.forUser(
-                "%s has a leader, to be copied from"
+                "%s has a leader to replicate from"
                     .formatted(
                         KafkaScene.some(
                             plan.stream().map(move -> move.partition().name()).toList())),
-                "bring back the brokers that have it, or delete the topic"));
+                "restore the brokers that have its replicas, or delete the topic"));
   }
 
   private Decision underWay(List<PartitionState> moving, int later) {
@@ -164,20 +168,25 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
                 one -> !staying.containsAll(one.adding()) && remembered().containsKey(one.topic()))
             .collect(Collectors.toMap(one -> one.topic() + " " + one.index(), _ -> ""));
     if (!futile.isEmpty()) {
-      return step(KafkaSteps.REASSIGN, futile, "moves to a broker that leaves are cancelled");
+      return step(
+          KafkaSteps.REASSIGN,
+          futile,
+          "reassignments to a broker that is being removed are cancelled");
     }
     String progress =
-        "%s partitions are being copied (%s), %s more follow. If they don't end, raise spec.rebalance.mibPerSecond above what is written to them"
+        ("%s partitions are being copied (%s), and %s more will follow. If they"
+                + " don't finish, raise spec.rebalance.mibPerSecond above their write rate")
             .formatted(
                 moving.size(),
                 KafkaScene.some(moving.stream().map(PartitionState::name).toList()),
                 later);
     return configure(remembered().isEmpty() ? Map.of() : rate(), "the throttle has changed")
         .orElseGet(() ->
-            new Decision.WaitFor("partitions have moved", scene.look().now().plus(SOON), progress));
+            new Decision.WaitFor(
+                "the partitions are reassigned", scene.look().now().plus(SOON), progress));
   }
 
-  /** Only the new copies are throttled, so that no other one falls behind for it. */
+  /** Throttles only the new replicas, so that existing ones don't fall out of the ISR. */
   private Map<String, String> throttles(List<MovePlan.Move> batch) {
     Map<String, String> wanted = new TreeMap<>(rate());
     for (MovePlan.Move move : batch) {
@@ -188,8 +197,8 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
                   topic + " " + BrokersState.THROTTLED,
                   move.partition().index() + ":" + id,
                   (one, other) -> one + "," + other));
-      // A partition with fewer copies than the minimum needs all that it has, the one being filled
-      // too.
+      // A partition with fewer replicas than min.insync.replicas needs all of them in sync,
+      // including the new one.
       String minimum = remembered().getOrDefault(topic, NOT_LOWERED);
       if (minimum.endsWith("," + state.own(topic, BrokersState.MIN_ISR))) {
         wanted.put(topic + " " + BrokersState.MIN_ISR, minimum.split(",", 2)[0]);
@@ -209,20 +218,23 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
     remembered()
         .forEach((topic, minimum) -> {
           wanted.put(topic + " " + BrokersState.THROTTLED, "");
-          // One that somebody has set meanwhile stays.
+          // Keep a value that a user has set in the meantime.
           if (minimum.startsWith(state.own(topic, BrokersState.MIN_ISR) + ",")) {
             wanted.put(topic + " " + BrokersState.MIN_ISR, minimum.split(",", 2)[1]);
           }
         });
     String[] facts = remembered().keySet().stream().map(MOVING::concat).toArray(String[]::new);
-    return configure(wanted, "topics that have moved get their settings back")
+    return configure(wanted, "the settings of reassigned topics are restored")
         .or(() ->
             Optional.of(
-                new Decision.Remember(scene.memory().without(facts), "no partition moves")));
+                new Decision.Remember(
+                    scene.memory().without(facts), "no reassignment is in progress")));
   }
 
   /**
-   * @param wanted by topic and name, with a blank between; empty when all are so already
+   * Applies settings, or returns empty if all are already set.
+   *
+   * @param desired the values by "TOPIC SETTING"
    */
   private Optional<Decision> configure(Map<String, String> wanted, String why) {
     var changes = new TreeMap<>(wanted);
@@ -246,7 +258,9 @@ record PartitionMoves(KafkaScene scene, BrokersState state) {
                     move ->
                         move.to().stream().map(String::valueOf).collect(Collectors.joining(","))));
     return step(
-        KafkaSteps.REASSIGN, targets, "%s of %s partitions move".formatted(batch.size(), planned));
+        KafkaSteps.REASSIGN,
+        targets,
+        "%s of %s partitions are being reassigned".formatted(batch.size(), planned));
   }
 
   private Decision step(String kind, Map<String, String> arguments, String why) {

@@ -29,7 +29,10 @@ record QuorumRecovery(KafkaScene scene) {
   /** Covers elections that the survivors know of, but that left nothing in their logs. */
   private static final int EPOCH_MARGIN = 1000;
 
-  /** Empty while there is a leader, or while the voters that may have their data are a majority. */
+  /**
+   * Returns empty while there is a leader, or while the voters that may have their data are a
+   * majority.
+   */
   Optional<Decision> next() {
     if (!scene.spec().hasControllers() || scene.quorum().isPresent()) {
       return Optional.empty();
@@ -88,7 +91,7 @@ record QuorumRecovery(KafkaScene scene) {
         RestoreVoter.NAME,
         parameters,
         "voter-" + Integer.toHexString(parameters.hashCode()),
-        "it gets its previous vote back, so that a surviving controller can be elected");
+        "it is restored as a voter, so that a surviving controller can be elected");
   }
 
   private boolean mayHaveNewerLog(KafkaMember member) {

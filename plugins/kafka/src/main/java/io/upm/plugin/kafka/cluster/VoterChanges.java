@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes who votes, one at a time. A controller follows the log by itself before. Pure. */
+/**
+ * Changes the voters of the controller quorum, one at a time. A new controller first catches up as
+ * an observer. Has no side effects.
+ */
 record VoterChanges(KafkaScene scene) {
   Optional<Decision> next() {
     return scene.quorum().filter(_ -> scene.spec().hasControllers()).flatMap(this::next);
@@ -36,9 +39,9 @@ record VoterChanges(KafkaScene scene) {
             switch (change) {
               case MemberChange.Promote(String name) -> promote(quorum, name);
               case MemberChange.Remove(String name) -> remove(quorum, name);
-              // A leader that is removed resigns when that is committed.
+              // A leader that is removed resigns once the removal is committed.
               case MemberChange.HandOver(String from, String _) -> remove(quorum, from);
-              case MemberChange.Add(String name) -> soon(name + " follows the controllers' log");
+              case MemberChange.Add(String name) -> soon(name + " is replicating the metadata log");
               case MemberChange.Await(String what) -> soon(what);
             });
   }
@@ -67,7 +70,10 @@ record VoterChanges(KafkaScene scene) {
             "host",
             member.host());
     return step(
-        quorum, KafkaSteps.ADD_VOTER, arguments, name + " has the metadata, and gets a vote");
+        quorum,
+        KafkaSteps.ADD_VOTER,
+        arguments,
+        name + " has caught up with the metadata log and becomes a voter");
   }
 
   private Decision remove(QuorumState quorum, String name) {
@@ -78,8 +84,8 @@ record VoterChanges(KafkaScene scene) {
             .orElseThrow();
     String why =
         presence(voter) == Seat.Presence.EMPTIED
-            ? " has lost its metadata, and with them its vote"
-            : " isn't to vote";
+            ? " has lost its metadata and can no longer vote"
+            : " is no longer needed as a voter";
     return step(
         quorum,
         KafkaSteps.REMOVE_VOTER,
@@ -98,7 +104,7 @@ record VoterChanges(KafkaScene scene) {
 
   private Decision soon(String what) {
     return new Decision.WaitFor(
-        what, scene.look().now().plus(PartitionMoves.SOON), "see to the units that are not ready");
+        what, scene.look().now().plus(PartitionMoves.SOON), "check the units that are not ready");
   }
 
   private Optional<KafkaMember> member(int id) {

@@ -1,3 +1,5 @@
-/** The kind {@code KafkaCluster}: voters, moves of partitions, and who can be spared. */
+/**
+ * Manages a {@code KafkaCluster}: the controller quorum, partition reassignment, and safe restarts.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kafka.cluster;

@@ -23,7 +23,10 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/** Kafka's parameters and Java's. Addresses and directories are added when the server starts. */
+/**
+ * Renders Kafka's parameters and the JVM options. Addresses and directories are added when the
+ * server starts.
+ */
 public final class KafkaSettings implements ConfigRenderer {
   public static final ParameterCatalog PARAMETERS =
       ParameterCatalog.of(ParameterTable.read(KafkaSettings.class));
@@ -31,7 +34,7 @@ public final class KafkaSettings implements ConfigRenderer {
 
   private static final String MAIN = "parameters.properties";
 
-  /** The replication factors as the user asks for them; {@link #MAIN} has them capped. */
+  /** The replication factors that the user requested. {@link #MAIN} has the capped values. */
   private static final String REQUESTED = "requested.properties";
 
   private static final String FACTOR = "_replication_factor";
@@ -44,7 +47,7 @@ public final class KafkaSettings implements ConfigRenderer {
 
   private final ConfigTemplates templates = new ConfigTemplates(KafkaSettings.class);
 
-  /** What to write for a name as {@code server.properties} has it. */
+  /** Advises what to write instead of a name from {@code server.properties}. */
   public static Optional<String> insteadOf(String name) {
     String ours =
         name.replace('.', '_').replaceFirst("^log_retention_(ms|minutes)$", "log_retention_hours");
@@ -58,11 +61,13 @@ public final class KafkaSettings implements ConfigRenderer {
   private static Optional<String> whyUnsupported(String name) {
     String setting = name.replaceFirst("^listener_name_.*?_(?=ssl_|sasl_)", "");
     if (setting.matches("ssl_(client_auth|truststore_.*|principal_mapping_rules)")) {
-      return Optional.of("brokers ask for no client certificate, and clients log in with SCRAM");
+      return Optional.of(
+          "brokers don't request client certificates, and clients log in with SCRAM");
     }
     return Optional.ofNullable(
         switch (setting.split("_", 2)[0]) {
-          case "ssl" -> "TLS has Kafka's default protocols and ciphers, and the set's certificate";
+          case "ssl" ->
+              "TLS uses Kafka's default protocols and ciphers, and the UnitSet's certificate";
           case "sasl" -> "clients log in only with SCRAM-SHA-512 or SCRAM-SHA-256";
           case "listener", "advertised" -> "the listeners are fixed";
           case "zookeeper" -> "Kafka runs in KRaft mode, without ZooKeeper";
@@ -71,10 +76,10 @@ public final class KafkaSettings implements ConfigRenderer {
   }
 
   /**
-   * The replication factors of a rendered configuration. It caps them at the desired number of
-   * units, but more brokers than that serve while a scale-in waits.
+   * The replication factors of a rendered configuration. Rendering caps them at the desired number
+   * of Units, but more brokers than that are running while a scale-in waits.
    *
-   * @param brokers counts those that the cluster has; asked only if a factor was capped
+   * @param brokers counts the cluster's brokers; called only if a factor was capped
    */
   public static Map<String, String> replicationFactors(Path configuration, IntSupplier brokers) {
     Map<String, String> factors = factors(read(configuration));
@@ -103,19 +108,21 @@ public final class KafkaSettings implements ConfigRenderer {
     return values;
   }
 
-  /** Those of the parameters that are Kafka's own, as it writes them. */
+  /** Converts the parameters to Kafka settings, without UPM's own parameters. */
   public static Map<String, String> forServer(Map<String, String> parameters) {
     var settings = new TreeMap<String, String>();
     parameters.forEach((name, value) -> settings.put(name.replace('_', '.'), value));
     settings.keySet().removeAll(List.of("require.sasl", "log.level"));
-    // Only the one in milliseconds changes while it runs.
+    // Only log.retention.ms can be changed dynamically.
     Optional.ofNullable(settings.remove("log.retention.hours"))
         .map(hours -> Math.max(-1, Long.parseLong(hours) * 3_600_000))
         .ifPresent(millis -> settings.put("log.retention.ms", millis.toString()));
     return settings;
   }
 
-  /** The rest is for Java itself, the agent and, above all, Linux' cache of the logs. */
+  /**
+   * The heap size. The rest of the memory is for the JVM, the agent and, above all, the page cache.
+   */
   public static long heapMiB(Instance instance) {
     long memory = instance.limits().memoryMiB();
     return memory == 0 ? 1024 : Math.min(MOST_HEAP_MIB, (memory - 256) / 2);
@@ -166,7 +173,7 @@ public final class KafkaSettings implements ConfigRenderer {
         .toList();
   }
 
-  /** Kafka knows no units. */
+  /** Converts a size to bytes, because Kafka accepts no units. */
   private static String plain(String name, String value) {
     return PARAMETERS
         .find(name)

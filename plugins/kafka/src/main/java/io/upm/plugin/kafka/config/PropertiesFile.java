@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Files with a name and a value in each line; neither needs an escape. */
+/** Reads and writes properties files whose names and values need no escaping. */
 public final class PropertiesFile {
   private PropertiesFile() {}
 
-  /** Empty when there is no such file. */
+  /** Returns an empty map if the file doesn't exist. */
   public static Map<String, String> read(Path file) {
     var values = new TreeMap<String, String>();
     var properties = new Properties();
@@ -29,7 +29,7 @@ public final class PropertiesFile {
     return values;
   }
 
-  /** As a whole or not at all, and so that it outlasts a loss of power. */
+  /** Writes the file atomically and durably. */
   public static void write(Path file, Map<String, String> values) {
     List<String> lines = new TreeMap<>(values).entrySet().stream().map(Object::toString).toList();
     FileWork.run(

@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds what a serving broker wouldn't report: weakened durability, and a changed administrator's
- * password.
+ * Checks a running broker for problems that it wouldn't report itself: unsafe durability settings,
+ * and a changed administrator password.
  */
 record BrokerAudit(LocalNode node) {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Returns messages by the topic of their advice. */
+  /** Returns warnings, keyed by their subject. */
   Map<String, String> run() {
     int id = KafkaEngine.id(node.instance());
     var findings = new HashMap<String, String>();

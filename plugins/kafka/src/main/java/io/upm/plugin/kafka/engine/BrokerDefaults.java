@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Dynamic parameters. They are defaults of all brokers, which outweigh each server's own file. */
+/**
+ * Applies dynamic parameters as cluster-wide broker defaults, which override each server's own
+ * file.
+ */
 record BrokerDefaults(Accounts accounts) implements LiveParameters {
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
@@ -43,7 +46,7 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
     var node = new LocalNode(instance, accounts);
-    // One that doesn't serve yet catches up when it does.
+    // A broker that is still starting applies the changes once it is running.
     if (node.serves()) {
       try (KafkaWire wire = node.connect()) {
         give(
@@ -57,8 +60,8 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
   }
 
   /**
-   * Gives the cluster what has changed while this broker was away, and nothing else: one that
-   * restarts with an older configuration must not shorten the retention again.
+   * Applies only the changes since this broker last applied any. A broker that restarts with an
+   * older configuration must not shorten the retention again.
    */
   static void catchUp(Instance instance, KafkaWire wire) {
     Map<String, String> wanted = dynamic(instance.layout().config());
@@ -91,7 +94,8 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
               wanted.containsKey(one.getKey())
                   && !one.getValue().text().equals(wanted.get(one.getKey())))
           .map(one ->
-              "%s is %s for all brokers, and should be %s: set it back with kafka-configs.sh --entity-type brokers --entity-default"
+              ("%s is %s for all brokers, but should be %s: revert it with"
+                      + " kafka-configs.sh --entity-type brokers --entity-default")
                   .formatted(one.getKey(), one.getValue().text(), wanted.get(one.getKey())))
           .toList();
     }

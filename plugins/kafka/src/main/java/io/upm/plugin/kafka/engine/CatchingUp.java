@@ -17,21 +17,23 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker that serves has to have before it is ready: its copies in sync, and the cluster
- * with its parameters and its administrator. With many partitions that takes longer than a probe
- * may.
+ * Decides when a running broker is ready: its replicas must be in sync, and its dynamic parameters
+ * and the administrator's password must be applied. With many partitions, that takes longer than a
+ * probe may, so it runs in the background.
  */
 final class CatchingUp implements AutoCloseable {
-  /** File of a broker that has had all that since it started; it stays ready then. */
+  /**
+   * The marker file of a broker that has become ready since its start. It stays ready from then on.
+   */
   static final String DONE = "caught-up";
 
-  private static final String BEHIND = "it copies what it lacks of its partitions";
+  private static final String BEHIND = "its replicas are catching up";
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final long PATIENCE_MS = 1500;
 
   private @Nullable FutureTask<String> attempt;
 
-  /** Why it isn't ready; empty when it is. */
+  /** Why the broker is not ready; empty if it is. */
   synchronized String obstacle(LocalNode node) {
     Path done = node.instance().layout().run().resolve(DONE);
     if (Files.exists(done)) {
@@ -60,14 +62,15 @@ final class CatchingUp implements AutoCloseable {
     int id = KafkaEngine.id(instance);
     try (KafkaWire wire =
         node.connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), LIMIT)) {
-      // Asked twice: only afterwards is it known which partitions are being moved here.
+      // The filter is applied twice, because partitions being reassigned to this broker are known
+      // only after the read.
       if (PartitionState.read(wire, one -> one.isBehindOn(id)).stream()
           .anyMatch(one -> one.isBehindOn(id))) {
         return BEHIND;
       }
       BrokerDefaults.catchUp(instance, wire);
       node.setAdmin(wire);
-      // So that whoever finds it ready can log in.
+      // Wait, so that clients can log in as soon as the broker is ready.
       PartitionState.awaitMetadata(wire);
       Files.writeString(done, "");
       return "";

@@ -28,9 +28,10 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Makes controllers those of one set of brokers. A second set would have the same ids, and Kafka
- * lets an empty broker take the place of one that is away. The claim is an ACL that allows no
- * client anything: of all that controllers keep, only those can be read without a broker.
+ * Reserves a set of controllers for one set of brokers. A second broker set would have the same
+ * ids, and Kafka lets an empty broker replace one that is down. The reservation is an ACL that
+ * grants no client anything, because ACLs are the only data that can be read from controllers
+ * without a broker.
  */
 record ControllersClaim(LocalNode node) {
   private static final ResourcePattern BROKERS =
@@ -38,13 +39,16 @@ record ControllersClaim(LocalNode node) {
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   /**
-   * Controllers that are this set's.
+   * Controllers that are reserved for this UnitSet.
    *
-   * @param hadBrokers whether a broker of theirs has been ready before, so that there may be data
+   * @param hadBrokers whether one of their brokers has been ready before, so that there may be data
    */
   record Claimed(String cluster, boolean hadBrokers) {}
 
-  /** Fails with what is awaited until they are this set's. */
+  /**
+   * Reserves the controllers. Until that is confirmed, it throws an exception that says what it is
+   * waiting for.
+   */
   Claimed claim() {
     String set = node.instance().settings().getOrDefault(KafkaEngine.CONTROLLERS_SET, "").strip();
     if (!set.matches("[a-z0-9][a-z0-9-]*")) {
@@ -63,7 +67,8 @@ record ControllersClaim(LocalNode node) {
     try (KafkaWire wire = connect(cluster.brokers().find(cluster.controllerId()).host())) {
       List<String> owners = owners(wire);
       if (owners.isEmpty()) {
-        // It is read again at the next attempt, as another set may claim them now, too.
+        // The next attempt reads the ACL again, because another UnitSet may be reserving them at
+        // the same time.
         var claim =
             new AclBinding(
                 BROKERS,
@@ -71,12 +76,12 @@ record ControllersClaim(LocalNode node) {
         wire.ask(
             new CreateAclsRequestData()
                 .setCreations(List.of(CreateAclsRequest.aclCreation(claim))));
-        throw awaits(set, "it has just claimed them");
+        throw awaits(set, "it has just reserved them");
       }
       if (!owners.equals(List.of(own))) {
         throw awaits(
             set,
-            "they serve %s; give this set controllers of its own"
+            "they are used by %s; give this UnitSet its own controllers"
                 .formatted(String.join(" and ", owners)));
       }
       return new Claimed(cluster.clusterId(), hadBrokers(wire));
@@ -113,7 +118,7 @@ record ControllersClaim(LocalNode node) {
         if (cluster.brokers().find(cluster.controllerId()) != null) {
           return cluster;
         }
-        reasons.add("none leads");
+        reasons.add("there is no active controller");
       } catch (PluginException e) {
         reasons.add(String.valueOf(e.getMessage()));
       }
@@ -127,6 +132,6 @@ record ControllersClaim(LocalNode node) {
 
   private static PluginException awaits(String set, String why) {
     return PluginException.retryable(
-        "it waits for the controllers of UnitSet %s: %s".formatted(set, why), null);
+        "waiting for the controllers of UnitSet %s: %s".formatted(set, why), null);
   }
 }

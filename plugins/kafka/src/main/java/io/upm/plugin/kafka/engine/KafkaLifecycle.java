@@ -27,14 +27,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Beside each server. A node starts with what its volumes have, and asks nobody: so all come back
- * at once. An empty volume waits for the topology.
+ * Initializes, starts, stops and probes a Kafka node. A node with data starts without consulting
+ * any other, so a whole cluster can restart at once. A node with an empty volume waits for the
+ * topology.
  */
 public final class KafkaLifecycle implements EngineLifecycle {
-  /** Fact of a broker that checks its logs. */
+  /** The health fact of a broker that is performing log recovery. */
   public static final String RECOVERS = "recovers";
 
-  /** Fact: the id of the active controller, as the node knows it; -1 for none. */
+  /**
+   * The health fact with the id of the active controller, as this node knows it; -1 if there is
+   * none.
+   */
   public static final String CONTROLLER = "controller";
 
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
@@ -95,7 +99,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private static Optional<String> obstacle(Instance instance) {
     if (isAlone(instance) && instance.identity().ordinal() > 0) {
       return Optional.of(
-          "several units have to be one cluster: set spec.topology.mode to combined");
+          "multiple units must form one cluster: set spec.topology.mode to combined");
     }
     var volumes = new NodeVolumes(instance);
     Optional<NodeNote> note = volumes.note();
@@ -107,7 +111,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
             note.filter(one -> one.blank() && !isAlone(instance) && !volumes.runsOnlyController())
                 .map(_ ->
                     volumes.lost().isEmpty()
-                        ? "it waits to found the cluster, or to join it"
+                        ? "waiting to bootstrap or join the cluster"
                         : lostVolumes(volumes)))
         .or(() ->
             note.filter(one -> one.place().equals(NodePlace.RETIRED))
@@ -121,7 +125,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public ProcessSpec start(Instance instance) {
-    // The agent starts an engine whose plugin fails to say what it waits for.
+    // Check again, because the agent starts the engine if the call to awaits() fails.
     obstacle(instance)
         .ifPresent(why -> {
           throw PluginException.retryable(why, null);
@@ -154,16 +158,17 @@ public final class KafkaLifecycle implements EngineLifecycle {
       Map<String, String> beans =
           node(instance)
               .beans(List.of(LocalNode.STATE, RAFT, LEADER, LOG_END, BEHIND, TIGHT, OFFLINE));
-      // It checks them before its state says so; there is a figure only meanwhile.
+      // Log recovery starts before the broker state shows it, and the MBean exists only during
+      // recovery.
       boolean starts = beans.getOrDefault(LocalNode.STATE, "").matches("[12]");
       String unchecked =
           starts ? node(instance).beans(List.of(UNCHECKED)).getOrDefault(UNCHECKED, "") : "";
       String why =
           unchecked.isEmpty()
               ? whyNotReady(instance, beans)
-              : "it checks its logs, of which %s are left".formatted(unchecked);
+              : "it is recovering its logs: %s left".formatted(unchecked);
       var facts = new HashMap<String, String>();
-      // A change of these has the topology look again who can be spared.
+      // A change in these facts makes the topology recheck which nodes can be restarted.
       facts.put(CONTROLLER, beans.getOrDefault(LEADER, "").replace(".0", ""));
       facts.put("underReplicated", beans.getOrDefault(BEHIND, ""));
       facts.put("atMinIsr", beans.getOrDefault(TIGHT, ""));
@@ -203,24 +208,26 @@ public final class KafkaLifecycle implements EngineLifecycle {
             context.clock().instant());
   }
 
-  /** Drains count on those that are ready, so a broker is only once its copies are in sync. */
+  /** Node drains rely on readiness, so a broker is ready only once its replicas are in sync. */
   private String whyNotReady(Instance instance, Map<String, String> beans) {
     if (!KafkaEngine.isBroker(instance)) {
-      return beans.getOrDefault(LEADER, "").matches("\\d.*") ? "" : "it looks for the leader";
+      return beans.getOrDefault(LEADER, "").matches("\\d.*")
+          ? ""
+          : "it is looking for the active controller";
     }
     if (beans.getOrDefault(OFFLINE, "").matches("[1-9]\\d*")) {
-      return "Kafka has given up a volume: make it larger if it is full, then delete the Pod";
+      return "a log directory is offline: expand its volume if it is full, then delete the Pod";
     }
     if (LocalNode.RUNNING.equals(beans.get(LocalNode.STATE))) {
       return catchingUp.obstacle(node(instance));
     }
     var volumes = new NodeVolumes(instance);
     return volumes.runsOnlyController()
-        ? lostVolumes(volumes) + "; its controller runs"
-        : "it starts, stops, or waits for the controller";
+        ? lostVolumes(volumes) + "; its controller is running"
+        : "it is starting, stopping, or waiting for the controller";
   }
 
-  /** Told of the same file once more, a listener reads it again. */
+  /** Setting the same keystore path again makes a listener reload the file. */
   private Optional<String> renew(Instance instance, CertificateFiles files) {
     String keys = instance.layout().run().resolve(PemStore.KEYS).toString();
     return PemStore.write(instance, files)

@@ -20,13 +20,13 @@ import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.record.Records;
 
 /**
- * Where a node's copy of the metadata log ends, and who votes according to it. Kafka tells that
- * only while it has a leader, so it is read from the files.
+ * The end of a node's metadata log, and the voters according to it. Kafka reports these only while
+ * there is a leader, so they are read from the files.
  *
  * @param voters directory ids by node id; empty for a node that has fetched nothing yet
  */
 public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters) {
-  /** Name of the fact of a node whose log has stopped growing, as it does without a quorum. */
+  /** The health fact of a node whose log has stopped growing, as it does without a quorum. */
   public static final String FACT = "stalledMetadata";
 
   static final String PARTITION = "__cluster_metadata-0";

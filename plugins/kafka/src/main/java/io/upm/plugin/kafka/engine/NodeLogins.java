@@ -18,11 +18,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A node takes a new password at once, and logs in with it when all that answer take it, too. */
+/**
+ * Rotates the node password. A node accepts a new password at once, and starts using it when all
+ * reachable nodes accept it too.
+ */
 record NodeLogins(Accounts present) implements LiveAccounts {
   private static final Duration LOGIN = Duration.ofSeconds(2);
 
-  /** The passwords that the server takes; it uses the first. */
+  /** Writes the passwords that the server accepts. It logs in with the first. */
   static void write(Instance instance, List<Accounts> all) {
     String lines =
         all.stream()
@@ -52,10 +55,10 @@ record NodeLogins(Accounts present) implements LiveAccounts {
                     .filter(host -> refuses(host, KafkaEngine.CONTROLLER.number(), password)))
             .findFirst();
     if (behind.isPresent()) {
-      return behind.map("%s takes the new password, too"::formatted);
+      return behind.map("%s accepts the new password too"::formatted);
     }
     write(instance, List.of(wanted, present, former));
-    // One that doesn't serve yet sets it when it does.
+    // A broker that is still starting sets it once it is running.
     if (serves) {
       try (KafkaWire wire = next.connect()) {
         next.setAdmin(wire);
@@ -64,7 +67,7 @@ record NodeLogins(Accounts present) implements LiveAccounts {
     return Optional.empty();
   }
 
-  /** One that is away learns the Secret's password when it is back. */
+  /** An unreachable node doesn't count. It gets the Secret's password when it is back. */
   private static boolean refuses(String host, int port, Password password) {
     try (KafkaWire _ = KafkaWire.open(host, port, password, LOGIN)) {
       return false;

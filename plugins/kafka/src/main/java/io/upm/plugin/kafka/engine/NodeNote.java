@@ -1,29 +1,33 @@
 package io.upm.plugin.kafka.engine;
 
 /**
- * What a unit's volumes are to a cluster, as its agent tells the topology.
+ * The state of a Unit's volumes, which its agent reports to the topology.
  *
- * @param token another one with each change: what was decided for one state is done in no other.
- *     That of a founder becomes the cluster's id
- * @param cluster id of the one that it belongs to, or that its controllers have; empty for none
- * @param roles mode that it was made for; {@link #MISFIT} if it doesn't belong to this unit as it
- *     is
- * @param place see {@link NodePlace}
- * @param directory id of its copy of the metadata; empty when it has none
- * @param blank whether a volume is empty that may have had data: its broker isn't started then
+ * @param token changes with every update, so that a decision for one state is never applied to
+ *     another. The bootstrap node's token becomes the cluster id.
+ * @param clusterId the id of its cluster or of its controllers; empty if there is none
+ * @param roles the mode that it was formatted for; {@link #MISMATCH} if the volumes don't match
+ *     this Unit
+ * @param placement see {@link NodePlacement}
+ * @param directoryId the directory id of its metadata log; empty if it has none
+ * @param blank whether a volume that may have had data is empty, in which case its broker isn't
+ *     started
  */
 public record NodeNote(
     String token, String cluster, String roles, String place, String directory, boolean blank) {
-  /** Name of the fact in a {@link Health}. */
+  /** The name of the fact in a {@link Health}. */
   public static final String FACT = "volume";
 
-  /** Fact of a unit with an empty volume: the partitions on its other ones, with commas between. */
+  /**
+   * The health fact of a Unit with an empty volume: the comma-separated partitions on its other
+   * volumes.
+   */
   public static final String INTACT_PARTITIONS = "intactPartitions";
 
-  /** Fact of an empty broker whose controllers have served brokers before. */
+  /** The health fact of an empty broker whose controllers have had brokers before. */
   public static final String HAD_BROKERS = "hadBrokers";
 
-  /** Fact of a unit with another unit's volume: the DNS name of that unit. */
+  /** The health fact of a Unit that has another Unit's volume: the DNS name of that Unit. */
   public static final String OWNER = "volumeOwner";
 
   static final String MISFIT = "none";

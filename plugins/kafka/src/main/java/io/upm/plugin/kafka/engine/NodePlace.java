@@ -1,15 +1,18 @@
 package io.upm.plugin.kafka.engine;
 
 /**
- * What a broker tells clients of where it is, which it reads only when it starts.
+ * A broker's rack and external address, which Kafka reads only at its start.
  *
- * @param rack empty for none
- * @param outside host for clients outside of Kubernetes; empty for none
+ * @param rack empty if it has none
+ * @param outside the host for clients outside Kubernetes; empty if it has none
  */
 public record NodePlace(String rack, String outside, int port, int tlsPort) {
   public static final NodePlace NOWHERE = new NodePlace("", "", 0, 0);
 
-  /** Stands for a place: the broker holds nothing, is about to go, and isn't started. */
+  /**
+   * Replaces the placement of a broker that has no partitions, is being removed, and must not
+   * start.
+   */
   public static final String RETIRED = "retired";
 
   public static final String TEXT =
@@ -21,7 +24,7 @@ public record NodePlace(String rack, String outside, int port, int tlsPort) {
         parts[0], parts[1], Integer.parseInt(parts[2]), Integer.parseInt(parts[3]));
   }
 
-  /** Whether both announce the same to clients outside of Kubernetes. */
+  /** Whether both advertise the same address to clients outside Kubernetes. */
   public boolean hasAddressOf(NodePlace other) {
     return outside.equals(other.outside) && port == other.port && tlsPort == other.tlsPort;
   }

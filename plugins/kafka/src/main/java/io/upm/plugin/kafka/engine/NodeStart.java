@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/** Writes what a server is started with into the run directory. */
+/** Writes a server's start files to the run directory, and builds its command. */
 public record NodeStart(Instance instance, Accounts accounts, ProcessRunner processes) {
   private static final String EMBEDDED = "io/upm/plugin/kafka/embedded/";
   private static final List<String> CLASSES =
@@ -48,7 +48,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
         prepare(KafkaEngine.roles(instance), place, new NodeVolumes(instance).logs().values()));
   }
 
-  /** A combined node without its broker. It opens no directory of partitions. */
+  /** Starts a combined node without its broker, so that it opens no log directory. */
   ProcessSpec controllerOnly() {
     return launch(prepare(KafkaEngine.CONTROLLERS, NodePlace.NOWHERE, onlyMetadata()));
   }
@@ -58,9 +58,9 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   }
 
   /**
-   * These options are not in {@code jvm.args}, where a change would ask for a restart of every
-   * running server. Java takes the serial collector on one processor or less than 2 GiB, and
-   * refuses to start if two collectors are named.
+   * These options are not in {@code jvm.args}, where a change would require a restart of every
+   * running server. The JVM defaults to the serial collector with one processor or less than 2 GiB,
+   * and refuses to start if two collectors are selected.
    */
   private ProcessSpec launch(Path properties) {
     var arguments = new ArrayList<String>();
@@ -69,7 +69,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
         .noneMatch(COLLECTOR.asPredicate())) {
       arguments.add("-XX:+UseG1GC");
     }
-    // The image's java.security caches a failed lookup for 10 s, and outweighs the system property.
+    // The image's java.security caches a failed lookup for 10 s, and overrides the system property.
     Path security = instance.layout().run().resolve("java.security");
     FileWork.run(
         UNWRITABLE, () -> Files.writeString(security, "networkaddress.cache.negative.ttl=1\n"));
@@ -79,7 +79,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     return java(arguments.toArray(String[]::new));
   }
 
-  /** Writes the metadata of a cluster whose only voter is this node. */
+  /** Formats the metadata of a new cluster whose only voter is this node. */
   void found(String cluster) {
     Path properties = prepare(KafkaEngine.roles(instance), NodePlace.NOWHERE, onlyMetadata());
     ProcessSpec tool =
@@ -93,7 +93,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     ProcessRunner.Result result = processes.run(tool, new byte[0], Duration.ofMinutes(10));
     if (!result.succeeded()) {
       throw PluginException.retryable(
-          "Kafka doesn't format the volume: " + result.output().strip(), null);
+          "Kafka failed to format the volume: " + result.output().strip(), null);
     }
   }
 
@@ -154,7 +154,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     Path configuration = instance.layout().config();
     Map<String, String> parameters = KafkaSettings.read(configuration);
     parameters.putAll(KafkaSettings.replicationFactors(configuration, this::knownVoters));
-    // Voters that miss their leader at the same moment split the vote.
+    // Stagger the timeout, because voters that time out at the same moment split the vote.
     parameters.computeIfPresent(
         "controller_quorum_fetch_timeout_ms",
         (_, millis) ->
@@ -163,19 +163,21 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     return parameters;
   }
 
-  /** Combined nodes keep their votes while a scale-in waits, so there are that many brokers. */
+  /**
+   * Combined nodes remain voters while a scale-in waits, so there are at least that many brokers.
+   */
   private int knownVoters() {
     try {
       return instance.mode().equals(KafkaEngine.COMBINED)
           ? MetadataLog.read(new NodeVolumes(instance).metadata()).voters().size()
           : 0;
     } catch (IOException | KafkaException e) {
-      // Kafka repairs a damaged log when it starts, or says what is wrong with it.
+      // Kafka repairs a damaged log when it starts, or reports the problem.
       return 0;
     }
   }
 
-  /** A client is told the addresses of the listener that it came by. */
+  /** A client gets the advertised addresses of the listener that it connected to. */
   private Map<String, Map<String, String>> listeners(String roles, NodePlace place, boolean tls) {
     var listeners = new LinkedHashMap<String, Map<String, String>>();
     String host = instance.identity().host();

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
-/** A unit's directories for metadata and partitions, and UPM's note beside them. */
+/** A Unit's metadata and log directories, and the file in which UPM records their state. */
 public record NodeVolumes(Instance instance) {
   private static final String META = "meta.properties";
   private static final String DISKS = "disks";
@@ -35,7 +35,7 @@ public record NodeVolumes(Instance instance) {
     return home().resolve("metadata");
   }
 
-  /** Directories for partitions, by the names of their volumes. */
+  /** The log directories, by volume name. */
   SortedMap<String, Path> logs() {
     var logs = new TreeMap<>(Map.of("data", home().resolve("logs")));
     instance
@@ -65,7 +65,7 @@ public record NodeVolumes(Instance instance) {
                 lost || directory.isEmpty() || used(stored).isEmpty()));
   }
 
-  /** Names of the volumes that had partitions, and are empty now. */
+  /** The names of the volumes that had partitions and are now empty. */
   List<String> lost() {
     List<String> used = used(stored());
     return logs().entrySet().stream()
@@ -75,8 +75,9 @@ public record NodeVolumes(Instance instance) {
   }
 
   /**
-   * Whether it is to run as a controller without its broker: it has its metadata, and has lost
-   * partitions. The quorum may need its vote before anybody can tell whether the broker may start.
+   * Whether it must run as a controller without its broker, because it has its metadata but has
+   * lost partitions. The quorum may need its vote before UPM can determine whether the broker may
+   * start.
    */
   boolean runsOnlyController() {
     return KafkaEngine.roles(instance).equals(KafkaEngine.COMBINED)
@@ -84,7 +85,7 @@ public record NodeVolumes(Instance instance) {
         && Files.exists(metadata().resolve(META));
   }
 
-  /** What the topology is told of the volumes. */
+  /** The health facts that report the volumes to the topology. */
   Map<String, String> facts() {
     Map<String, String> stored = stored();
     var facts = new TreeMap<String, String>();
@@ -114,7 +115,7 @@ public record NodeVolumes(Instance instance) {
         .filter(host -> !host.equals(instance.identity().host()));
   }
 
-  /** Why its server must not start with them, whatever the topology says. */
+  /** Why the server must not start with these volumes, whatever the topology decides. */
   public Optional<String> misfit() {
     return misfit(stored());
   }
@@ -126,30 +127,33 @@ public record NodeVolumes(Instance instance) {
     Optional<String> owner = foreignOwner(stored);
     if (owner.isPresent()) {
       return Optional.of(
-          ("its volume is that of %s, and starts only under that name and namespace; keep it if it"
-                  + " is the only copy of the data")
+          ("its volume belongs to %s, and works only with that name and namespace;"
+                  + " keep it if it is the only copy of the data")
               .formatted(owner.get()));
     }
     if (!KafkaEngine.roles(instance).equals(stored.get("roles"))) {
       return Optional.of(
-          "its data were made for mode %s: set spec.topology.mode back"
+          "its data was formatted for mode %s: revert spec.topology.mode"
               .formatted(stored.get("roles")));
     }
     return used(stored).stream()
         .filter(name -> !logs().containsKey(name))
         .findFirst()
-        .map("it may have partitions on volume %s: put that back into spec.storages"::formatted);
+        .map(
+            "it may have partitions on volume %s: add that volume to spec.storages again"
+                ::formatted);
   }
 
   /**
-   * Name of the volume with the metadata, if Linux has made it read-only; Kafka notices that only
-   * when it writes. Without any other it goes on voting and serving.
+   * The name of the metadata volume, if Linux has remounted it read-only. Kafka notices that only
+   * when it writes. Other volumes are not checked, because the node keeps voting and serving
+   * without them.
    */
   Optional<String> readOnly() {
     return Optional.of("data").filter(_ -> isReadOnly(metadata().resolve(META)));
   }
 
-  /** It is tried, as the table of mounts may still say otherwise after an error. */
+  /** Tries to open the file, because the mount table may be stale after an I/O error. */
   private static boolean isReadOnly(Path file) {
     try (FileChannel _ = FileChannel.open(file, StandardOpenOption.WRITE)) {
       return false;
@@ -158,12 +162,15 @@ public record NodeVolumes(Instance instance) {
     }
   }
 
-  /** Of a volume that waits for the topology, which decides its cluster. */
+  /** Initializes a volume whose cluster id the topology will assign. */
   void begin() {
     store(identity(""));
   }
 
-  /** Of a broker's volume that waits for the topology; it knows its cluster by then. */
+  /**
+   * Initializes a broker's volume with its controllers' cluster id. It still waits for the
+   * topology.
+   */
   void begin(ControllersClaim.Claimed controllers) {
     Map<String, String> values = identity(controllers.cluster());
     if (controllers.hadBrokers()) {
@@ -183,7 +190,10 @@ public record NodeVolumes(Instance instance) {
             KafkaEngine.roles(instance)));
   }
 
-  /** Makes it a node of that cluster, and its founder if that is its token. Nothing is deleted. */
+  /**
+   * Formats the volumes for the cluster, and bootstraps the cluster if its id is this node's token.
+   * Nothing is deleted.
+   */
   public void place(NodeNote note, String cluster, String place, NodeStart start) {
     if (note.token().equals(cluster) && note.directory().isEmpty()) {
       start.found(cluster);
@@ -233,7 +243,7 @@ public record NodeVolumes(Instance instance) {
     store(placed);
   }
 
-  /** Volumes that were added since it was placed never had partitions. */
+  /** Formats volumes that were added after the node joined. They never had partitions. */
   void addVolumes(NodeNote note) {
     Map<String, String> stored = stored();
     if (!used(stored).containsAll(logs().keySet())) {
@@ -243,7 +253,9 @@ public record NodeVolumes(Instance instance) {
     }
   }
 
-  /** All that Kafka needs of one who joins; its tool for that would cost a start of Java. */
+  /**
+   * A joining node needs only {@code meta.properties}. Kafka's storage tool would cost a JVM start.
+   */
   private void format(Path directory, String cluster) {
     format(directory, cluster, Uuid.randomUuid().toString());
   }

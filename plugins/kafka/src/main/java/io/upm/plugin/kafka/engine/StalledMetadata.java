@@ -9,9 +9,9 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a node's metadata log once it has stopped growing. A leader appends to it twice a second,
- * so that shows a lost quorum, whereas the leader's id doesn't: Kafka 4 keeps that of a dead one.
- * The log may be large, so it is read beside the probes.
+ * Reads a node's metadata log once it has stopped growing. A leader appends twice a second, so a
+ * stalled log indicates a lost quorum. The leader id doesn't, because Kafka 4 keeps reporting a
+ * dead leader. The log may be large, so it is read in the background.
  */
 final class StalledMetadata {
   private static final Duration STALLED_AFTER = Duration.ofSeconds(5);

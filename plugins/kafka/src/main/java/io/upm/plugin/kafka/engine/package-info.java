@@ -1,3 +1,3 @@
-/** Beside each server: its volumes, start, probe, logins and live parameters. */
+/** Runs a Kafka node under the agent: volumes, start, probe, passwords and dynamic parameters. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.kafka.engine;

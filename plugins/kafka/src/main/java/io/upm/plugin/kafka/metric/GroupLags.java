@@ -23,9 +23,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 
-/** How far the consumer groups of one coordinator are behind the leaders of their partitions. */
+/** Computes the lag of the consumer groups that this broker coordinates. */
 record GroupLags(LocalNode node, Duration limit) {
-  /** By group and topic. None while a broker can't be asked: a part would look like less lag. */
+  /**
+   * Returns the lag by group and topic. Returns nothing if a broker can't be queried, because a
+   * partial sum would understate the lag.
+   */
   Map<List<String>, Long> read() {
     try (KafkaWire wire = connect(node.instance().identity().host())) {
       ListGroupsResponseData groups = wire.ask(new ListGroupsRequestData());

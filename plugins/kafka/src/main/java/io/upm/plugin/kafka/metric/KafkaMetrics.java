@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The server's MBeans, of which the table beside this class has the names, and the groups' lag. */
+/** Collects the MBeans that {@code metrics.table} lists, and the consumer group lag. */
 public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
   private static final MetricTable TABLE = MetricTable.read(KafkaMetrics.class);
 
-  /** The largest ones: clients can make any number of groups. */
+  /** Only the largest lags are reported, because clients can create any number of groups. */
   private static final int MOST_LAGS = 500;
 
   @Override

@@ -39,7 +39,7 @@ class KafkaGuardTest {
         .containsExactly(
             "",
             "",
-            "it can't be away together with kf-1; see to that one if it doesn't become ready");
+            "it can't be unavailable at the same time as kf-1; check that unit if it doesn't become ready");
   }
 
   @Test

@@ -42,7 +42,7 @@ class NodeAdmissionTest {
   @Test
   void nothingIsDoneBesideAnotherClustersDataOrAnotherUnitsVolume() {
     assertThat(awaited(Memory.EMPTY, of("ours", "combined"), of("theirs", "combined")))
-        .contains("one cluster");
+        .contains("the same cluster");
     assertThat(awaited(KNOWN, of("ours", "combined"), of("theirs", "combined")))
         .startsWith("kf-1 has data of this");
     assertThat(awaited(KNOWN, of("ours", "none"))).startsWith("kf-0 has data of this");

@@ -104,7 +104,7 @@ class VolumeLossTest {
     add(0, MetadataLog.FACT, new MetadataLog(4, 100, Map.of(0, "d0", 1, "d1", 2, "d2")).text());
     emptied(2, "token");
 
-    assertThat(advice()).contains("a majority of the controllers has to run");
+    assertThat(advice()).contains("a majority of the controllers must run");
   }
 
   @Test

@@ -32,7 +32,7 @@ class NodeVolumesTest {
     NodeNote before = note(copy);
 
     assertThatThrownBy(() -> place(copy))
-        .hasMessageContaining("that of original")
+        .hasMessageContaining("belongs to original")
         .hasMessageNotContaining("empty");
 
     assertThat(note(copy)).isEqualTo(before).extracting(NodeNote::roles).isEqualTo(NodeNote.MISFIT);

@@ -81,7 +81,8 @@ class ClusterStoryIT {
         .containsExactly("place kf-0", "place kf-1", "place kf-2");
     assertThat(bench.report().message())
         .isEqualTo(
-            "3 brokers serve, and all copies are in sync; 3 controllers vote, and 1 of them may fail");
+            "3 brokers are online, and all replicas are in sync;"
+                + " the quorum has 3 voters and tolerates the failure of 1");
     bench.forget();
     bench.journal().clear();
     bench.settle();
@@ -108,7 +109,8 @@ class ClusterStoryIT {
         producer.send(new ProducerRecord<>("single", "x".repeat(900_000))).get();
       }
       bench.edit(new Rebalancing(false, Optional.empty(), 1, 3), List.of(), 3600);
-      assertThat(bench.settleWaiting("partitions have moved").unblock()).contains("single-0");
+      assertThat(bench.settleWaiting("the partitions are reassigned").unblock())
+          .contains("single-0");
 
       producer.send(new ProducerRecord<>("single", "meanwhile")).get();
       assertThat(bench.turn()).isInstanceOf(Decision.WaitFor.class);

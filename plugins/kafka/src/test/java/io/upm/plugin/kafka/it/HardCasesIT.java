@@ -109,7 +109,7 @@ class HardCasesIT {
   private static void assertSecondSetWaits(String image, KafkaBench quorum) {
     try (var second = new KafkaBench(image, "other", KafkaEngine.BROKERS, _ -> {})) {
       second.useControllers(quorum);
-      assertThat(second.unit(0).tend().reason()).contains("they serve UnitSet:kf");
+      assertThat(second.unit(0).tend().reason()).contains("they are used by UnitSet:kf");
     }
   }
 
@@ -129,7 +129,8 @@ class HardCasesIT {
 
       for (int units : List.of(2, 1)) {
         bench.follow(bench.set(units));
-        bench.until(last -> bench.spec().leaving().isEmpty() && awaits(last, "no way back"));
+        bench.until(last ->
+            bench.spec().leaving().isEmpty() && awaits(last, "a downgrade is no longer possible"));
       }
       bench.edit(USUAL, List.of(), 0);
       bench.settle();
@@ -189,7 +190,7 @@ class HardCasesIT {
       await()
           .atMost(Duration.ofMinutes(2))
           .pollInSameThread()
-          .until(() -> unit.tend().reason().contains("given up a volume"));
+          .until(() -> unit.tend().reason().contains("a log directory is offline"));
       unit.end("KILL");
       Files.move(away, second);
       bench.settle();

@@ -114,7 +114,7 @@ class KafkaRecoveryIT {
     bench.settle();
 
     assertThat(bench.journal()).filteredOn(step -> step.startsWith("restore-voter")).hasSize(1);
-    assertThat(bench.report().message()).contains("3 controllers vote");
+    assertThat(bench.report().message()).contains("the quorum has 3 voters");
     assertNothingLost();
   }
 
@@ -130,7 +130,7 @@ class KafkaRecoveryIT {
     assertThat(bench.acceptProposedRecovery()).contains("rebuilds the quorum from kf-2");
     bench.settle();
 
-    assertThat(bench.report().message()).contains("3 controllers vote");
+    assertThat(bench.report().message()).contains("the quorum has 3 voters");
     assertNothingLost();
   }
 

@@ -180,7 +180,7 @@ final class KafkaHistory {
   }
 
   private void perform(Step step) {
-    boolean restores = step.reason().contains("settings back");
+    boolean restores = step.reason().contains("settings of reassigned topics");
     if (omission == Omission.LOWER_THE_MINIMUM && step.kind().equals(KafkaSteps.REASSIGN)) {
       kafka.settings.keySet().removeIf(key -> key.endsWith(BrokersState.MIN_ISR));
     }

@@ -28,15 +28,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Changes settings of the running server: all of them, or none. They last until its next start;
- * what is to stay belongs into {@code spec.parameters} of the UnitSet.
+ * Changes settings of the running server atomically. The changes last until the next restart.
+ * Permanent settings belong in the UnitSet's {@code spec.parameters}.
  */
 public final class RedisSetVariable implements AgentAction<VariableParameters> {
   private static final String PATH = "spec.parameters.";
   private static final String DATA = "maxmemory";
   private static final String BACKLOG = "repl-backlog-size";
 
-  /** Settings that share the server's memory. */
+  /** The settings that share the server's memory limit. */
   private static final Set<String> SHARES = Set.of(DATA, BACKLOG);
 
   @Override
@@ -47,7 +47,8 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
 
   @Override
   public String description() {
-    return "Changes settings of the running server until its next start: all, or none.";
+    return "Changes settings of the running server until its next restart. Either all"
+        + " changes apply, or none.";
   }
 
   @Override
@@ -64,10 +65,10 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
   }
 
   /**
-   * What the server is told. Pure.
+   * Validates the request and computes the changes. Has no side effects.
    *
-   * @param wanted values by name, which is spelled as in {@code spec.parameters}
-   * @param present what the server has of {@link #SHARES}
+   * @param requested the values by name, written as in {@code spec.parameters}
+   * @param current the server's values of {@link #MEMORY_SETTINGS}
    */
   static List<ParameterChange> changes(
       Instance instance, Map<String, String> wanted, Map<String, String> present) {
@@ -78,7 +79,7 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
     }
     var changes = new ArrayList<ParameterChange>();
     all.forEach((name, value) -> changes.add(change(catalog, name, value)));
-    // Without a memory limit nobody knows what is too much.
+    // Without a memory limit, there is nothing to check against.
     if (instance.limits().memoryBytes() > 0) {
       new RedisConfig()
           .check(new ConfigInput(instance, judged(catalog, all, present))).stream()
@@ -91,12 +92,15 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
     return changes;
   }
 
-  /** Who takes more memory is judged by all that the server will have; who takes less may. */
+  /**
+   * An increase is checked together with the other memory setting's current value. A decrease is
+   * always allowed.
+   */
   private static Map<String, String> judged(
       ParameterCatalog catalog, Map<String, String> all, Map<String, String> present) {
     var judged = new TreeMap<>(all);
     if (SHARES.stream().anyMatch(name -> bytes(all, name).compareTo(bytes(present, name)) > 0)) {
-      // A server may have what UPM doesn't give it, such as no limit.
+      // The server may have a value that UPM would not allow, such as no limit.
       present.forEach((name, value) ->
           catalog
               .find(name)
@@ -118,7 +122,7 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
         ? Place.wrong(
             "variables." + BACKLOG,
             all.getOrDefault(BACKLOG, ""),
-            "less, or beside a maxmemory of " + problem.allowed())
+            "a smaller value, or set it together with a maxmemory of " + problem.allowed())
         : Place.wrong("variables." + name, problem.value(), problem.allowed());
   }
 
@@ -134,7 +138,9 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
         });
     if (parameter.impact() != Impact.DYNAMIC) {
       throw Place.wrong(
-          "variables." + name, value, "set in spec.parameters, as it takes a restart to change it");
+          "variables." + name,
+          value,
+          "a change in spec.parameters, because this setting requires a restart");
     }
     return new ParameterChange(name, "", RedisValue.of(parameter, value), Impact.DYNAMIC);
   }

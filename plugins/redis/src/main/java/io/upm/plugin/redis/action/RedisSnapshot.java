@@ -14,13 +14,13 @@ import io.upm.spi.action.AgentAction;
 import java.time.Duration;
 import java.util.Map;
 
-/** Has the server write a snapshot to its volume, and follows it to its end. */
+/** Runs BGSAVE and waits for it to finish. */
 public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String STOPS = "stop-writes-on-bgsave-error";
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
 
-  /** It takes no parameters. */
+  /** The action has no parameters. */
   public record Wanted() {}
 
   @Override
@@ -30,7 +30,7 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
 
   @Override
   public String description() {
-    return "Has the server write a snapshot to its volume, and waits for its end.";
+    return "Writes an RDB snapshot to the server's volume, and waits until it is complete.";
   }
 
   @Override
@@ -43,9 +43,9 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
   }
 
   /**
-   * Has one written that holds at least what the server has now.
+   * Writes a snapshot that includes at least the server's current data.
    *
-   * @return what the server says of itself afterwards
+   * @return the server's INFO afterwards
    */
   public static Info write(ActionContext context) {
     RedisLogin login = RedisLogin.administrator(context.instance(), context.accounts());
@@ -54,22 +54,23 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
       Info info = written(session, context);
       if (!info.is("rdb_last_bgsave_status", "ok") || info.number("rdb_saves") == before) {
         throw PluginException.retryable(
-            "the snapshot failed; the server's log says why" + consequence(session), null);
+            "the snapshot failed; see the server's log for the cause" + consequence(session), null);
       }
       return info;
     } catch (RedisFailure e) {
       throw e.unanswered("server");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw PluginException.retryable("interrupted; the server goes on with it", e);
+      throw PluginException.retryable(
+          "the wait was interrupted; the server continues writing the snapshot", e);
     }
   }
 
   /**
-   * The server waits for a rewrite of its append-only file by itself, and refuses while it writes
-   * another snapshot: for a save point, or for a replica. That one lacks what came since it began.
+   * Starts a snapshot. Redis schedules it after an AOF rewrite, but rejects it during another
+   * snapshot for a save point or a replica. That snapshot lacks later writes, so this retries.
    *
-   * @return how many it had written
+   * @return the number of snapshots written before
    */
   private static long begin(RedisSession session, ActionContext context)
       throws RedisFailure, InterruptedException {
@@ -86,7 +87,7 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
     }
   }
 
-  /** Once it writes nothing any more. */
+  /** Waits until no snapshot or AOF rewrite is in progress. */
   private static Info written(RedisSession session, ActionContext context)
       throws RedisFailure, InterruptedException {
     Info info = session.info();
@@ -95,20 +96,21 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
           new Progress(
               info.number("current_save_keys_processed"),
               info.number("current_save_keys_total"),
-              "writes keys"));
+              "writing keys"));
       Thread.sleep(BETWEEN_LOOKS);
       info = session.info();
     }
     return info;
   }
 
-  /** A server that lives on snapshots takes no writes after one that failed. */
+  /** A server with save points rejects writes after a failed snapshot. */
   private static String consequence(RedisSession session) throws RedisFailure {
     boolean refuses =
         !session.pairs("CONFIG", "GET", "save").getOrDefault("save", "").isEmpty()
             && session.pairs("CONFIG", "GET", STOPS).getOrDefault(STOPS, "yes").equals("yes");
     return refuses
-        ? ". It refuses writes until one succeeds: make room on its volume, then run bgsave"
+        ? ". It rejects writes until a snapshot succeeds: free disk space on its"
+            + " volume, then run bgsave"
         : "";
   }
 

@@ -1,3 +1,3 @@
-/** What else can be done beside a server. */
+/** Actions that the agent runs on its Redis server. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.action;

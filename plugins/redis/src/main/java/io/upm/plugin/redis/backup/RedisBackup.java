@@ -23,9 +23,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** A snapshot in an object store. The server writes it to its volume first, while it serves. */
+/**
+ * Uploads an RDB snapshot to an object store. The server first writes it to its volume, and stays
+ * online.
+ */
 public final class RedisBackup extends BackupAction<BackupParameters> {
-  /** Name of its only object. */
+  /** The name of the backup's only object. */
   public static final String DATA = "dump.rdb";
 
   private static final String OWN = ".backup.rdb";
@@ -37,7 +40,7 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
 
   @Override
   public String description() {
-    return "Stores a snapshot in an object store.";
+    return "Uploads an RDB snapshot to an object store.";
   }
 
   @Override
@@ -71,10 +74,7 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
     }
   }
 
-  /**
-   * The file that the server wrote. It has a name of its own meanwhile, as the next one takes its
-   * place.
-   */
+  /** Uploads the snapshot through a hard link, because the next snapshot replaces the file. */
   private static void store(NewBackup backup, Instance instance) throws IOException {
     Path written = RedisDataLayout.of(instance).server().resolve(RedisDataLayout.SNAPSHOT);
     Path own = written.resolveSibling(OWN);
@@ -91,8 +91,8 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
   }
 
   /**
-   * With an append-only file it would only take room, until the day that the file is switched off:
-   * then a restart would bring old data back.
+   * With only an AOF, the snapshot would waste disk space, and a restart would load its old data
+   * once the AOF is disabled.
    */
   private static boolean isNeverRead(Instance instance) {
     ConfFile file = ConfFile.in(instance.layout().config());

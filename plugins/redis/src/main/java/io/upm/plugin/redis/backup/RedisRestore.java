@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Restores a backup in place of the unit's data, which are moved aside when it was read, was what
- * had been stored, and was checked by the server's own program. Nothing is deleted.
+ * Replaces the Unit's data with a backup. The old data is moved aside only after the backup was
+ * downloaded and has passed its checksum and {@code redis-check-rdb}. Nothing is deleted.
  */
 public final class RedisRestore implements AgentAction<RestoreParameters> {
   private static final Duration CHECK = Duration.ofHours(1);
@@ -47,7 +47,7 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
 
   @Override
   public String description() {
-    return "Restores a backup in place of the unit's data, which are moved aside.";
+    return "Replaces the unit's data with a backup. The old data is moved aside.";
   }
 
   @Override
@@ -86,13 +86,15 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
   private static void checkAlone(Instance instance) {
     if (RedisEngine.isCluster(instance.mode())) {
       throw PluginException.user(
-          "%s is one of a cluster's servers, which have no common backup: restore into a set of"
+          ("%s belongs to a Redis Cluster, which has no cluster-wide backup: restore"
+                      + " into a separate")
                   .formatted(instance.identity().unit())
-              + " its own, and copy the keys");
+              + " UnitSet, and copy the keys");
     }
     if (RedisEngine.replicates(instance.mode()) && instance.peers().size() > 1) {
       throw PluginException.user(
-          "UnitSet %s has %d units that replicate: scale it to 1, or restore into another set"
+          ("UnitSet %s has %d units that replicate: scale it to 1, or restore into"
+                  + " another UnitSet")
               .formatted(instance.identity().set(), instance.peers().size()));
     }
   }
@@ -106,8 +108,8 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
   }
 
   /**
-   * A server with an append-only file reads that and no snapshot; so the snapshot is laid down as
-   * what such a file begins with.
+   * With the AOF enabled, Redis ignores {@code dump.rdb}, so the snapshot is installed as the AOF's
+   * base file.
    */
   private static void load(FoundBackup backup, Path made, ActionContext context)
       throws IOException {
@@ -122,7 +124,7 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
     backup.getFile(
         RedisBackup.DATA,
         file,
-        bytes -> context.progress(new Progress(bytes, backup.bytes(), "loads")));
+        bytes -> context.progress(new Progress(bytes, backup.bytes(), "downloading")));
     check(file, folder, context);
     if (appends) {
       Files.writeString(
@@ -132,7 +134,7 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
   }
 
   private static void check(Path file, Path directory, ActionContext context) {
-    context.progress(new Progress(0, 0, "checks"));
+    context.progress(new Progress(0, 0, "checking"));
     ProcessRunner.Result result =
         context
             .processes()

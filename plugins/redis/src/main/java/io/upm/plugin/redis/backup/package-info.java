@@ -1,3 +1,3 @@
-/** Snapshots in object stores, and back. */
+/** Backs up RDB snapshots to an object store, and restores them. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.backup;

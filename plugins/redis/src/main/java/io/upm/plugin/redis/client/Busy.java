@@ -8,13 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A server that runs a script, or a command of a module, for so long that it answers everybody else
- * that it is busy. It is well: it keeps its data, and serves again when that has ended.
+ * Recognizes the BUSY reply of a server that runs a long script, function or module command. Such a
+ * server has not failed: it keeps its data, and serves again when the command ends.
  */
 public final class Busy {
   private static final String SIGN = "BUSY ";
 
-  /** What the function's client called it with follows, and is nobody's business. */
+  /**
+   * Captures only the function's name. The client's arguments follow it, and may be confidential.
+   */
   private static final Pattern FUNCTION =
       Pattern.compile("^\\[running_script, \\[name, (.*?), command, ");
 
@@ -26,16 +28,18 @@ public final class Busy {
   private Busy() {}
 
   /**
-   * Why a server isn't ready, if it is for that.
+   * Extracts the BUSY reply from a message, if it contains one.
    *
-   * @param why what was told of it, which may be within more words
+   * @param message a failure message, which may have other text before the reply
    */
   public static Optional<String> in(String why) {
     int at = why.indexOf(SIGN);
     return at < 0 ? Optional.empty() : Optional.of(why.substring(at));
   }
 
-  /** The same failure with what is run, and how to end it; any other one as it is. */
+  /**
+   * Adds to a BUSY failure what is running and how to kill it. Returns any other failure unchanged.
+   */
   static RedisFailure explained(RedisFailure failure, RedisSession session) {
     String told = failure.sentence();
     if (!told.startsWith(SIGN)) {
@@ -51,7 +55,7 @@ public final class Busy {
 
   private static RedisFailure busy(String with) {
     return new RedisFailure(
-        Kind.REFUSED, SIGN + "with " + with + ", unless it has written something");
+        Kind.REFUSED, SIGN + "with " + with + ", unless it has already written data");
   }
 
   private static String function(RedisSession session) {
@@ -59,7 +63,7 @@ public final class Busy {
       Matcher name = FUNCTION.matcher(session.call(RUNNING));
       return name.find() ? "the function \"%s\"".formatted(name.group(1)) : "a function";
     } catch (RedisFailure e) {
-      // It may have ended meanwhile, or this user may not ask for it.
+      // The function may have ended, or this user may not run FUNCTION STATS.
       return "a function";
     }
   }

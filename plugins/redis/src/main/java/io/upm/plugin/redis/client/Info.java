@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The answer to {@code INFO}.
+ * The parsed reply to {@code INFO}.
  *
- * @param values by name
+ * @param values the fields by name
  */
 public record Info(Map<String, String> values) {
   public Info {
     values = Collections.unmodifiableMap(new TreeMap<>(values));
   }
 
-  /** Lines of names and values; a value may hold colons, as an IPv6 address does. */
+  /** Parses {@code name:value} lines. A value may contain colons, as an IPv6 address does. */
   public static Info parse(String text) {
     var values = new TreeMap<String, String>();
     text.lines()
@@ -36,18 +36,21 @@ public record Info(Map<String, String> values) {
     return get(name).equals(value);
   }
 
-  /** A whole number; 0 when there is none of that name. */
+  /** An integer field, or 0 if it is missing. */
   public long number(String name) {
     String text = get(name);
     return text.matches("-?\\d{1,18}") ? Long.parseLong(text) : 0;
   }
 
-  /** Whether a server takes writes or follows somebody, rather than waiting for its place. */
+  /**
+   * Whether the server is a master or a connected replica, and so is no longer waiting for its
+   * role.
+   */
   public boolean isPlaced() {
     return is("role", "master") || is("master_link_status", "up");
   }
 
-  /** Keys in all databases. */
+  /** The number of keys in all databases. */
   public long keys() {
     return values.entrySet().stream()
         .filter(entry -> entry.getKey().matches("db\\d+"))

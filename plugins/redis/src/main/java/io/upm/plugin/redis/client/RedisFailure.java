@@ -7,27 +7,27 @@ import java.util.regex.Pattern;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Why a server didn't do what it was asked to. Its message holds nothing of what it was sent. */
+/** A failed Redis command or connection. The message never contains the command's arguments. */
 public final class RedisFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What kind of failure it is. */
+  /** The kind of failure. */
   public enum Kind {
-    /** Nobody listens there: the server's process isn't. */
+    /** The connection was refused, so the server's process is not running. */
     ABSENT,
-    /** No answer, or none in time. */
+    /** The connection failed or timed out. */
     SILENT,
-    /** The login is refused. */
+    /** Authentication failed. */
     LOGIN,
-    /** The server answered with an error. */
+    /** The server replied with an error. */
     REFUSED
   }
 
-  /** The server took the question, and is busy or stopped. */
+  /** The message for a timeout. The server may be busy or frozen. */
   public static final String LATE = "no answer in time";
 
-  /** What is told of one that isn't there at all. */
-  public static final String NOBODY = "nobody listens there";
+  /** The message for a refused connection. */
+  public static final String NOBODY = "connection refused";
 
   private static final Pattern PASSING =
       Pattern.compile(
@@ -47,7 +47,7 @@ public final class RedisFailure extends Exception {
           answer.startsWith("WRONGPASS")
               || answer.startsWith("NOAUTH")
               || answer.startsWith("ERR AUTH");
-      // An unknown command is told with what it was given.
+      // The error for an unknown command repeats its arguments.
       String told = answer.replaceFirst(",? with args beginning with.*", "");
       return new RedisFailure(login ? Kind.LOGIN : Kind.REFUSED, told);
     }
@@ -63,7 +63,7 @@ public final class RedisFailure extends Exception {
             : "the connection failed: " + cause.getClass().getSimpleName());
   }
 
-  /** The client keeps what happened at each address of a name beside its own exception. */
+  /** Jedis attaches the failure for each resolved address as a suppressed exception. */
   private static Throwable root(Throwable failure) {
     Throwable[] beside = failure.getSuppressed();
     Throwable next = beside.length > 0 ? beside[beside.length - 1] : failure.getCause();
@@ -75,20 +75,21 @@ public final class RedisFailure extends Exception {
   }
 
   /**
-   * Whether the server can't do anything of the kind now, which says nothing about what it was
-   * asked for: it runs a script, reads its files, or has no connection left.
+   * Whether the error is temporary and unrelated to the command, as when the server runs a script,
+   * loads its data, or has no free connection.
    */
   public boolean passes() {
     return PASSING.matcher(sentence()).lookingAt();
   }
 
   /**
-   * For whoever has to ask again later.
+   * Converts the failure for a caller that retries later.
    *
-   * @param who "server" or "Sentinel"
+   * @param target "server" or "Sentinel"
    */
   public PluginException unanswered(String who) {
-    return PluginException.retryable("the %s can't be asked: %s".formatted(who, sentence()), this);
+    return PluginException.retryable(
+        "the %s can't be queried: %s".formatted(who, sentence()), this);
   }
 
   public String sentence() {

@@ -11,9 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** The connection to the server beside that is kept for reading its state again and again. */
+/** A persistent connection to the local server, for reading its state repeatedly. */
 public final class RedisKeptSession extends KeptConnection<RedisSession, RedisFailure> {
-  /** By how little they may do; the first whose password is known and right is used. */
+  /**
+   * The accounts to try, least privileged first. The first whose password is known and accepted is
+   * used.
+   */
   private static final List<Account> READERS = List.of(RedisEngine.MONITOR, RedisEngine.ADMIN);
 
   private final ToIntFunction<Instance> port;
@@ -22,22 +25,22 @@ public final class RedisKeptSession extends KeptConnection<RedisSession, RedisFa
     this(accounts, RedisEngine::port);
   }
 
-  /** For another program beside, which listens there and knows the same accounts. */
+  /** Connects to another local process, such as a Sentinel, that has the same accounts. */
   public RedisKeptSession(Accounts accounts, ToIntFunction<Instance> port) {
     super(RedisFailure.class, accounts, READERS);
     this.port = port;
   }
 
   /**
-   * What the server says of itself.
+   * Reads the server's INFO.
    *
-   * @param limit how long connecting and the answer may take together
+   * @param limit the total timeout for connecting and for the reply
    */
   public Info info(Instance instance, Duration limit) throws RedisFailure {
     return use(instance, limit.dividedBy(3), limit.dividedBy(3), RedisSession::info);
   }
 
-  /** The same of one section. */
+  /** Reads one section of the server's INFO. */
   public Info info(Instance instance, Duration limit, String section) throws RedisFailure {
     return use(instance, limit.dividedBy(3), limit.dividedBy(3), one -> one.info(section));
   }

@@ -7,42 +7,44 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 
 /**
- * Where to log in, and as whom.
+ * A server's address and credentials.
  *
- * @param host name or address
- * @param port for clients
- * @param user account
- * @param password its password
+ * @param host its DNS name or IP address
+ * @param port its client port
+ * @param user the user name
+ * @param password the user's password
  */
 public record RedisLogin(String host, int port, String user, Password password) {
-  /** As seen from beside the server. */
+  /** A login to the server in the same Pod. */
   public static RedisLogin local(Instance instance, String user, Password password) {
     return new RedisLogin("127.0.0.1", RedisEngine.port(instance), user, password);
   }
 
   /**
-   * The administrator, as seen from beside the server.
+   * The administrator's login to the server in the same Pod.
    *
-   * @throws PluginException of kind USER when the Secret holds no password of theirs
+   * @throws PluginException of kind USER if the Secret has no password for the administrator
    */
   public static RedisLogin administrator(Instance instance, Accounts accounts) {
     String user = instance.user(RedisEngine.ADMIN);
     return local(instance, user, required(user, accounts));
   }
 
-  /** The same at another port of that host. */
+  /** Returns the same login for another port of the host. */
   public RedisLogin at(int other) {
     return new RedisLogin(host, other, user, password);
   }
 
   /**
-   * @throws PluginException of kind USER when the Secret holds none
+   * Returns a user's password.
+   *
+   * @throws PluginException of kind USER if the Secret has none
    */
   public static Password required(String user, Accounts accounts) {
     return accounts
         .password(user)
         .filter(password -> !password.isEmpty())
-        .orElseThrow(
-            () -> PluginException.user("the Secret holds no password of \"%s\"".formatted(user)));
+        .orElseThrow(() ->
+            PluginException.user("the Secret has no password for user \"%s\"".formatted(user)));
   }
 }

@@ -23,7 +23,7 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /** One connection to a server. */
 public final class RedisSession implements AutoCloseable {
-  /** Whoever gives a password and no name is this user. */
+  /** The user of clients that send only a password. */
   private static final String NAMELESS = "default";
 
   private final Connection connection;
@@ -37,10 +37,10 @@ public final class RedisSession implements AutoCloseable {
   }
 
   /**
-   * Connects and logs in. Servers from before there were users know only a password, so that is
-   * tried where the name is refused.
+   * Connects and logs in. If the user name is rejected, it tries the password for {@code default},
+   * because a server may have no ACL users.
    *
-   * @param limit for connecting, and for each answer
+   * @param timeout the timeout for connecting and for each reply
    */
   public static RedisSession open(RedisLogin login, Duration limit) throws RedisFailure {
     var session = connect(login.host(), login.port(), limit);
@@ -83,17 +83,17 @@ public final class RedisSession implements AutoCloseable {
     }
   }
 
-  /** As whom it is logged in. */
+  /** The user that it is logged in as. */
   public String user() {
     return user;
   }
 
-  /** What the server took. */
+  /** The password that the server accepted. */
   public Password password() {
     return password;
   }
 
-  /** For the answers that follow. */
+  /** Sets the timeout for later replies. */
   public void within(Duration limit) throws RedisFailure {
     try {
       connection.setSoTimeout(Math.toIntExact(limit.toMillis()));
@@ -103,15 +103,15 @@ public final class RedisSession implements AutoCloseable {
   }
 
   /**
-   * One command.
+   * Runs a command.
    *
-   * @return text, a number, a list of such, or nothing, as text
+   * @return the reply as text; empty for a null reply
    */
   public String call(String... words) throws RedisFailure {
     return String.valueOf(answer(words));
   }
 
-  /** One whose answer is names with values. */
+  /** Runs a command whose reply is a list of names and values. */
   public Map<String, String> pairs(String... words) throws RedisFailure {
     return pairs(answer(words));
   }
@@ -126,7 +126,7 @@ public final class RedisSession implements AutoCloseable {
     return pairs;
   }
 
-  /** One whose answer is a list of such. */
+  /** Runs a command whose reply is a list of records, each with names and values. */
   public List<Map<String, String>> records(String... words) throws RedisFailure {
     var records = new ArrayList<Map<String, String>>();
     if (answer(words) instanceof List<?> list) {
@@ -138,10 +138,10 @@ public final class RedisSession implements AutoCloseable {
   }
 
   /**
-   * Waits until the server ends the connection, while nothing is asked.
+   * Waits until the server closes this idle connection.
    *
-   * @param limit how long at most
-   * @return whether it did, or the wait was interrupted
+   * @param timeout the longest time to wait
+   * @return whether the connection was closed or the wait was interrupted
    */
   public boolean awaitEnd(Duration limit) {
     try {
@@ -155,26 +155,25 @@ public final class RedisSession implements AutoCloseable {
     }
   }
 
-  /** What the server says of itself. */
+  /** Reads the server's INFO. */
   public Info info() throws RedisFailure {
     return Info.parse(call("INFO"));
   }
 
-  /** One section of that. */
+  /** Reads one section of the server's INFO. */
   Info info(String section) throws RedisFailure {
     return Info.parse(call("INFO", section));
   }
 
-  /** One with words that need not be text. */
+  /** Runs a command with binary arguments. */
   public String call(List<byte[]> words) throws RedisFailure {
     return String.valueOf(text(exchange(words)));
   }
 
   /**
-   * Several, whose answers are waited for together. After a refusal the session is of no use.
+   * Runs commands in a pipeline. After an error reply, the session is unusable.
    *
-   * @return the lists that were answered, of what need not be text, such as keys; an empty one for
-   *     any other answer
+   * @return each command's array reply as binary strings, or an empty list for any other reply
    */
   public List<List<byte[]>> all(List<List<String>> commands) throws RedisFailure {
     try {
@@ -229,7 +228,7 @@ public final class RedisSession implements AutoCloseable {
     try {
       connection.close();
     } catch (JedisException e) {
-      // It is gone either way.
+      // The connection is gone either way.
     }
   }
 }

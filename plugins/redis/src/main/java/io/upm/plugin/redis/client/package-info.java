@@ -1,3 +1,3 @@
-/** Talks with a server. */
+/** A small Redis client. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.client;

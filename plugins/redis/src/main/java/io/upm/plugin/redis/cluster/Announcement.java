@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a server tells clients and the other servers about where it is, as settings of its own. The
- * name is for clients; the address is where the others reach it, at the same port as clients.
+ * The {@code cluster-announce-*} settings of a server. Clients get the hostname. Other servers use
+ * the IP address, with the same port as clients.
  *
- * @param settings value of each; empty or 0 for what the server finds out by itself
+ * @param settings the values by name; empty or 0 if the server detects the value itself
  */
 record Announcement(Map<String, String> settings) {
   private static final String NAME = "cluster-announce-hostname";
@@ -20,7 +20,7 @@ record Announcement(Map<String, String> settings) {
   private static final String PORT = "cluster-announce-port";
   private static final String TLS_PORT = "cluster-announce-tls-port";
 
-  /** What clients are told of a server: its name, rather than its address. */
+  /** The setting that gives clients a server's hostname instead of its IP address. */
   private static final String TOLD = "cluster-preferred-endpoint-type";
 
   static final List<String> NAMES = List.of(NAME, ADDRESS, PORT, TLS_PORT, TOLD);
@@ -29,7 +29,7 @@ record Announcement(Map<String, String> settings) {
     settings = Map.copyOf(settings);
   }
 
-  /** For clients outside; empty when there are none. */
+  /** Returns the announcement for clients outside Kubernetes, if the spec has one. */
   static Optional<Announcement> of(Member member) {
     return member
         .announceHost()
@@ -44,9 +44,9 @@ record Announcement(Map<String, String> settings) {
   }
 
   /**
-   * What a server says.
+   * Extracts a server's current announcement.
    *
-   * @param all its settings; those that an old one doesn't know are missing
+   * @param all its settings; an older version lacks some
    */
   static Announcement in(Map<String, String> all) {
     var own = new TreeMap<>(all);
@@ -54,7 +54,7 @@ record Announcement(Map<String, String> settings) {
     return new Announcement(own);
   }
 
-  /** What {@link #toString} wrote. */
+  /** Parses the output of {@link #toString}. */
   static Announcement parse(String text) {
     return new Announcement(
         text.lines()
@@ -62,12 +62,12 @@ record Announcement(Map<String, String> settings) {
             .collect(Collectors.toMap(words -> words[0], words -> words[1])));
   }
 
-  /** Whether it tells an address that somebody chose, and not what it takes for its own. */
+  /** Whether the IP address is set explicitly instead of being detected by the server. */
   boolean hasAddress() {
     return !settings.getOrDefault(ADDRESS, "").isEmpty();
   }
 
-  /** Words of the command that has a server say so. */
+  /** The command that applies these settings. */
   List<String> command() {
     var words = new ArrayList<>(List.of("CONFIG", "SET"));
     new TreeMap<>(settings).forEach((name, value) -> words.addAll(List.of(name, value)));

@@ -5,8 +5,8 @@ import io.upm.spi.topology.Decision;
 import java.util.Optional;
 
 /**
- * Has servers tell clients an address that those outside can reach, for as long as the spec names
- * one; then what they said before. A server that was restarted has forgotten it. Pure.
+ * Makes servers announce an external address while the spec has one, and restores their original
+ * settings afterwards. A restart resets these settings. Has no side effects.
  */
 final class Announcing {
   private final ClusterSituation situation;
@@ -32,7 +32,7 @@ final class Announcing {
     }
     return former.isEmpty()
         ? Optional.of(remember())
-        : wish.filter(one -> !isSaid(one)).map(one -> say(one, "where clients outside reach it"));
+        : wish.filter(one -> !isSaid(one)).map(one -> say(one, "its external address"));
   }
 
   private boolean isSaid(Announcement announcement) {
@@ -42,18 +42,18 @@ final class Announcing {
   private Decision say(Announcement announcement, String what) {
     return new Decision.Perform(
         ClusterSteps.announce(
-            server, announcement, "%s is to tell clients %s".formatted(server.name(), what)));
+            server, announcement, "%s must announce %s".formatted(server.name(), what)));
   }
 
   private Decision remember() {
     return situation.remember(
         situation.facts().withAnnounced(server.name(), server.state().announced()),
-        "%s is about to tell clients another address".formatted(server.name()));
+        "%s is about to announce another address".formatted(server.name()));
   }
 
   private Decision forget() {
     return situation.remember(
         situation.facts().withoutAnnounced(server.name()),
-        "%s tells clients its own address".formatted(server.name()));
+        "%s announces its own address".formatted(server.name()));
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Carries out one step, after a look at whether what it was decided on still holds. */
+/** Executes one cluster step, after checking that the state it was decided on still holds. */
 final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   private static final Duration LIMIT = Duration.ofSeconds(12);
 
@@ -32,7 +32,9 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   private final ClusterHeld held;
 
   /**
-   * @param held is told which slots couldn't be moved
+   * Prepares the step.
+   *
+   * @param blockedSlots collects the slots that could not be migrated
    */
   ClusterAct(Step step, RedisClusterSpec spec, Nodes nodes, ClusterHeld held) {
     super(nodes, step, ClusterSteps.SERVER, LIMIT);
@@ -86,7 +88,8 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     boolean empty = other.keys() == 0 && other.self().slots().isEmpty();
     if (!other.id().equals(step.argument(ClusterSteps.TO_ID))
         || (flag(ClusterSteps.EMPTY) && !empty)) {
-      throw changed("%s is not the one that was seen".formatted(step.argument(ClusterSteps.TO)));
+      throw changed(
+          "%s has changed since it was observed".formatted(step.argument(ClusterSteps.TO)));
     }
     confirm(other);
     alter((session, state) ->
@@ -98,7 +101,9 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
             step.argument(ClusterSteps.BUS)));
   }
 
-  /** The last look before slots are given out is at everybody: somebody may have them by now. */
+  /**
+   * Checks all servers again before assigning slots, because one of them may own the slots by now.
+   */
   private void addSlots() {
     Slots slots = Slots.parse(step.argument(ClusterSteps.SLOTS));
     Map<String, Reading<ClusterMemberState>> all =
@@ -108,7 +113,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
           reading.value().orElseThrow(() -> changed("%s does not answer".formatted(name)));
       boolean taken = !state.self().slots().and(slots).isEmpty();
       if (taken || state.others().stream().anyMatch(peer -> !peer.slots().and(slots).isEmpty())) {
-        throw changed("%s knows who has some of the slots".formatted(name));
+        throw changed("%s knows an owner of some of the slots".formatted(name));
       }
     });
     var command = new ArrayList<>(List.of("CLUSTER", "ADDSLOTSRANGE"));
@@ -127,7 +132,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     });
   }
 
-  /** Somebody who has slots already. */
+  /** Another server that already owns slots. */
   private Optional<Node> other(Map<String, Reading<ClusterMemberState>> all) {
     return all.entrySet().stream()
         .filter(one -> !one.getKey().equals(step.node()))
@@ -136,20 +141,20 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
         .flatMap(one -> nodes.find(one.getKey()));
   }
 
-  /** The server refuses by itself when it has keys or slots of its own. */
+  /** Redis itself rejects this if the server has keys or slots. */
   private void follow(RedisSession session) throws RedisFailure {
     if (session.pairs("CONFIG", "GET", "masterauth").getOrDefault("masterauth", "").isEmpty()) {
       session.call("CONFIG", "SET", "masteruser", session.user());
       session.call("CONFIG", "SET", "masterauth", session.password().reveal());
     }
-    // Who follows whom is for the spec to say.
+    // The spec determines which master each replica has.
     session.call("CONFIG", "SET", "cluster-allow-replica-migration", "no");
     session.call("CLUSTER", "REPLICATE", step.argument(ClusterSteps.TO_ID));
   }
 
   private void part(RedisSession session, ClusterMemberState state) throws RedisFailure {
     if (state.isMaster()) {
-      throw changed("it follows nobody");
+      throw changed("it is not a replica");
     }
     session.call("CLUSTER", "RESET", "SOFT");
   }
@@ -158,14 +163,14 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     Node to =
         nodes
             .find(step.argument(ClusterSteps.TO))
-            .orElseThrow(() -> changed("nobody is to get it"));
+            .orElseThrow(() -> changed("the target is not in the spec"));
     alter(
         SlotMove.LIMIT,
         (session, state) -> {
           try (RedisSession target = connect(to)) {
             ClusterMemberState other = ClusterObserve.state(target);
             if (!other.id().equals(step.argument(ClusterSteps.TO_ID))) {
-              throw changed("%s is another server".formatted(to.name()));
+              throw changed("%s has another node ID".formatted(to.name()));
             }
             confirm(other);
             if (!other.hasSlots()) {
@@ -177,8 +182,8 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   }
 
   /**
-   * Servers believe whoever is at an address that they are given, and hand over keys there. It may
-   * be somebody else's by now, so the other one is there for certain, or is asked there.
+   * Checks that the target is still at its address, which may have been reassigned. Redis trusts
+   * whichever server is at that address, and migrates keys to it.
    */
   private void confirm(ClusterMemberState other) {
     String host = step.argument(ClusterSteps.HOST);
@@ -197,15 +202,15 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     try (RedisSession session = RedisLogins.session(there, credential, ClusterObserve.ANSWER)) {
       return session.call("CLUSTER", "MYID").equals(other.id());
     } catch (RedisFailure e) {
-      // Servers may reach each other on a network of their own, where UPM reaches nobody.
+      // The servers may use a private network that UPM can't reach.
       return (e.kind() == Kind.ABSENT || e.kind() == Kind.SILENT)
           && other.self().at().host().equals(host);
     }
   }
 
   /**
-   * All at once: for a minute a server that forgot one doesn't take its word for it when another
-   * still tells of it.
+   * Sends CLUSTER FORGET to all servers at once. Each ignores gossip about the forgotten node for
+   * only a minute.
    */
   private void forget() {
     String id = step.argument(ClusterSteps.TO_ID);
@@ -213,12 +218,12 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
         .forEach((name, reading) -> {
           if (!reading.known()) {
             throw PluginException.retryable(
-                "%s does not forget %s: %s".formatted(name, id, reading.why()), null);
+                "%s could not forget %s: %s".formatted(name, id, reading.why()), null);
           }
         });
   }
 
-  /** Something done with all servers; of those that are to go it doesn't matter what they say. */
+  /** Runs the call on all servers, and ignores the results of those that are being removed. */
   private <T> Map<String, Reading<T>> staying(NodeCall<T> call) {
     var readings = new LinkedHashMap<>(nodes.readAll(ClusterObserve.LIMIT, call));
     readings.keySet().removeAll(leaving);

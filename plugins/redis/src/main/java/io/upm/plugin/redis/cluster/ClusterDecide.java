@@ -7,19 +7,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The one next step of a cluster. Pure.
+ * Decides the next step for a Redis Cluster. Has no side effects.
  *
  * <ol>
- *   <li>Nothing is done while one server stands for two, or servers with slots don't know each
- *       other: joined, one of them would delete its data.
- *   <li>Where no server has slots, and none ever had, the cluster is begun, once all were seen.
- *   <li>Servers get to know each other ({@link ClusterJoining}), say where clients outside reach
- *       them ({@link Announcing}), follow the master of their shard ({@link Roles}), slots that
- *       nobody has are given out and slots are moved ({@link Spreading}), and who is gone is
- *       forgotten ({@link Forgetting}).
+ *   <li>Nothing is done while two entries lead to one server, or while servers with slots don't
+ *       know each other. Joining them would make one delete its data.
+ *   <li>If no server has slots and none ever had, the cluster is bootstrapped once all servers are
+ *       reachable.
+ *   <li>Servers are joined ({@link ClusterJoining}), announce their external addresses ({@link
+ *       ExternalAnnouncements}) and replicate from their shard's master ({@link ShardRoles}). Then
+ *       slots are assigned and migrated ({@link SlotDistribution}), and removed nodes are forgotten
+ *       ({@link NodeRemoval}).
  * </ol>
  *
- * Who takes over from a master that failed is for the servers to decide; it shows in what they say.
+ * <p>Redis performs failovers itself. UPM only observes the result.
  */
 final class ClusterDecide {
   private final ClusterSituation situation;
@@ -38,7 +39,7 @@ final class ClusterDecide {
   private Optional<Decision> twins() {
     return situation.twins(
         ClusterSteps.SERVER,
-        "they have the same id",
+        "they have the same node ID",
         "correct the hosts in the spec, or, if one is a copy of the other, remove its nodes.conf"
             + " and restart it");
   }
@@ -49,23 +50,24 @@ final class ClusterDecide {
     if (serving.size() > 1) {
       return Optional.of(
           situation.waitFor(
-              "there is one cluster; %s and %s have slots, and don't know each other"
+              "there is only one cluster; %s and %s both have slots, but don't know each other"
                   .formatted(name(serving.get(0)), name(serving.get(1))),
-              "decide whose data count, then FLUSHALL and CLUSTER RESET on each server of the"
-                  + " other"));
+              "decide which cluster to keep, then run FLUSHALL and CLUSTER RESET on each"
+                  + " server of the other"));
     }
     if (!serving.isEmpty()) {
       return Optional.empty();
     }
     if (!situation.unknown().isEmpty() || groups.isEmpty()) {
-      return Optional.of(situation.awaitFirstSight("start it, or take it out of the spec"));
+      return Optional.of(situation.awaitFirstSight("start it, or remove it from the spec"));
     }
     return situation.facts().isFounded()
         ? Optional.of(
             situation.waitFor(
-                "the servers have their data again: there was a cluster, and none has slots",
-                "bring their volumes back; to begin anew without data, CLUSTER ADDSLOTSRANGE 0"
-                    + " 16383 on one of them"))
+                "the servers have their data again. The cluster existed before, but no"
+                    + " server has slots now",
+                "restore their volumes; to start again without data, run CLUSTER"
+                    + " ADDSLOTSRANGE 0 16383 on one of them"))
         : Optional.empty();
   }
 

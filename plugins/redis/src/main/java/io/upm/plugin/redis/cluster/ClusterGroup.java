@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Servers of which each knows another, or is known by one. */
+/** A connected group of servers: each knows another one in the group, or is known by one. */
 record ClusterGroup(List<Known> servers) {
   ClusterGroup {
     servers = List.copyOf(servers);
   }
 
-  /** All groups, those with slots first, then the largest. */
+  /** Returns all groups, those with slots first, then by descending size. */
   static List<ClusterGroup> of(List<Known> servers) {
     var groups = new ArrayList<ClusterGroup>();
     var left = new ArrayList<>(servers);
@@ -36,7 +36,7 @@ record ClusterGroup(List<Known> servers) {
     return one.state().peer(other.id()).isPresent() || other.state().peer(one.id()).isPresent();
   }
 
-  /** Whether any of them has slots, or knows somebody who does. */
+  /** Whether any server in the group owns slots, or knows a node that does. */
   boolean hasSlots() {
     return servers.stream()
         .anyMatch(one ->

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Slots with a key that can't be moved, as was found out by trying. Servers don't tell that, and
- * each attempt may have two of them stand still, so the slot is left alone for a while and others
- * are moved. It is learned again after a restart. Safe for concurrent use.
+ * Remembers slots whose migration failed on a key. Each attempt can block two servers, so such a
+ * slot is skipped for a while and others are migrated. Redis doesn't report this state, so a
+ * restarted runtime finds it by trying again. Thread-safe.
  */
 final class ClusterHeld {
   static final Duration PAUSE = Duration.ofMinutes(15);
@@ -22,15 +22,17 @@ final class ClusterHeld {
   private final Map<Slot, Reason> slots = new ConcurrentHashMap<>();
 
   /**
-   * @param owner id of the server that keeps it
-   * @param why by slot, the key and what its owner said of it
+   * Blocks slots for the retry delay.
+   *
+   * @param owner the node ID of the slots' owner
+   * @param reasons the key and the owner's error, by slot
    */
   void add(String owner, Map<Integer, String> why, Instant now) {
     why.forEach(
         (slot, text) -> slots.put(new Slot(owner, slot), new Reason(text, now.plus(PAUSE))));
   }
 
-  /** Of these owners, by slot. */
+  /** Returns the reasons for these owners' blocked slots, by slot. */
   Map<Integer, String> of(Collection<String> owners, Instant now) {
     slots.values().removeIf(reason -> !reason.until().isAfter(now));
     var held = new TreeMap<Integer, String>();

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Brings servers together: new ones, and those that were restarted and are at other addresses now.
- * One server is introduced to each of the others; what it learns it passes on. Pure.
+ * Joins new servers to the cluster, and rejoins those that restarted with another IP address. One
+ * server sends CLUSTER MEET to each of the others, and gossip does the rest. Has no side effects.
  */
 final class ClusterJoining {
   private ClusterJoining() {}
@@ -22,7 +22,7 @@ final class ClusterJoining {
   private static Optional<Decision> rejoin(SeenCluster cluster, Known hub) {
     return cluster.servers().stream()
         .filter(one -> !one.equals(hub) && !isInTouch(hub, one))
-        // Without slots it is to be forgotten, and may be already.
+        // A removed server without slots must be forgotten, and may already be.
         .filter(one -> one.belongs() || !cluster.table().of(one.id()).isEmpty())
         .findFirst()
         .map(one ->
@@ -31,7 +31,7 @@ final class ClusterJoining {
                     hub,
                     one,
                     false,
-                    "%s does not know where %s is".formatted(hub.name(), one.name()))));
+                    "%s does not know the address of %s".formatted(hub.name(), one.name()))));
   }
 
   private static boolean isInTouch(Known hub, Known other) {
@@ -40,8 +40,8 @@ final class ClusterJoining {
   }
 
   /**
-   * A server that was restarted tells clients where it was before, until another one greets it. One
-   * that hears it already does that: there is no doubt who is at that address.
+   * A restarted server announces its old address until it receives a MEET. The MEET comes from a
+   * server that is already connected to it, so its identity at that address is certain.
    */
   private static Optional<Decision> correct(SeenCluster cluster) {
     return cluster.servers().stream()
@@ -55,7 +55,7 @@ final class ClusterJoining {
                         witness,
                         one,
                         false,
-                        "%s tells clients where it was before".formatted(one.name()))))
+                        "%s still announces its old address".formatted(one.name()))))
         .findFirst()
         .map(Decision.Perform::new);
   }
@@ -67,15 +67,15 @@ final class ClusterJoining {
         .map(one ->
             new Decision.Perform(
                 ClusterSteps.meet(
-                    hub, one, true, "%s is to take part in the cluster".formatted(one.name()))));
+                    hub, one, true, "%s must join the cluster".formatted(one.name()))));
   }
 
-  /** Servers that are to take part, and know none of those that do. */
+  /** The servers in the spec that have not joined the cluster. */
   static List<Known> outside(SeenCluster cluster) {
     return cluster.situation().where(one -> one.belongs() && !cluster.servers().contains(one));
   }
 
-  /** One with data of its own might have to delete them when it learns what the others have. */
+  /** A server with keys or slots might have to delete its data when it joins. */
   static Predicate<Known> isClean() {
     return one -> one.state().keys() == 0 && one.state().self().slots().isEmpty();
   }

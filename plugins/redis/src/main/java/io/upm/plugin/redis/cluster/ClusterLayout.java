@@ -14,18 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Which units of a set are a shard. Three are three shards; the next three are a replica for each;
- * from then on every two are one more shard, and one that is left over is a second replica of the
- * first. So a set that grows or shrinks keeps its shards. Pure.
+ * Assigns a UnitSet's Units to shards. The first three Units form three shards, and the next three
+ * add a replica to each. Every further pair is another shard, and a leftover Unit is a second
+ * replica of the first shard. So scaling keeps the existing shards. Has no side effects.
  */
 public final class ClusterLayout {
-  /** Fewer masters can't agree on who takes over from one of them. */
+  /** Fewer masters can't form a majority for a failover. */
   static final int LEAST_SHARDS = 3;
 
   private ClusterLayout() {}
 
   /**
-   * @param outside where clients outside of Kubernetes reach them
+   * Returns the members of each shard.
+   *
+   * @param outside the Units' external addresses
    */
   static Map<String, List<Member>> of(List<Endpoint> units, Map<String, Outside> outside) {
     var shards = new TreeMap<String, List<Member>>();
@@ -38,7 +40,7 @@ public final class ClusterLayout {
     return shards;
   }
 
-  /** Only with a relay are the numbers outside others than the server's own. */
+  /** The external ports differ from the server's own only if there is a relay. */
   private static Member member(Endpoint unit, Optional<Outside> outside) {
     Optional<Outside> renumbered = outside.filter(there -> there.relay().isPresent());
     return new Member(
@@ -51,7 +53,7 @@ public final class ClusterLayout {
         renumbered.flatMap(Outside::relay));
   }
 
-  /** The other units of a unit's shard, by their numbers. */
+  /** Returns the ordinals of the other Units in a Unit's shard. */
   public static Set<Integer> mates(int unit, int units) {
     int own = shard(unit, units);
     return IntStream.range(0, units)

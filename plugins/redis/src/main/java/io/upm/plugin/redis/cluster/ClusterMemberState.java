@@ -9,20 +9,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What one server said of itself and of the others.
+ * The cluster state that one server reported.
  *
- * @param version of the server
- * @param reached the address at which it was asked, so it is there; empty if it doesn't say
- * @param announced what it was told to say about that
- * @param self itself
- * @param others whom it knows
- * @param source where it gets its master's writes from; empty for a master
- * @param linked for a replica: whether it hears its master, and gets what that one writes
- * @param offset how much of its master's writes it has, or, for a master, has written
- * @param keys how many it holds
- * @param memory bytes that they take
- * @param serving whether it takes commands: not before it knows who has which slots, and not while
- *     it hears less than half of the masters
+ * @param version the Redis version
+ * @param localAddress the IP address on which it received UPM's connection; empty if it doesn't
+ *     report one
+ * @param announced its {@code cluster-announce-*} settings
+ * @param self its own line in {@code CLUSTER NODES}
+ * @param others the other nodes that it knows
+ * @param source the host that it replicates from; empty for a master
+ * @param linkUp whether a replica's link to its master is up
+ * @param offset its replication offset
+ * @param keys the number of keys
+ * @param memory the size of the dataset in bytes
+ * @param serving whether {@code cluster_state} is ok, which requires all slots to have a known
+ *     owner and a majority of the masters to be reachable
  */
 record ClusterMemberState(
     String version,
@@ -43,11 +44,13 @@ record ClusterMemberState(
   }
 
   /**
-   * @param info the answer to {@code INFO}
-   * @param nodes the answer to {@code CLUSTER NODES}
-   * @param cluster the answer to {@code CLUSTER INFO}
-   * @param client the answer to {@code CLIENT INFO}, which says at which address it was asked
-   * @param announced its settings, of which some say that
+   * Parses a server's replies.
+   *
+   * @param info the reply to {@code INFO}
+   * @param nodes the reply to {@code CLUSTER NODES}
+   * @param cluster the reply to {@code CLUSTER INFO}
+   * @param client the reply to {@code CLIENT INFO}, which has the connection's local address
+   * @param announced its cluster settings
    */
   static ClusterMemberState of(
       Info info, String nodes, String cluster, String client, Map<String, String> announced) {
@@ -73,8 +76,9 @@ record ClusterMemberState(
   }
 
   /**
-   * Where the others can reach it. What it says of itself is true only if it was told to say that:
-   * otherwise it is what was true before it was restarted, until another server greets it.
+   * The address at which other nodes can reach it. Its own line is reliable only with {@code
+   * cluster-announce-ip}. Otherwise that line has the address from before its restart, until it
+   * receives a MEET.
    */
   At at() {
     return announced.hasAddress() || reached.isEmpty()
@@ -82,12 +86,15 @@ record ClusterMemberState(
         : new At(reached, self.at().port(), self.at().bus());
   }
 
-  /** Whether it sends clients elsewhere for its own keys. One without an address finds it out. */
+  /**
+   * Whether it redirects clients to its old address. A server that has no address yet detects the
+   * right one.
+   */
   boolean isMistaken() {
     return !self.at().host().isEmpty() && !self.at().host().equals(at().host());
   }
 
-  /** Whether it hears another one at the place where that one is. */
+  /** Whether it is connected to the other server at that server's current address. */
   boolean hears(ClusterMemberState other) {
     return peer(other.id())
         .filter(peer -> peer.connected() && peer.at().host().equals(other.at().host()))
@@ -95,8 +102,8 @@ record ClusterMemberState(
   }
 
   /**
-   * Whether it looks for its master's writes elsewhere than where it knows its master to be. Of an
-   * address that a third server told it, Redis doesn't tell its own replication.
+   * Whether it replicates from an old address of its master. Redis doesn't update replication when
+   * it learns the new address through gossip.
    */
   boolean isAstray() {
     return !source.isEmpty()

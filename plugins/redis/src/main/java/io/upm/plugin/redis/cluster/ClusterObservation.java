@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What was learned from all servers.
+ * The state that was read from all servers.
  *
- * @param at when
- * @param servers by name; each is known, or unknown for a reason
- * @param held slots that can't be moved for now, and why
+ * @param at the time of the observation
+ * @param servers each server's state, or the reason why it is unknown, by name
+ * @param blockedSlots the slots that can't be migrated for now, with the reasons
  */
 public record ClusterObservation(
     Instant at, Map<String, Reading<ClusterMemberState>> servers, Map<Integer, String> held) {
@@ -18,7 +18,7 @@ public record ClusterObservation(
     held = Map.copyOf(held);
   }
 
-  /** Nothing was tried yet. */
+  /** Creates an observation without blocked slots. */
   public ClusterObservation(Instant at, Map<String, Reading<ClusterMemberState>> servers) {
     this(at, servers, Map.of());
   }

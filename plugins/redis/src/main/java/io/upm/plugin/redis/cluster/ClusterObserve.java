@@ -11,11 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Reads all servers side by side. */
+/** Reads the state of all servers in parallel. */
 final class ClusterObserve {
   static final Duration LIMIT = Duration.ofSeconds(2);
 
-  /** For connecting, and for each answer; within the limit, so that what is wrong can be told. */
+  /**
+   * The timeout for connecting and for each reply. It is shorter than the overall timeout, so that
+   * the cause of a failure can be reported.
+   */
   static final Duration ANSWER = Duration.ofMillis(1500);
 
   private ClusterObserve() {}
@@ -46,7 +49,7 @@ final class ClusterObserve {
         announced(session));
   }
 
-  /** Servers that UPM doesn't run may let nobody ask. */
+  /** Servers that UPM doesn't run may forbid CONFIG GET. */
   private static Map<String, String> announced(RedisSession session) throws RedisFailure {
     try {
       return session.pairs("CONFIG", "GET", "cluster-*");

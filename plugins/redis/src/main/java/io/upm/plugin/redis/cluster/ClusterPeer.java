@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a server knows of another one, or of itself: one line of {@code CLUSTER NODES}.
+ * One line of {@code CLUSTER NODES}: a server's view of another node or of itself.
  *
- * @param id which it keeps for as long as it has its {@code nodes.conf}
- * @param at where the others reach it
+ * @param id the node ID, which lasts as long as {@code nodes.conf}
+ * @param at the address at which other nodes reach it
  * @param flags such as {@code myself}, {@code fail} and {@code handshake}
- * @param master id of the one that it follows; empty for a master
- * @param epoch of two servers that claim a slot the one with the greater epoch has it
- * @param connected whether it is heard. To Redis a link is connected also where it leads to an
- *     address that nobody has any more, until the kernel gives up after two minutes
- * @param slots what it serves
- * @param leaving slots whose keys are on their way to another server, and the id of that one
- * @param coming slots whose keys are on their way from another server, and the id of that one
+ * @param master the node ID of its master; empty for a master
+ * @param epoch the config epoch; if two nodes claim a slot, the higher epoch wins
+ * @param connected whether the link is up and the node is not flagged as failing. Redis reports a
+ *     link to an abandoned address as connected until the kernel times out after two minutes.
+ * @param slots the slots that it owns
+ * @param migrating the slots that it is migrating, with the target's node ID
+ * @param importing the slots that it is importing, with the owner's node ID
  */
 record ClusterPeer(
     String id,
@@ -36,11 +36,11 @@ record ClusterPeer(
   private static final int FIXED_WORDS = 8;
 
   /**
-   * An address.
+   * A node's address.
    *
-   * @param host an IP address; servers take nothing else from each other
-   * @param port for clients
-   * @param bus where servers talk with each other
+   * @param host an IP address, because nodes accept no hostnames from each other
+   * @param port the client port
+   * @param bus the cluster bus port
    */
   record At(String host, int port, int bus) {}
 
@@ -86,7 +86,10 @@ record ClusterPeer(
         coming);
   }
 
-  /** Such as {@code 10.0.0.7:6379@16379,db-0.example}; a server that is alone knows no host. */
+  /**
+   * Parses an address such as {@code 10.0.0.7:6379@16379,db-0.example}. A server that has not
+   * joined a cluster has no host.
+   */
   private static At address(String text) {
     String address = text.split(",", 2)[0];
     int bus = address.indexOf('@');
@@ -101,12 +104,12 @@ record ClusterPeer(
     return flags.contains(MYSELF);
   }
 
-  /** Whether it is only being got to know; it has no id of its own yet. */
+  /** Whether the handshake is still in progress, so that the node ID is provisional. */
   boolean isStranger() {
     return flags.contains("handshake");
   }
 
-  /** Whether the servers agree that it doesn't answer, or nobody knows where it is. */
+  /** Whether the cluster agrees that the node has failed, or its address is unknown. */
   boolean isLost() {
     return flags.contains("fail") || flags.contains("noaddr");
   }

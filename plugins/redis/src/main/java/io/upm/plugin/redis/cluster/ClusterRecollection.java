@@ -5,7 +5,10 @@ import io.upm.spi.topology.Decision;
 import java.util.List;
 import java.util.Optional;
 
-/** What is written down of a cluster as soon as it is seen. Pure. */
+/**
+ * Persists the node IDs, and that the cluster was bootstrapped, as soon as they are observed. Has
+ * no side effects.
+ */
 final class ClusterRecollection {
   private ClusterRecollection() {}
 
@@ -22,10 +25,10 @@ final class ClusterRecollection {
     }
     return facts.equals(situation.facts())
         ? Optional.empty()
-        : Optional.of(situation.remember(facts, "the servers and their ids are as observed"));
+        : Optional.of(situation.remember(facts, "the observed node IDs are recorded"));
   }
 
-  /** One that is to go is a member for as long as another one knows it. */
+  /** A server that is being removed is a member as long as another server knows it. */
   private static boolean isMember(Known server, List<Known> known) {
     return server.belongs()
         || known.stream()

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What users are told, and where their clients are sent: only what was observed. Pure. */
+/** Builds the status and the client routes from observed state only. Has no side effects. */
 final class ClusterReport {
   static final String SOURCE = "Source";
   static final String REPLICA = "Replica";
@@ -39,7 +39,7 @@ final class ClusterReport {
     return new TopologyReport(nodes, problem.isEmpty(), problem.orElseGet(report::summary));
   }
 
-  /** The first thing that isn't as the spec wants it. */
+  /** Describes the first difference from the spec. */
   static Optional<String> problem(ClusterSituation situation) {
     var report = new ClusterReport(situation);
     return report.problem(report.nodes());
@@ -51,13 +51,13 @@ final class ClusterReport {
       return Optional.of("no server has slots yet");
     }
     if (!table.unassigned().isEmpty()) {
-      return Optional.of("slots %s are served by nobody".formatted(table.unassigned()));
+      return Optional.of("slots %s are unassigned".formatted(table.unassigned()));
     }
     return NodeReports.firstProblem(nodes)
         .or(this::refusing)
         .or(() ->
             situation.facts().isSpreading()
-                ? Optional.of("slots are being spread")
+                ? Optional.of("slots are being rebalanced")
                 : Optional.empty());
   }
 
@@ -66,7 +66,8 @@ final class ClusterReport {
         .filter(one -> one.state().isMaster() && one.belongs() && !one.state().serving())
         .findFirst()
         .map(one ->
-            "%s refuses clients until it has heard of all slots and from most sources"
+            ("%s rejects commands until it knows the owners of all slots and reaches a"
+                    + " majority of the masters")
                 .formatted(one.name()));
   }
 
@@ -102,8 +103,7 @@ final class ClusterReport {
         serves
             ? Optional.of(Route.READWRITE)
             : follows && server.state().linked() ? Optional.of(Route.READONLY) : Optional.empty();
-    String problem =
-        takesPart ? problem(server, slots) : "it does not take part in the cluster yet";
+    String problem = takesPart ? problem(server, slots) : "it has not joined the cluster yet";
     return new NodeReport(
         server.name(),
         serves ? SOURCE : follows ? REPLICA : NONE,
@@ -118,15 +118,15 @@ final class ClusterReport {
   private String problem(Known server, Slots slots) {
     if (!server.belongs()) {
       return slots.isEmpty()
-          ? "the others are to forget it"
-          : "its %d slots are moved to others".formatted(slots.count());
+          ? "it is being removed from the cluster"
+          : "its %d slots are being migrated to other masters".formatted(slots.count());
     }
     if (cluster.isHead(server)) {
       return slots.isEmpty() ? "it has no slots yet" : "";
     }
     boolean right = cluster.headId(server).filter(server.state()::follows).isPresent();
     if (!right) {
-      return "it does not follow the master of its shard";
+      return "it does not replicate from the master of its shard";
     }
     return server.state().linked()
         ? ""

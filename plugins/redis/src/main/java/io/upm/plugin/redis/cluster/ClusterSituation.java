@@ -7,7 +7,9 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.Optional;
 
-/** Everything that a decision is made from, and the questions that are asked about it. */
+/**
+ * The input of a decision: the spec, the observation and the persisted state, with queries on them.
+ */
 final class ClusterSituation extends Survey<Place, ClusterMemberState, ClusterSituation.Known> {
   private final RedisClusterSpec spec;
   private final ClusterObservation seen;
@@ -42,17 +44,17 @@ final class ClusterSituation extends Survey<Place, ClusterMemberState, ClusterSi
     return first(one -> one.id().equals(id));
   }
 
-  /** Id of a server, also while it can't be reached. */
+  /** A server's node ID, or the recorded one while it is unreachable. */
   Optional<String> idOf(String name) {
     return reading(name).value().map(ClusterMemberState::id).or(() -> facts().id(name));
   }
 
-  /** What users call a server. */
+  /** The name of the server with this node ID, or the ID itself if there is none. */
   String nameOf(String id) {
     return withId(id).map(Known::name).or(() -> facts().name(id)).orElse(id);
   }
 
-  /** Whether a server that is to go has gone: the others have forgotten it. */
+  /** Whether a server that is being removed has been forgotten by the others. */
   boolean hasLeft(Place place) {
     return !place.belongs() && facts().id(place.name()).isEmpty();
   }

@@ -6,7 +6,7 @@ import io.upm.plugin.redis.cluster.RedisClusterSpec.Rebalance;
 import io.upm.spi.Problem;
 import java.util.List;
 
-/** What a schema can't say about a spec. */
+/** Validates what the CRD's schema can't express. */
 final class ClusterSpecRules {
   private ClusterSpecRules() {}
 
@@ -16,7 +16,7 @@ final class ClusterSpecRules {
         spec.members().size() >= ClusterLayout.LEAST_SHARDS,
         "spec.members",
         "%d shards".formatted(spec.members().size()),
-        "at least %d: fewer masters can't agree on who takes over from one of them"
+        "at least %d, because fewer masters can't form a majority for a failover"
             .formatted(ClusterLayout.LEAST_SHARDS));
     spec.members()
         .forEach((shard, members) -> {
@@ -45,7 +45,7 @@ final class ClusterSpecRules {
     }
   }
 
-  /** The server would refuse it, or its replicas would not find it. */
+  /** Rejects addresses that Redis would refuse, or at which replicas could not reach the server. */
   private static void checkAnnounced(String field, Member member, SpecProblems problems) {
     String host = member.announceHost().orElse("");
     problems.require(
@@ -64,7 +64,8 @@ final class ClusterSpecRules {
         port == member.port() || member.relay().isPresent(),
         field + ".announcePort",
         String.valueOf(port),
-        "%d, or another one with the relay at which other servers find it there"
+        ("%d, or another port together with a relay at which the other servers reach"
+                + " that port")
             .formatted(member.port()));
     boolean announces =
         member.announcePort().isPresent()
@@ -74,6 +75,7 @@ final class ClusterSpecRules {
         !announces || member.announceHost().isPresent(),
         field + ".announceHost",
         "",
-        "the host at which clients find it, with announcePort, announceTlsPort or relay");
+        "the host that clients connect to, because announcePort, announceTlsPort or"
+            + " relay is set");
   }
 }

@@ -7,37 +7,40 @@ import io.upm.spi.topology.Step;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The changes that can be made to a cluster, as data; {@link ClusterAct} carries them out. */
+/** Creates the steps of a Redis Cluster as data. {@link ClusterAct} executes them. */
 final class ClusterSteps {
-  /** Get to know another server, or learn where one that is known is now. */
+  /** Introduces a server to another one, or updates the other one's address. */
   static final String MEET = "meet";
 
-  /** Serve slots that nobody has. */
+  /** Assigns unassigned slots to a server. */
   static final String ADD_SLOTS = "add-slots";
 
-  /** Follow a master. */
+  /** Makes a server replicate from a master. */
   static final String REPLICATE = "replicate";
 
-  /** Give up a copy of another server's data, to be a master of its own. */
+  /** Makes a replica drop its data and become an empty master. */
   static final String PART = "part";
 
-  /** Move slots to another server, with their keys. */
+  /** Migrates slots and their keys to another server. */
   static final String MOVE = "move-slots";
 
-  /** End a move of a slot that has come to nothing, or is over. */
+  /** Clears the state of a slot migration that has finished or was abandoned. */
   static final String SETTLE = "settle-slot";
 
-  /** Have all servers forget one. */
+  /** Makes all servers forget a node. */
   static final String FORGET = "forget";
 
-  /** Tell clients and the other servers another address. */
+  /** Changes the address that a server announces to clients and other nodes. */
   static final String ANNOUNCE = "announce";
 
-  /** Id of the step's server; another one at the same place is left alone. */
+  /**
+   * The node ID that the step was decided for. The step is not applied to another node at the same
+   * address.
+   */
   static final String ID = "id";
 
   static final ServerIdentity<ClusterMemberState> SERVER =
-      new ServerIdentity<>(ID, ClusterMemberState::id, "it is another server");
+      new ServerIdentity<>(ID, ClusterMemberState::id, "it has another node ID");
 
   static final String TO = "to";
   static final String TO_ID = "toId";
@@ -45,7 +48,7 @@ final class ClusterSteps {
   static final String PORT = "toPort";
   static final String BUS = "toBusPort";
 
-  /** Whether the other one must have neither slots nor keys. */
+  /** Whether the other server must have neither slots nor keys. */
   static final String EMPTY = "empty";
 
   static final String SLOTS = "slots";
@@ -73,7 +76,10 @@ final class ClusterSteps {
     return SERVER.step(PART, server, Map.of(), reason);
   }
 
-  /** By the way on which the one hears the other; UPM may reach them on another network. */
+  /**
+   * Uses the address at which the owner is connected to the target, because UPM may reach them over
+   * another network.
+   */
   static Step move(Known from, Known to, Slots slots, String reason) {
     At at =
         from.state()
@@ -93,7 +99,9 @@ final class ClusterSteps {
   }
 
   /**
-   * @param witness one that knows it
+   * Creates the step that removes a node.
+   *
+   * @param peer a server that knows the node
    */
   static Step forget(Known witness, String id, String reason) {
     return SERVER.step(FORGET, witness, Map.of(TO_ID, id), reason);

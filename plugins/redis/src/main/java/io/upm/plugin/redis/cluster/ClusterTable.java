@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who has which slots, put together from what all servers said: each is believed about itself, and
- * of several that claim a slot the one with the greatest epoch has it, as the servers see it, too.
+ * The owner of each slot, merged from all servers' views. A server's own line takes precedence over
+ * what others report about it. If several claim a slot, the highest config epoch wins, as in Redis.
  */
 final class ClusterTable {
   private final Map<String, Slots> slots = new HashMap<>();
@@ -47,7 +47,7 @@ final class ClusterTable {
         .findFirst();
   }
 
-  /** Ids of those with slots. */
+  /** The node IDs of the masters that own slots. */
   List<String> owners() {
     return slots.entrySet().stream()
         .filter(entry -> !entry.getValue().isEmpty())
@@ -56,7 +56,7 @@ final class ClusterTable {
         .toList();
   }
 
-  /** Slots that, as far as anybody knows, no server has, be it here or away. */
+  /** The slots that no server, reachable or not, is known to own. */
   Slots unassigned() {
     return unassigned;
   }

@@ -3,21 +3,23 @@ package io.upm.plugin.redis.cluster;
 import io.upm.spi.topology.Memory;
 import java.util.Optional;
 
-/** What a cluster's object remembers between looks. */
+/** Typed access to a cluster's persisted facts in {@code status.facts}. */
 record Facts(Memory memory) {
-  /** Servers have had slots, so there are data somewhere. */
+  /** Slots have been assigned before, so there may be data. */
   private static final String FOUNDED = "founded";
 
-  /** Slots are being spread evenly; without it they stay wherever somebody put them. */
+  /**
+   * A rebalance is in progress. Otherwise slots stay where they are, also after a manual migration.
+   */
   private static final String SPREADING = "spreading";
 
-  /** Prefix, with a server's name: its id, for when it can't be reached. */
+  /** Prefix of a server's name. The value is its node ID, for when it is unreachable. */
   private static final String ID = "id.";
 
-  /** Prefix, with a server's name: what it told about where it is, before it was told others. */
+  /** Prefix of a server's name. The value is its announcement from before UPM changed it. */
   private static final String ANNOUNCED = "announced.";
 
-  /** Prefix, with what is to be even: how slots could be spread, as the user was told. */
+  /** Prefix of a rebalance criterion. The value is the proposal that was shown to the user. */
   private static final String PROPOSAL = "proposal.";
 
   private static final String YES = "yes";
@@ -42,7 +44,7 @@ record Facts(Memory memory) {
     return with(SPREADING, approved.toString());
   }
 
-  /** What was approved, when that is how slots are being spread. */
+  /** The approved proposal that the rebalance in progress follows, if any. */
   Optional<Proposal> approved() {
     return memory.fact(SPREADING).filter(value -> !value.equals(YES)).map(Proposal::parse);
   }
@@ -59,7 +61,7 @@ record Facts(Memory memory) {
     return memory.fact(PROPOSAL + by).filter(value -> !value.equals(YES)).map(Proposal::parse);
   }
 
-  /** Whether the wish has been fulfilled: what becomes of slots later is another matter. */
+  /** Whether the requested rebalance was approved. A later imbalance doesn't start another one. */
   boolean isFulfilled(String by) {
     return YES.equals(memory.facts().get(PROPOSAL + by));
   }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Servers that are gone, or are to go, once they have no slots and nobody who stays follows them.
- * Pure.
+ * Makes the cluster forget nodes that were removed or replaced, once they have no slots and no
+ * remaining replicas. Has no side effects.
  */
 final class Forgetting {
   private final SeenCluster cluster;
@@ -21,7 +21,7 @@ final class Forgetting {
   }
 
   static Optional<Decision> next(SeenCluster cluster) {
-    // One that can't be asked now would tell the others of it again.
+    // An unreachable server would reintroduce the node through gossip.
     return cluster.isComplete()
         ? new Forgetting(cluster).leaving().or(() -> new Forgetting(cluster).replaced())
         : Optional.empty();
@@ -33,7 +33,8 @@ final class Forgetting {
       if (!place.belongs() && id.isPresent() && isSpare(id.get()) && !hasKeysOfOthers(id.get())) {
         return Optional.of(
             witness(id.get())
-                .map(witness -> forget(witness, id.get(), "%s is to go".formatted(place.name())))
+                .map(witness ->
+                    forget(witness, id.get(), "%s is being removed".formatted(place.name())))
                 .orElseGet(() -> left(place)));
       }
     }
@@ -45,10 +46,10 @@ final class Forgetting {
         .situation()
         .remember(
             cluster.situation().facts().withoutId(place.name()),
-            "%s has no slots, and is forgotten by the others".formatted(place.name()));
+            "%s has no slots, and the other servers have forgotten it".formatted(place.name()));
   }
 
-  /** What a server was before it lost its volume. */
+  /** Forgets the node ID that a server had before it lost its volume. */
   private Optional<Decision> replaced() {
     return staying.stream()
         .flatMap(one -> one.state().others().stream())
@@ -58,7 +59,10 @@ final class Forgetting {
         .flatMap(peer ->
             witness(peer.id())
                 .map(witness ->
-                    forget(witness, peer.id(), "nobody is %s any more".formatted(peer.id()))));
+                    forget(
+                        witness,
+                        peer.id(),
+                        "no server has node ID %s any more".formatted(peer.id()))));
   }
 
   private boolean isSpare(String id) {
@@ -66,7 +70,7 @@ final class Forgetting {
         && staying.stream().noneMatch(one -> one.state().follows(id));
   }
 
-  /** A slot that couldn't be moved as a whole has keys there, too. */
+  /** The target of an unfinished migration already has some of the slot's keys. */
   private boolean hasKeysOfOthers(String id) {
     return cluster.known(id).isPresent()
         && staying.stream().anyMatch(one -> one.state().self().leaving().containsValue(id));

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Libraries of functions, which are no keys: whoever gets its first slots has none of them, and
- * clients that call one there are refused. {@code redis-cli --cluster add-node} copies them, too.
+ * Copies function libraries to a master that gets its first slots, as {@code redis-cli --cluster
+ * add-node} does. Libraries are not keys, so a slot migration doesn't move them, and FCALL would
+ * fail there.
  */
 final class Functions {
   private Functions() {}
 
-  /** As source code, which later versions take as well. */
+  /** Copies the source code, which newer versions accept too. */
   static void copy(RedisSession from, RedisSession to) throws RedisFailure {
     for (Map<String, String> library : libraries(from)) {
       Optional<String> code = Optional.ofNullable(library.get("library_code"));
@@ -23,7 +24,7 @@ final class Functions {
     }
   }
 
-  /** Servers from before there were functions refuse to be asked. */
+  /** Versions without functions reject the command. */
   private static List<Map<String, String>> libraries(RedisSession from) throws RedisFailure {
     try {
       return from.records("FUNCTION", "LIST", "WITHCODE");

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What only time or the user can mend. Pure. */
+/** Reports problems that only time or the user can fix. Has no side effects. */
 final class Obstacles {
   private final SeenCluster cluster;
   private final ClusterSituation situation;
@@ -28,8 +28,8 @@ final class Obstacles {
   }
 
   /**
-   * A replica takes over by itself when most masters vote for it. Without them, or when it lacks
-   * too much, only the user can say that it is to go on with what it has.
+   * Redis promotes a replica when a majority of the masters votes for it. Without that majority, or
+   * if the replica's data is too old, only the user can accept the data loss.
    */
   private Optional<Decision> lostMaster() {
     return cluster.table().owners().stream()
@@ -38,21 +38,22 @@ final class Obstacles {
         .map(id -> {
           String name = situation.nameOf(id);
           return situation.waitFor(
-              "%s, which has slots %s, can be reached, or another server takes over from it"
+              "%s, which owns slots %s, is reachable, or a replica takes over from it"
                   .formatted(name, cluster.table().of(id)),
               cluster.servers().stream()
                   .filter(one -> one.state().follows(id))
                   .max(Comparator.comparingLong(one -> one.state().offset()))
                   .map(Known::name)
                   .map(
-                      ("bring it back; if others don't vote, and what %s lacks may be lost, CLUSTER"
-                              + " FAILOVER TAKEOVER on %1$s")
+                      ("restore it; if the other masters can't vote and you accept losing the"
+                              + " writes that %s lacks, run CLUSTER FAILOVER TAKEOVER on %1$s")
                           ::formatted)
                   .orElse(
-                      "bring it back with its volume; if its data may be lost, CLUSTER FORGET %s on"
+                      ("restore it with its volume; to accept losing its data instead, run CLUSTER"
+                                  + " FORGET %s on")
                               .formatted(id)
-                          + " each other server; its slots are given out once it is back without"
-                          + " data, or out of the spec"));
+                          + " every other server. Its slots are reassigned once it is back without"
+                          + " data, or is removed from the spec"));
         });
   }
 
@@ -61,8 +62,8 @@ final class Obstacles {
         .findFirst()
         .map(one ->
             situation.waitFor(
-                "%s has no data of its own, and can take part".formatted(one.name()),
-                "if its data don't count, FLUSHALL and CLUSTER RESET on it"));
+                "%s is empty and can join the cluster".formatted(one.name()),
+                "run FLUSHALL and CLUSTER RESET on it if you don't need its data"));
   }
 
   private Optional<Decision> held() {
@@ -71,12 +72,12 @@ final class Obstacles {
             .findFirst()
             .map(slot ->
                 situation.waitFor(
-                    "slot %d can be moved with %s".formatted(slot.getKey(), slot.getValue()),
-                    "make the key smaller, or delete it; it is tried again every %d minutes"
+                    "slot %d can be migrated with %s".formatted(slot.getKey(), slot.getValue()),
+                    "make the key smaller or delete it; UPM retries every %d minutes"
                         .formatted(ClusterHeld.PAUSE.toMinutes())));
   }
 
-  /** What the servers tell each other within a moment. */
+  /** The remaining differences are normally resolved by gossip within moments. */
   private Optional<Decision> unsettled() {
     return ClusterReport.problem(situation)
         .map(problem -> situation.waitShortly("the servers agree; " + problem));

@@ -10,22 +10,22 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /**
- * How many slots each shard is to have.
+ * The number of slots that each shard should own.
  *
- * @param slots by the name of the shard; all slots together
+ * @param slots the counts by shard name, which add up to all slots
  */
 record Proposal(SortedMap<String, Integer> slots) {
-  /** Shards that differ by less than this part of their average are as even as can be told. */
+  /** Shards whose memory differs by at most this fraction of the average count as balanced. */
   private static final double EVEN = 0.02;
 
-  /** What a shard holds now; of memory it is the source's, without what replication takes. */
+  /** A shard's current slots and its master's dataset size, without replication buffers. */
   record Load(int slots, long bytes) {
     private double each() {
       return slots == 0 ? 0 : (double) bytes / slots;
     }
   }
 
-  /** So that all have as many slots. */
+  /** Gives all shards the same number of slots. */
   static Proposal bySlots(Map<String, Load> shards) {
     var slots = new TreeMap<String, Integer>();
     var order =
@@ -40,8 +40,8 @@ record Proposal(SortedMap<String, Integer> slots) {
   }
 
   /**
-   * So that all take as much memory: slot by slot from who has most to who has least, each reckoned
-   * with as much as the slots of its shard have on average.
+   * Balances memory by moving one slot at a time from the fullest shard to the emptiest. A slot's
+   * size is estimated as the average of its shard.
    */
   static Proposal byMemory(Map<String, Load> shards) {
     var slots = new TreeMap<String, Integer>();
@@ -70,7 +70,7 @@ record Proposal(SortedMap<String, Integer> slots) {
     return shards.getOrDefault(shard, new Load(0, 0));
   }
 
-  /** Such as {@code north=5000,south=11384}. */
+  /** Parses a text such as {@code north=5000,south=11384}. */
   static Proposal parse(String text) {
     return new Proposal(
         Arrays.stream(text.split(",", -1))
@@ -80,7 +80,7 @@ record Proposal(SortedMap<String, Integer> slots) {
                     part -> part[0], part -> Integer.valueOf(part[1]), (a, b) -> b, TreeMap::new)));
   }
 
-  /** As {@link #parse} takes it. */
+  /** Returns the format that {@link #parse} accepts. */
   @Override
   public String toString() {
     return slots.entrySet().stream()
@@ -88,7 +88,7 @@ record Proposal(SortedMap<String, Integer> slots) {
         .collect(Collectors.joining(","));
   }
 
-  /** What users approve it by, so that they get what they have seen. */
+  /** The checksum by which the user approves exactly the proposal that was shown. */
   String id() {
     var sum = new CRC32();
     sum.update(toString().getBytes(StandardCharsets.UTF_8));

@@ -6,13 +6,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How many slots each master is to have: as many as the others, or one more. Pure. */
+/** Divides the slots evenly among the masters. Has no side effects. */
 final class Quotas {
   private Quotas() {}
 
   /**
-   * @param heads ids of the masters
-   * @return by id; who has the most gets what is over, so that the fewest slots move
+   * Computes the number of slots for each master.
+   *
+   * @param masters their node IDs
+   * @return the counts by node ID; the masters with the most slots get the remainder, so that the
+   *     fewest slots move
    */
   static Map<String, Integer> of(List<String> heads, ClusterTable table) {
     var order = new ArrayList<>(heads);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Spreads slots anew because the user asks for it: first it is said what would be moved, and only
- * that is done, once it is approved. Pure.
+ * Rebalances slots at the user's request. It first publishes a proposal, and executes exactly that
+ * proposal once it is approved. Has no side effects.
  */
 final class Rebalancing {
   private static final long MIB = 1L << 20;
@@ -23,7 +23,7 @@ final class Rebalancing {
     this.facts = cluster.situation().facts();
   }
 
-  /** Asked when nothing else is to be done or waited for. */
+  /** Called when there is nothing else to do or wait for. */
   static Optional<Decision> next(SeenCluster cluster) {
     var rebalancing = new Rebalancing(cluster);
     Optional<Rebalance> wish = cluster.situation().spec().rebalance();
@@ -32,7 +32,7 @@ final class Rebalancing {
 
   private Optional<Decision> forget() {
     return facts.hasProposal()
-        ? remember(facts.withoutProposal(), "nothing is to be spread anew")
+        ? remember(facts.withoutProposal(), "no rebalance is requested")
         : Optional.empty();
   }
 
@@ -46,7 +46,7 @@ final class Rebalancing {
     if (made.isEmpty()) {
       Proposal fresh =
           wish.by().equals(Rebalance.MEMORY) ? Proposal.byMemory(shards) : Proposal.bySlots(shards);
-      return remember(facts.proposing(wish.by(), fresh), "it is known how slots could be spread");
+      return remember(facts.proposing(wish.by(), fresh), "a rebalance proposal is ready");
     }
     Proposal proposal = made.get();
     String changes = changes(shards, proposal);
@@ -55,8 +55,7 @@ final class Rebalancing {
     }
     return wish.approved().filter(proposal.id()::equals).isPresent()
         ? remember(
-            facts.spreading(proposal).fulfilled(wish.by()),
-            "slots are to be spread as approved: " + changes)
+            facts.spreading(proposal).fulfilled(wish.by()), "the rebalance is approved: " + changes)
         : Optional.of(
             cluster
                 .situation()
@@ -88,7 +87,7 @@ final class Rebalancing {
         .filter(entry -> entry.getValue() != load(shards, entry.getKey()).slots())
         .map(entry -> {
           Load now = load(shards, entry.getKey());
-          return "%s has %d slots (%d MiB), and gets %d"
+          return "%s has %d slots (%d MiB) and would have %d"
               .formatted(entry.getKey(), now.slots(), now.bytes() / MIB, entry.getValue());
         })
         .collect(Collectors.joining("; "));

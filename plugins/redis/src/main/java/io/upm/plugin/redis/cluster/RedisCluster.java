@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Begins one cluster, spreads its slots, and leaves it to the servers who takes over from whom. */
+/** Bootstraps a Redis Cluster and distributes its slots. Redis performs failovers itself. */
 public final class RedisCluster implements TopologyManager<RedisClusterSpec, ClusterObservation> {
   private static final TopologyDescriptor<RedisClusterSpec> DESCRIPTOR =
       new TopologyDescriptor<>(
@@ -70,7 +70,10 @@ public final class RedisCluster implements TopologyManager<RedisClusterSpec, Clu
     return specFor(set, current, Memory.EMPTY);
   }
 
-  /** Units that are to be removed stay in it until the others have their slots. */
+  /**
+   * Units that are being removed stay in the spec until their slots are migrated and the cluster
+   * has forgotten them.
+   */
   @Override
   public Optional<RedisClusterSpec> specFor(
       SetView set, Optional<RedisClusterSpec> current, Memory memory) {

@@ -21,27 +21,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** {@code spec} of a {@code RedisCluster}. */
+/** The {@code spec} of a {@code RedisCluster}. */
 public record RedisClusterSpec(
     @JsonPropertyDescription("Secret with the password.") @NotNull SecretRef secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the password is in the old encrypted format.")
+            "Location of the AES key, if the password is in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
     @JsonPropertyDescription(
-            "Servers of each shard by its name; at least 3 shards. The first of a new shard takes its"
-                + " writes, the others follow it. Another shard gets slots from all others.")
+            "Servers of each shard, by shard name. At least 3 shards are required. The"
+                + " first server of a new shard becomes its master, and the others become"
+                + " replicas. An added shard gets slots from all others.")
         @NotEmpty
         Map<String, List<Member>> members,
     @JsonPropertyDescription(
-            "Servers that are to go. Their slots are moved to the others, which then forget them.")
+            "Servers to remove. Their slots are migrated to the other masters, and then"
+                + " the cluster forgets them.")
         List<Member> leaving,
     @JsonPropertyDescription("The read-write and read-only Services.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         ClientServices service,
     @JsonPropertyDescription(
-            "Asks for slots to be spread anew. Status says what would be moved; nothing is until that"
-                + " is approved.")
+            "Requests a rebalance of the slots. The status shows a proposal, and no"
+                + " slot moves until you approve it.")
         Optional<Rebalance> rebalance)
     implements TopologySpec {
 
@@ -69,47 +71,48 @@ public record RedisClusterSpec(
 
   /** A server of the cluster. */
   public record Member(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. For a Unit, use the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port for clients.") @Min(1) @Max(65535) int port,
       @JsonPropertyDescription(
-              "DNS name or IPv4 address where clients reach it, if that isn't host: what the cluster"
-                  + " tells them.")
+              "DNS name or IPv4 address that the cluster announces to clients, if it"
+                  + " differs from host.")
           Optional<String> announceHost,
       @JsonPropertyDescription(
-              "Port at which they do, if that isn't port. The other servers then reach it at the"
-                  + " same port of relay.")
+              "Port announced to clients, if it differs from port. The other servers then"
+                  + " connect to this port of relay.")
           Optional<Integer> announcePort,
-      @JsonPropertyDescription("The same for clients that use TLS.")
+      @JsonPropertyDescription("Port announced to clients that use TLS.")
           Optional<Integer> announceTlsPort,
       @JsonPropertyDescription(
-              "IP address at which the other servers reach it at announcePort, and at the bus' own"
-                  + " port.")
+              "IP address at which the other servers reach this server's announcePort and"
+                  + " its cluster bus port.")
           Optional<String> relay)
       implements Participant {
-    /** One that clients reach where the others do. */
+    /** Creates a member without an external address. */
     Member(String name, String host, int port) {
       this(
           name, host, port, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
   }
 
-  /** A wish for slots to be spread anew. */
+  /** A request to rebalance the slots. */
   public record Rebalance(
       @JsonProperty(defaultValue = SLOTS)
-          @JsonPropertyDescription("What shards are to have as much of: slots or memory.")
+          @JsonPropertyDescription("What to balance across the shards: slots or memory.")
           @NotBlank
           String by,
-      @JsonPropertyDescription("Name of the proposal in status that is to be carried out.")
+      @JsonPropertyDescription("Name of the proposal in the status that you approve.")
           Optional<String> approved) {
     static final String SLOTS = "slots";
     static final String MEMORY = "memory";
   }
 
   /**
-   * A server, wherever it is listed.
+   * A server and its shard.
    *
-   * @param shard name of its shard; empty for one that is to go
+   * @param shard the shard's name; empty for a server that is being removed
    */
   record Place(Optional<String> shard, Member member) implements Participant {
     @Override
@@ -133,7 +136,7 @@ public record RedisClusterSpec(
     }
   }
 
-  /** All servers, those that are to go last. */
+  /** All servers, with those that are being removed last. */
   List<Place> places() {
     var places = new ArrayList<Place>();
     members.forEach((shard, servers) ->

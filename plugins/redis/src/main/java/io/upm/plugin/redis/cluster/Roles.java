@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Has every server follow the master of its shard. One that is the last to hold the data of a
- * master that can't be reached stays with it. Pure.
+ * Makes every server a replica of its shard's master. A replica of an unreachable master is left
+ * unchanged, because it may have the last copy of that master's data. Has no side effects.
  */
 final class Roles {
   private Roles() {}
@@ -36,7 +36,7 @@ final class Roles {
                     "%s is the master of %s's shard".formatted(head.name(), server.name()))));
   }
 
-  /** The master of a new shard has to come from somewhere when all its servers follow others. */
+  /** A new shard needs a master even if all of its servers are replicas of other shards. */
   private static Optional<Decision> part(SeenCluster cluster, Known server) {
     return cluster.headId(server).isEmpty()
             && !server.state().isMaster()
@@ -45,12 +45,12 @@ final class Roles {
             new Perform(
                 ClusterSteps.part(
                     server,
-                    "%s is to be the master of shard %s"
+                    "%s must become the master of shard %s"
                         .formatted(server.name(), server.member().shard().orElse("")))))
         : Optional.empty();
   }
 
-  /** Whether nothing is lost with what it holds. */
+  /** Whether the server's data can be dropped without losing any keys. */
   private static boolean canLeave(SeenCluster cluster, Known server) {
     Optional<String> master = server.state().self().master();
     return master.isEmpty()
@@ -58,7 +58,7 @@ final class Roles {
         : cluster.known(master.get()).isPresent() || !mayHaveKeys(cluster, master.get());
   }
 
-  /** Those of a slot that is being moved are with the next owner before the slot is. */
+  /** A migration's target has some of the keys before it owns the slot. */
   private static boolean mayHaveKeys(SeenCluster cluster, String id) {
     return !cluster.table().of(id).isEmpty()
         || cluster.servers().stream()

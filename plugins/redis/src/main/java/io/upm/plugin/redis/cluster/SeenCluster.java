@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The servers that know each other, and what each shard of the spec has come to.
+ * The servers that have joined the cluster, and the state of each shard in the spec.
  *
- * @param servers those that answered
- * @param table who has which slots
- * @param heads id of the server that takes a shard's writes, or is to, by the shard's name; a shard
- *     without one is not in it
+ * @param servers the reachable ones
+ * @param table the owner of each slot
+ * @param masters the node ID of each shard's current or designated master, by shard name; a shard
+ *     without one is missing
  */
 record SeenCluster(
     ClusterSituation situation,
@@ -24,7 +24,7 @@ record SeenCluster(
     Map<String, String> heads) {
 
   static SeenCluster of(ClusterSituation situation, ClusterGroup group) {
-    // One that the others have forgotten still believes what was true before.
+    // A server that the others have forgotten still reports its old view.
     List<Known> servers =
         situation.where(one -> group.servers().contains(one) && !situation.hasLeft(one.member()));
     ClusterTable table = ClusterTable.of(servers);
@@ -37,7 +37,7 @@ record SeenCluster(
     return new SeenCluster(situation, servers, table, heads);
   }
 
-  /** Who has the most slots; in a new shard the first that follows nobody. */
+  /** The member with the most slots or, in a new shard, the first one that is a master. */
   private static Optional<String> head(
       ClusterSituation situation, List<Known> servers, ClusterTable table, List<Member> members) {
     return members.stream()
@@ -67,7 +67,7 @@ record SeenCluster(
     return headId(server).filter(server.id()::equals).isPresent();
   }
 
-  /** Whether every server that is to stay answered, and takes part. */
+  /** Whether every server that stays in the cluster is reachable and has joined. */
   boolean isComplete() {
     long staying = situation.members().stream().filter(Place::belongs).count();
     return servers.stream().filter(Known::belongs).count() == staying;

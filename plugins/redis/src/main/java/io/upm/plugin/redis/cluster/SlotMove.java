@@ -14,31 +14,31 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Moves slots with their keys while clients use them. Each command may be given once more, so a
- * move that was interrupted anywhere goes on from its beginning.
+ * Migrates slots and their keys while clients use them. Every command is idempotent, so an
+ * interrupted migration can be repeated from the start.
  */
 final class SlotMove {
-  /** A slot is moved as a whole, and may have many keys. */
+  /** A slot is migrated completely in one step, and may have many keys. */
   static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** After so long no other slots are begun: who takes over from whom has to be looked at, too. */
+  /** No further batch starts after this time, so that failovers are observed promptly. */
   private static final Duration ENOUGH = Duration.ofSeconds(3);
 
-  /** Slots that are moved side by side, as most have few keys and the way there takes longer. */
+  /** Slots are pipelined, because most have few keys and the round trip dominates. */
   private static final int TOGETHER = 16;
 
-  /** Most keys of one command, for which both servers do nothing else. */
+  /** The maximum number of keys in one MIGRATE, which blocks both servers. */
   private static final int KEYS = 50;
 
-  /** Bytes of one command: the server writes it as a whole before it sends it. */
+  /** The target size of one MIGRATE. The server buffers the whole payload before sending it. */
   private static final long ROOM = 16 << 20;
 
   private static final int MIGRATE_MILLIS = 5000;
 
-  /** Bytes; every server takes words of that length. */
+  /** Every server accepts arguments shorter than this many bytes. */
   private static final long LARGE = 512 << 10;
 
-  /** Of a key's name, as much as is told. */
+  /** Longer key names are truncated in messages. */
   private static final int LONGEST_NAME = 100;
 
   private final RedisSession from;
@@ -54,10 +54,10 @@ final class SlotMove {
   }
 
   /**
-   * Moves as many as there is time for.
+   * Migrates as many slots as the time budget allows.
    *
-   * @return those that have to stay for now, and why; some of their keys may have been moved, and
-   *     clients are sent to them
+   * @return the slots that are blocked, with the reasons; some of their keys may have moved, and
+   *     clients are redirected to those
    */
   Map<Integer, String> run(Supplier<Instant> clock) throws RedisFailure {
     Instant end = clock.get().plus(ENOUGH);
@@ -71,15 +71,15 @@ final class SlotMove {
     return held;
   }
 
-  /** Keys that are moved together, given how large this server's are. */
+  /** The number of keys per MIGRATE, based on the server's average key size. */
   static int most(Info info) {
     long size = info.number("used_memory_dataset") / Math.max(1, info.keys());
     return Math.clamp(ROOM / Math.max(1, size), 1, KEYS);
   }
 
   /**
-   * From the second command on the former owner sends clients on for keys that it hasn't, so it
-   * gets no new ones, and nothing is left when the next owner takes the slots.
+   * After SETSLOT MIGRATING, the old owner redirects clients for keys that it doesn't have. So it
+   * gets no new keys, and none is left when the new owner takes over the slots.
    */
   private void move(Slots slots) throws RedisFailure {
     String next = step.argument(ClusterSteps.TO_ID);
@@ -104,7 +104,10 @@ final class SlotMove {
         .reduce(Slots.NONE, Slots::plus);
   }
 
-  /** Together, and if that fails one by one: one key that is too large must not hold up others. */
+  /**
+   * Migrates the keys together, or one by one if that fails, so that one oversized key doesn't
+   * block the others.
+   */
   private void migrate(int slot, List<byte[]> keys) throws RedisFailure {
     try {
       from.call(command(keys));
@@ -130,16 +133,15 @@ final class SlotMove {
   }
 
   /**
-   * A key travels as one word, which may be too long for the next owner or take too long there;
-   * then the connection ends. Whatever else that one says, such as that it has no room, is true of
-   * all keys.
+   * A key is sent as one argument, which may be too long or too slow for the target, and the
+   * connection is then closed. Any other error from the target, such as OOM, applies to all keys.
    */
   private static boolean isBrokenOff(RedisFailure failure) {
     return failure.kind() == RedisFailure.Kind.REFUSED
         && (failure.sentence().contains("IOERR") || failure.sentence().contains("Protocol error"));
   }
 
-  /** Otherwise it's the way there that is broken. */
+  /** If a small key fails, the cause is the network. */
   private boolean isLarge(byte[] key) throws RedisFailure {
     var command = new ArrayList<byte[]>();
     for (String word : List.of("MEMORY", "USAGE")) {
@@ -161,7 +163,7 @@ final class SlotMove {
         .toList();
   }
 
-  /** Some keys of each slot that has any. */
+  /** Returns the next batch of keys of each slot that has any. */
   private Map<Integer, List<byte[]>> keys(Slots slots) throws RedisFailure {
     String number = String.valueOf(most);
     List<Integer> numbers = slots.stream().boxed().toList();
@@ -180,8 +182,8 @@ final class SlotMove {
   }
 
   /**
-   * A key that is at both has been copied by a move that was interrupted before it was deleted
-   * here, where clients have been using it since: so this one counts.
+   * Uses REPLACE. A key on both servers was copied by an interrupted migration, and clients have
+   * used the old owner's copy since.
    */
   private List<byte[]> command(List<byte[]> keys) {
     var command = new ArrayList<byte[]>();

@@ -5,9 +5,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Some of a cluster's hash slots. Never changes. */
+/** An immutable set of hash slots. */
 final class Slots {
-  /** Slots of a cluster. */
+  /** The number of hash slots in a cluster. */
   static final int COUNT = 16384;
 
   static final Slots NONE = new Slots(new BitSet());
@@ -26,7 +26,7 @@ final class Slots {
     return new Slots(bits);
   }
 
-  /** Numbers and ranges, such as {@code 0-99,200}. */
+  /** Parses numbers and ranges, such as {@code 0-99,200}. */
   static Slots parse(String text) {
     Slots slots = NONE;
     for (String part : text.split(",", -1)) {
@@ -70,12 +70,12 @@ final class Slots {
     return new Slots(both);
   }
 
-  /** The lowest so many. */
+  /** The lowest slots, up to the given number. */
   Slots first(int most) {
     return of(bits.stream().limit(most));
   }
 
-  /** The highest so many. */
+  /** The highest slots, up to the given number. */
   Slots last(int most) {
     return of(bits.stream().skip(Math.max(0, count() - most)));
   }
@@ -84,7 +84,7 @@ final class Slots {
     return bits.stream();
   }
 
-  /** Each range as first and last slot. */
+  /** Returns each range as its first and last slot. */
   List<int[]> ranges() {
     var ranges = new ArrayList<int[]>();
     int first = bits.nextSetBit(0);
@@ -116,7 +116,7 @@ final class Slots {
     return bits.hashCode();
   }
 
-  /** As {@link #parse} takes them. */
+  /** Returns the format that {@link #parse} accepts. */
   @Override
   public String toString() {
     return String.join(

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Which slots go where. Those that nobody has are given out; others are moved when a master has
- * none, or somebody has some who isn't to have any, and then until all masters have as many.
- * Otherwise they stay wherever somebody put them. Pure.
+ * Assigns unassigned slots, and rebalances the others. A rebalance starts when a shard's master has
+ * no slots or another server has some, and continues until every master has its quota. Otherwise
+ * slots stay where they are. Has no side effects.
  */
 final class Spreading {
-  /** Slots of one step; it ends earlier when it takes long. */
+  /** The maximum number of slots in one step. A slow step ends earlier. */
   private static final int MOST = 512;
 
   private final SeenCluster cluster;
@@ -33,7 +33,7 @@ final class Spreading {
         .or(() -> spreading.canMove() ? spreading.move() : Optional.empty());
   }
 
-  /** What a server that isn't seen may have is not given to another one. */
+  /** Assigns slots only when all servers are reachable, because an unreachable one may own them. */
   private Optional<Decision> giveOut() {
     Slots free = cluster.table().unassigned();
     if (free.isEmpty() || !cluster.isComplete() || !areAllHeadsKnown()) {
@@ -49,7 +49,7 @@ final class Spreading {
                 ClusterSteps.addSlots(
                     head,
                     free.first(missing(quotas, head.id())),
-                    "%d slots are served by nobody".formatted(free.count()))));
+                    "%d slots are unassigned".formatted(free.count()))));
   }
 
   private boolean areAllHeadsKnown() {
@@ -72,7 +72,7 @@ final class Spreading {
     }
     if (!facts.isSpreading()) {
       return Optional.of(
-          cluster.situation().remember(facts.spreading(), "slots are to be spread evenly"));
+          cluster.situation().remember(facts.spreading(), "slots must be rebalanced"));
     }
     Comparator<String> need = Comparator.comparingInt(id -> missing(quotas, id));
     String from = owners().stream().min(need).orElseThrow();
@@ -82,10 +82,10 @@ final class Spreading {
     return Optional.of(
         number > 0
             ? move(cluster.known(from).orElseThrow(), cluster.known(to).orElseThrow(), number)
-            : cluster.situation().remember(facts.spread(), "slots are spread"));
+            : cluster.situation().remember(facts.spread(), "slots are balanced"));
   }
 
-  /** Of those that have slots the ones that can give some away. */
+  /** The masters that have slots that can be migrated. */
   private List<String> owners() {
     return cluster.table().owners().stream().filter(id -> !movable(id).isEmpty()).toList();
   }
@@ -96,7 +96,7 @@ final class Spreading {
         .reduce(cluster.table().of(id), Slots::minus);
   }
 
-  /** What the user approved, if it is for the shards that there are. */
+  /** Uses the approved proposal if it matches the current shards, and an even split otherwise. */
   private Map<String, Integer> quotas(Facts facts) {
     return facts
         .approved()
@@ -110,7 +110,7 @@ final class Spreading {
         .orElseGet(() -> Quotas.of(heads, cluster.table()));
   }
 
-  /** A new server refuses clients until it has heard of all slots. */
+  /** A new server rejects commands until it knows the owners of all slots. */
   private boolean wouldRefuse(Known to) {
     return !to.state().serving()
         && cluster.servers().stream().anyMatch(one -> one.state().serving());
@@ -118,7 +118,9 @@ final class Spreading {
 
   private Decision move(Known from, Known to, int number) {
     if (wouldRefuse(to)) {
-      return cluster.situation().waitShortly("%s has heard of all slots".formatted(to.name()));
+      return cluster
+          .situation()
+          .waitShortly("%s knows the owners of all slots".formatted(to.name()));
     }
     return new Perform(
         ClusterSteps.move(
@@ -126,7 +128,7 @@ final class Spreading {
             to,
             movable(from.id()).last(number),
             !from.belongs()
-                ? "%s is to go".formatted(from.name())
+                ? "%s is being removed".formatted(from.name())
                 : "%s has %d slots, %s has %d"
                     .formatted(from.name(), count(from.id()), to.name(), count(to.id()))));
   }
@@ -135,7 +137,7 @@ final class Spreading {
     return cluster.table().of(id).count();
   }
 
-  /** Negative for one that has too many. */
+  /** How many slots the master lacks; negative if it has too many. */
   private int missing(Map<String, Integer> quotas, String id) {
     return quotas.getOrDefault(id, 0) - count(id);
   }

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Moves of slots that were interrupted, by a crash here or there. Some keys are at the one server
- * by then, some at the other, so nothing else comes before, unless a key can't be moved. Pure.
+ * Resumes slot migrations that a crash of a server or of the runtime interrupted. The slot's keys
+ * are split between two servers, so this comes before other migrations, unless the slot is blocked.
+ * Has no side effects.
  */
 final class Unfinished {
   private final SeenCluster cluster;
@@ -46,8 +47,8 @@ final class Unfinished {
   }
 
   /**
-   * Whether it is left as it is for now. Clients find keys on both sides only as long as the owner
-   * knows of the move; one that took over since doesn't.
+   * Whether the slot is skipped for now. Clients find keys on both servers only while the owner has
+   * the slot marked as migrating, and a replica that was promoted since does not.
    */
   private boolean isHeld(int slot) {
     return cluster.situation().seen().held().containsKey(slot)
@@ -70,7 +71,7 @@ final class Unfinished {
         .map(other -> finish(server, other, slot));
   }
 
-  /** The owner may have failed since, and whoever took over knows nothing of the move. */
+  /** The owner may have failed since, and its promoted replica doesn't know of the migration. */
   private Optional<Decision> coming(Known server, int slot) {
     return owns(server, slot)
         ? Optional.of(settle(server, slot))
@@ -82,7 +83,7 @@ final class Unfinished {
             .map(owner -> finish(owner, server, slot));
   }
 
-  /** Whoever took over from the one that keys were moved to has them. */
+  /** If the target has become a replica, its new master has the migrated keys. */
   private Optional<Known> master(Known server) {
     return server.state().self().master().map(cluster::known).orElse(Optional.of(server));
   }
@@ -97,11 +98,11 @@ final class Unfinished {
             from,
             to,
             Slots.range(slot, slot),
-            "the move of slot %d is unfinished".formatted(slot)));
+            "the migration of slot %d was interrupted".formatted(slot)));
   }
 
   private static Decision settle(Known server, int slot) {
     return new Perform(
-        ClusterSteps.settle(server, slot, "the move of slot %d is over".formatted(slot)));
+        ClusterSteps.settle(server, slot, "the migration of slot %d has ended".formatted(slot)));
   }
 }

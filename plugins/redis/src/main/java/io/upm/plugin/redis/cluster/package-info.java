@@ -1,3 +1,3 @@
-/** A cluster of shards, each with the slots that it holds; see DESIGN.md. */
+/** Manages a Redis Cluster, its shards and their hash slots. DESIGN.md describes the algorithms. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.cluster;

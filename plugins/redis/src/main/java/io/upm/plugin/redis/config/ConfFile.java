@@ -12,16 +12,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a configuration file that UPM wrote says to the server.
+ * The settings in a {@code redis.conf} that UPM rendered.
  *
- * @param settings values as the server itself writes them, by name
+ * @param settings the values by name, in the form that Redis reports them
  */
 public record ConfFile(SortedMap<String, String> settings) {
   public ConfFile {
     settings = Collections.unmodifiableSortedMap(settings);
   }
 
-  /** The one in a configuration directory. */
+  /** Reads the file from a configuration directory. */
   public static ConfFile in(Path configuration) {
     try {
       return parse(Files.readString(configuration.resolve(RedisDataLayout.FILE)));

@@ -6,11 +6,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Words as they are written into a file of the server, which splits lines as a shell does. */
+/** Quotes and splits the arguments in {@code redis.conf}, which Redis parses like a shell. */
 public final class ConfWord {
   private ConfWord() {}
 
-  /** One word, quoted unless it is plain. */
+  /** Returns one argument, quoted if necessary. */
   public static String of(String text) {
     if (text.matches("[\\w.,:/@=+*-]+")) {
       return text;
@@ -29,9 +29,7 @@ public final class ConfWord {
     return word.append('"').toString();
   }
 
-  /**
-   * A value that may have several words, such as {@code 3600 1 60 100}; none is written so, too.
-   */
+  /** Formats a value that may have several arguments, such as {@code 3600 1 60 100}, or none. */
   static String line(String value) {
     return value.isBlank()
         ? "\"\""
@@ -40,7 +38,7 @@ public final class ConfWord {
             .collect(Collectors.joining(" "));
   }
 
-  /** The words of a line that UPM wrote. */
+  /** Splits a line that UPM wrote into its arguments. */
   static List<String> split(String line) {
     var words = new ArrayList<String>();
     int at = 0;

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What users have in a redis.conf of their own and can't set here under that name. Pure. */
+/**
+ * Advises on {@code redis.conf} settings that users can't set in {@code spec.parameters} under that
+ * name.
+ */
 public final class OwnSettings {
   private static final Set<String> OURS =
       Set.of(
@@ -42,17 +45,17 @@ public final class OwnSettings {
   private static final Set<String> LOGIN =
       Set.of("masterauth", "masteruser", "requirepass", "user");
 
-  /** Beside those that only got other words for the same: slave and ziplist. */
+  /** Renamed settings, other than those in which only "slave" or "ziplist" was replaced. */
   private static final Map<String, String> RENAMED =
       Map.of("lua-time-limit", "busy-reply-threshold");
 
   private OwnSettings() {}
 
-  /** What to do instead; empty for a name that isn't known here. */
+  /** Returns what to do instead, or empty for an unknown name. */
   public static Optional<String> instead(String name, EngineVersion version) {
     String setting = name.strip().toLowerCase(Locale.ROOT).replace('_', '-');
     if (LOGIN.contains(setting)) {
-      return Optional.of("leave it out: users' passwords are in the Secret of spec.secret");
+      return Optional.of("leave it out: passwords are in the Secret that spec.secret names");
     }
     String present =
         RENAMED.getOrDefault(

@@ -19,16 +19,19 @@ import java.util.TreeMap;
 
 /** Renders {@code redis.conf}. */
 public final class RedisConfig implements ConfigRenderer {
-  /** Where UPM wishes something else than the server does by itself. */
+  /** The settings for which UPM's default differs from Redis'. */
   private static final Map<String, String> DEFAULTS =
       Map.of(
           "appendonly", "yes",
           "save", "",
-          // A replica that begins anew need not wait long for others that do.
+          // A replica that needs a full sync should not wait long for other replicas.
           "repl-diskless-sync-delay", "1",
           "repl-ping-replica-period", "1");
 
-  /** The same for a cluster's servers: writes stop for less long when one of them fails. */
+  /**
+   * Additional defaults for a Redis Cluster. The shorter timeout shortens the write outage in a
+   * failover.
+   */
   private static final Map<String, String> CLUSTER_DEFAULTS =
       Map.of("cluster-node-timeout", "5000");
 
@@ -70,13 +73,16 @@ public final class RedisConfig implements ConfigRenderer {
     return List.of(new ConfigFile(RedisDataLayout.FILE, text, false));
   }
 
-  /** What is written to no file is gone with the server. */
+  /** Without an AOF or save points, the data is lost when the server stops. */
   @Override
   public boolean keepsData(ConfigInput input) {
     return new RedisSizing(input.instance(), input.parameters()).snapshots();
   }
 
-  /** Each name once: of some, all lines count. */
+  /**
+   * Merges the settings so that each name appears once, because Redis accumulates repeated lines
+   * for some of them.
+   */
   private static Map<String, String> settings(ConfigInput input) {
     ParameterCatalog catalog = RedisParameters.of(input.instance().version());
     var settings = new TreeMap<String, String>(DEFAULTS);

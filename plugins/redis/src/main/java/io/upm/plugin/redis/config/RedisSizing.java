@@ -10,20 +10,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How the memory limit of a unit is shared out. While a snapshot is written, by a process that
- * shares all memory at first, whatever is changed is there twice: a third of the data may be.
+ * Divides a Unit's memory limit. A snapshot is written by a forked process, so every page that
+ * changes meanwhile is copied. The sizing allows for a third of the data to change.
  */
 final class RedisSizing {
   private static final long MIB = 1L << 20;
 
-  /** What a unit without a memory limit is sized for. */
+  /** The memory that a Unit without a limit is sized for. */
   private static final long UNLIMITED = 1024 * MIB;
 
   private static final long AGENT = 100 * MIB;
   private static final long SERVER = 20 * MIB;
   private static final long SENTINEL = 16 * MIB;
 
-  /** Data, what changes during a snapshot, clients' buffers and what the allocator wastes. */
+  /** Covers the data, copy-on-write pages, client buffers and fragmentation. */
   private static final int COST_WITH_SNAPSHOTS_PERCENT = 150;
 
   private static final int COST_PERCENT = 115;
@@ -41,7 +41,7 @@ final class RedisSizing {
     this.set = set;
   }
 
-  /** Values for what the user didn't set. */
+  /** The values for the settings that the user didn't set. */
   Map<String, String> values() {
     var values = new TreeMap<String, String>();
     values.put("maxmemory", String.valueOf(data()));
@@ -50,7 +50,7 @@ final class RedisSizing {
     return values;
   }
 
-  /** What a user set that can't fit. */
+  /** Reports user settings that don't fit in the memory limit. */
   List<Problem> problems() {
     long most = left - backlog();
     return bytes("maxmemory") > most
@@ -58,7 +58,7 @@ final class RedisSizing {
             new Problem(
                 "spec.parameters.maxmemory",
                 set.getOrDefault("maxmemory", ""),
-                "at most %d MiB with this memory limit, and %d MiB leave room for snapshots"
+                "at most %d MiB with this memory limit, or %d MiB to leave memory for snapshots"
                     .formatted(Math.max(0, most / MIB), Math.max(0, data() / MIB))))
         : List.of();
   }
@@ -72,7 +72,7 @@ final class RedisSizing {
     return wished > 0 ? wished : Math.clamp(left / 16, LEAST_BACKLOG, MOST_BACKLOG);
   }
 
-  /** Rewriting the append-only file is one, too. */
+  /** Whether the server forks to persist its data, for a snapshot or an AOF rewrite. */
   boolean snapshots() {
     return !RedisValue.words(set.getOrDefault("save", "")).isEmpty()
         || !set.getOrDefault("appendonly", "yes").equalsIgnoreCase("no");

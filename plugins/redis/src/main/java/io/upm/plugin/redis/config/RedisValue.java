@@ -5,19 +5,22 @@ import io.upm.spi.config.Parameter;
 import java.math.BigDecimal;
 import java.util.Locale;
 
-/** Values as the server itself writes them, so that they can be compared with what it says. */
+/** Normalizes values to the form that Redis reports, so that they can be compared. */
 public final class RedisValue {
   private RedisValue() {}
 
   /**
-   * @param text a value that {@link Parameter#check(String)} allows
+   * Normalizes a value.
+   *
+   * @param text a value that {@link Parameter#check(String)} accepts
    */
   public static String of(Parameter parameter, String text) {
     return switch (parameter.type()) {
-      // Bytes already, but for one that a server was started with by an earlier build: with 1024.
+      // Normally in bytes already. A value from an older plugin version may have a suffix, which is
+      // binary.
       case SIZE -> Parameter.bytes(text).map(BigDecimal::toPlainString).orElse(text);
       case ENUMERATION -> NormalValues.normalize(parameter, text).toLowerCase(Locale.ROOT);
-      // A share of memory, or bytes, whose letters have always meant 1024 here.
+      // A percentage of maxmemory or a size. Size suffixes have always been binary here.
       case STRING ->
           parameter.name().equals(TextRules.SHARE)
               ? Parameter.bytes(text).map(BigDecimal::toPlainString).orElse(words(text))
@@ -26,7 +29,7 @@ public final class RedisValue {
     };
   }
 
-  /** With one blank between them; {@code ""} is how redis.conf writes that there are none. */
+  /** Separates arguments by single spaces. In {@code redis.conf}, {@code ""} means no arguments. */
   static String words(String text) {
     String words = text.strip().replaceAll("\\s+", " ");
     return words.equals("\"\"") ? "" : words;

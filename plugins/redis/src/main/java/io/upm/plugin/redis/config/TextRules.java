@@ -8,16 +8,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Texts that the server would refuse to start with. It has no way to check a file beforehand. */
+/**
+ * Rejects string values that Redis would fail to start with. Redis has no way to check a
+ * configuration file in advance.
+ */
 final class TextRules {
-  /** Seconds are read as 32 bits: beyond them the server doesn't start. */
+  /** Redis parses the seconds as a 32-bit integer, and doesn't start with a larger value. */
   private static final String CLIENTS =
       "(normal|slave|replica|pubsub)( \\d{1,15}((?i)[kmg]?b?)){2} ([01]?\\d{1,9}|20\\d{8})";
 
-  /** A share of {@code maxmemory}, or a size. */
+  /** The setting whose value is a percentage of {@code maxmemory} or a size. */
   static final String SHARE = "maxmemory-clients";
 
-  /** Pattern and meaning of each parameter of type text. */
+  /** The pattern and the description of the allowed values of each string parameter. */
   private static final Map<String, List<String>> RULES =
       Map.of(
           "save",
@@ -32,11 +35,11 @@ final class TextRules {
           List.of(
               "(?i)(\\d{1,2}|100)%|\\d{1,18}|[1-8]\\d{18}|9223372036854775807"
                   + "|(\\d{1,15} ?k|\\d{1,12} ?m|\\d{1,9} ?g|\\d{1,6} ?t)(i?b)?",
-              "a share of maxmemory, such as 5%, or bytes, such as 100mb"));
+              "a percentage of maxmemory, such as 5%, or a size, such as 100mb"));
 
   private static final String EVENTS = "notify-keyspace-events";
 
-  /** Letters of events, and those that later versions added. */
+  /** The keyspace event flags, and those that newer versions added. */
   private static final String LETTERS = "KEg$lshzxetdmnA";
 
   private static final Map<String, String> LATER_LETTERS = Map.of("8.6", "oc", "8.8", "aISTV");

@@ -1,3 +1,3 @@
-/** The configuration file, and the parameters in it. */
+/** Validates parameters and renders {@code redis.conf}. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.config;

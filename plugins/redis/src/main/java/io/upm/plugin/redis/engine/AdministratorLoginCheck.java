@@ -15,7 +15,7 @@ import java.util.Map;
 record AdministratorLoginCheck(Instance instance, Accounts accounts) {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Returns a message by the topic of its advice, or nothing. */
+  /** Returns a warning keyed by its topic, or an empty map. */
   Map<String, String> run() {
     RedisLogin login = RedisLogin.administrator(instance, accounts);
     try (RedisSession _ = RedisSession.open(login, TIMEOUT)) {

@@ -10,20 +10,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The address that a server was told to announce, kept for its next start. With its own, Sentinels
- * would take it for a second server. It writes the address into the file that it was started with.
+ * Preserves the address that a server was configured to announce across restarts. If it announced
+ * its own address, Sentinels would count it as a second server. CONFIG REWRITE writes the address
+ * to the server's start file.
  */
 final class AnnouncedAddress {
   private static final String SETTINGS = "replica-announce-";
 
   private AnnouncedAddress() {}
 
-  /** For the file that the server is started with. */
+  /** The lines to add to the start file. */
   static List<String> lines(Instance instance) throws IOException {
     return applies(instance) ? read(kept(instance)) : List.of();
   }
 
-  /** Puts it on the data volume, if it is another one than is there. */
+  /** Saves the address on the data volume if it has changed. */
   static void keep(Instance instance) throws IOException {
     List<String> told = applies(instance) ? read(RedisDataLayout.of(instance).start()) : List.of();
     if (!told.isEmpty() && !told.equals(read(kept(instance)))) {

@@ -21,14 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The certificate that a UnitSet gives its servers: with it they also listen for TLS. Clients log
- * in with a password as ever, and need none of their own. One that is renewed is loaded by the
- * running server.
+ * Configures TLS with the UnitSet's certificate, on an additional port. Clients still log in with a
+ * password and need no certificate. A renewed certificate is loaded without a restart.
  */
 final class Certificate {
   /**
-   * How a cluster's server names another one that it sends a client to. A certificate has names and
-   * no addresses, so a client that checks it would be refused there by itself.
+   * The setting for the kind of address in cluster redirections. A certificate has DNS names but no
+   * IP addresses, so a client that verifies it would fail after a redirection to an IP address.
    */
   private static final String SENT_TO = "cluster-preferred-endpoint-type";
 
@@ -36,7 +35,7 @@ final class Certificate {
 
   private final Accounts accounts;
 
-  /** Files that were refused are offered again with the next probe. */
+  /** Rejected files are tried again at the next probe. */
   private final CertificateRenewal renewal =
       new CertificateRenewal(InstantSource.system(), Duration.ZERO, this::load);
 
@@ -44,7 +43,7 @@ final class Certificate {
     this.accounts = accounts;
   }
 
-  /** Lines of the server's configuration; none without a certificate. */
+  /** The TLS lines for the start file; empty without a certificate. */
   List<String> lines(Instance instance) {
     Map<String, String> files =
         LastGoodCertificate.of(instance).map(Certificate::settings).orElse(Map.of());
@@ -62,7 +61,7 @@ final class Certificate {
     return lines;
   }
 
-  /** Has the server load the files again after they have changed. */
+  /** Makes the server reload the certificate if its files have changed. */
   Health refresh(Instance instance, Health health) {
     return renewal
         .refresh(instance)
@@ -83,9 +82,7 @@ final class Certificate {
     }
   }
 
-  /**
-   * Files by the setting that names them; without the authority's replicas can't check a source.
-   */
+  /** The file paths by setting. Without the CA certificate, replicas can't verify their source. */
   private static Map<String, String> settings(CertificateFiles files) {
     var settings = new LinkedHashMap<String, String>();
     settings.put("tls-cert-file", files.chain().toString());

@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * That no database is configured away which has keys: at its next start a server would put them
- * into another one, over keys of the same name, or not start at all.
+ * Prevents lowering {@code databases} below a database that has keys. At its next start, Redis
+ * would load those keys into another database, overwriting keys of the same name, or fail to start.
  */
 final class Databases {
   private static final String SETTING = "databases";
@@ -37,8 +37,10 @@ final class Databases {
   }
 
   /**
-   * @param candidate directory of a configuration that is to be put in force
-   * @throws PluginException while it can't be; of a kind that has it looked at again
+   * Checks a new configuration.
+   *
+   * @param candidate the directory of the configuration to apply
+   * @throws PluginException a retryable one, while the configuration can't be applied
    */
   void check(Instance instance, Path candidate) {
     int wanted = number(instance, candidate);
@@ -49,7 +51,8 @@ final class Databases {
         needed(instance)
             .orElseThrow(() ->
                 PluginException.retryable(
-                    "spec.parameters.databases: \"%d\" waits until the server tells whether the others are empty"
+                    ("spec.parameters.databases: \"%d\" can't be applied until the server"
+                            + " reports that the other databases are empty")
                         .formatted(wanted),
                     null));
     if (needed > wanted) {
@@ -70,7 +73,7 @@ final class Databases {
     }
   }
 
-  /** Notes how many the data need, for a start after which nobody can be asked. */
+  /** Records how many databases the data requires, for when the server can't be queried. */
   void note(Instance instance, Info info) throws IOException {
     Path note = RedisDataLayout.of(instance).databases();
     String needed = String.valueOf(needed(info));
@@ -79,7 +82,9 @@ final class Databases {
     }
   }
 
-  /** Lines that the server is started with: keys may have come since its configuration was made. */
+  /**
+   * The lines for the start file. Keys may have been written since the configuration was checked.
+   */
   List<String> lines(Instance instance) {
     OptionalInt needed = noted(instance);
     return needed.isPresent() && needed.getAsInt() > present(instance)
@@ -94,7 +99,7 @@ final class Databases {
           ? OptionalInt.of(Integer.parseInt(needed))
           : OptionalInt.empty();
     } catch (IOException e) {
-      // It has not been noted yet.
+      // Nothing has been recorded yet.
       return OptionalInt.empty();
     }
   }
@@ -109,7 +114,10 @@ final class Databases {
             .orElse(0);
   }
 
-  /** As many as the configuration in force says; any number before the first. */
+  /**
+   * The number in the current configuration, or 0 if there is none yet, so that any number is
+   * accepted.
+   */
   private static int present(Instance instance) {
     try {
       return number(instance, instance.layout().config());

@@ -20,20 +20,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Another unit that has the data which a unit holds, too, and gives them to it if it is the source.
+ * Another Unit that has the same data as this one. If it is the source, this Unit can resync from
+ * it.
  *
  * @param unit its name
- * @param version of its server
- * @param source whether it takes the writes; else it has all that the source has
- * @param run names its process: one that was started again may have lost what it had
+ * @param version its Redis version
+ * @param source whether it is the source; otherwise it is a connected replica
+ * @param runId its run id, because a restarted server may have lost its data
  */
 record Giver(String unit, EngineVersion version, boolean source, String run) {
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
   /**
-   * Those that answer. More than one may take itself for the source for a moment.
+   * Returns the reachable donors. More than one may briefly report itself as the source.
    *
-   * @throws IOException when what a cluster's server knew of the others can't be read
+   * @throws IOException if {@code nodes.conf} can't be read
    */
   static List<Giver> of(Instance instance, Accounts accounts) throws IOException {
     boolean cluster = RedisEngine.isCluster(instance.mode());
@@ -53,14 +54,14 @@ record Giver(String unit, EngineVersion version, boolean source, String run) {
             from(peer.unit(), session.info()).ifPresent(givers::add);
           }
         } catch (RedisFailure e) {
-          // Whoever can't be asked can give nothing either.
+          // An unreachable server can't be a donor.
         }
       }
     }
     return givers;
   }
 
-  /** A cluster's server that has lost its data is a master, too, but has no slots. */
+  /** A cluster node that lost its data is also a master, but has no slots. */
   private static boolean isOfShard(RedisSession session, Set<String> shard) throws RedisFailure {
     return shard.contains(session.call("CLUSTER", "MYID"))
         && (!session.info().is("role", "master")
@@ -68,8 +69,8 @@ record Giver(String unit, EngineVersion version, boolean source, String run) {
   }
 
   /**
-   * What a server says of itself; empty while it has not all data. A source without a single key
-   * may have lost its volume.
+   * Returns empty if the server's data may be incomplete. A source without any keys may have lost
+   * its volume.
    */
   private static Optional<Giver> from(String unit, Info info) {
     boolean source = info.is("role", "master");

@@ -7,16 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Data that a crash kept from taking their place. Builds of before the kit's exchange left no note
- * of them, but gave them a name that says so before they moved the present ones aside. They still
- * get that name, or such a build would start an empty server after a rollback.
+ * Finishes a restore that crashed before its data was moved into place. Plugin versions without
+ * {@code DataExchange} left no marker, but renamed the restored directory before moving the old
+ * data aside. That name is still used, because such a version would otherwise start an empty server
+ * after a rollback.
  */
 public final class InterruptedRestore {
   private InterruptedRestore() {}
 
-  /** Has them take it, if there are no others. */
+  /** Moves the restored data into place if there is no other data. */
   static void finish(RedisDataLayout layout) {
-    // Looked at first: an exchange that is under way has its note by then, and is waited for.
+    // Check this first. A swap in progress has written its marker by then, and finish() waits for
+    // it.
     boolean missing = !Files.exists(layout.server());
     layout.exchange().finish();
     if (missing) {
@@ -27,7 +29,7 @@ public final class InterruptedRestore {
   private static void finishNamed(RedisDataLayout layout) {
     if (!Files.exists(layout.server()) && Files.isDirectory(layout.restored())) {
       FileWork.run(
-          "the restored data can't take their place",
+          "the restored data can't be moved into place",
           () -> {
             Files.move(layout.restored(), layout.server(), StandardCopyOption.ATOMIC_MOVE);
             Directories.flush(layout.server().resolveSibling(""));
@@ -35,10 +37,14 @@ public final class InterruptedRestore {
     }
   }
 
-  /** Before another restore: what still has that name then was never begun with, and takes room. */
+  /**
+   * Runs before another restore. A restored directory that is left after that was never used, and
+   * wastes disk space.
+   */
   public static void settle(RedisDataLayout layout) {
     finishNamed(layout);
     FileWork.run(
-        "an earlier restore can't be cleared", () -> Directories.delete(layout.restored()));
+        "the files of an earlier restore can't be deleted",
+        () -> Directories.delete(layout.restored()));
   }
 }

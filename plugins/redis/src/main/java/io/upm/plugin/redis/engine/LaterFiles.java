@@ -29,32 +29,38 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Data that a later series of Redis wrote, as after an upgrade that was reverted. No series reads
- * snapshots of a later format, be they files or what a source sends. Of commands in an append-only
- * file it leaves out those that it doesn't understand, and serves without what they wrote. So a
- * unit that has a source of its own series, or of a former one, gets its data anew from that; any
- * other stays as it is, and says which version reads them.
+ * Handles data that a newer Redis release series wrote, as after a reverted upgrade.
+ *
+ * <p>Redis can't read a newer RDB format, from a file or from its source. In an AOF, it skips the
+ * commands that it doesn't know, and starts without their data. So a Unit whose source runs the
+ * same or an older series resyncs from it. Any other Unit is not started, and reports which version
+ * can read its data.
  */
 final class LaterFiles {
   private static final Duration CHECK = Duration.ofSeconds(20);
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
-  /** What the program says of a format that it doesn't know. */
+  /** The error of {@code redis-check-rdb} for an unknown format. */
   private static final String UNKNOWN = "RDB format version";
 
-  /** What the program says of itself. */
+  /** The version in the output of {@code redis-server --version}. */
   private static final Pattern PROGRAM = Pattern.compile(" v=(\\d+\\.\\d+(?:\\.\\d+)?)");
 
-  /** How often it is noted who writes. */
+  /** How often the writer marker's timestamp is refreshed. */
   private static final Duration AGAIN = Duration.ofMinutes(1);
 
-  /** What is written for so long without a note isn't the work of whom the note names. */
+  /**
+   * Data that was written this long after the marker was not written by the version that it names.
+   */
   private static final Duration UNNOTED = Duration.ofHours(1);
 
-  /** Names the processes that had its data when they were moved aside. */
+  /** The file with the run ids of the sources that had the data when it was moved aside. */
   private static final String GIVERS = "givers";
 
-  /** Beside the server's files, as they may be replaced by others: who wrote to them last. */
+  /**
+   * The file with the version that last wrote the data. It is in the data directory, so that it is
+   * replaced together with the data.
+   */
   private static final String WRITER = "written-by";
 
   private final Accounts accounts;
@@ -66,10 +72,10 @@ final class LaterFiles {
   }
 
   /**
-   * Who wrote what the server would have to read, and can't.
+   * Checks whether a newer release series wrote the data that the server would load.
    *
-   * @return its version, or nothing if it isn't known; empty when the server can read it, or when
-   *     nobody can tell
+   * @return the writer's version, or an empty string if it is unknown; empty if the server can read
+   *     the data, or if that can't be determined
    */
   Optional<String> find(Instance instance) throws IOException {
     RedisDataLayout layout = RedisDataLayout.of(instance);
@@ -96,11 +102,11 @@ final class LaterFiles {
   }
 
   /**
-   * Notes which version writes to the server's files. An append-only file doesn't say so: it may
-   * begin with a snapshot from before an upgrade. Once a minute, so that a note that is older than
-   * what was written tells of somebody who wrote without one, as former versions of UPM do.
+   * Records the version that writes the data files. An AOF doesn't show it, because its base file
+   * may predate an upgrade. The marker is touched every minute, so a stale one reveals writes under
+   * an older UPM version that keeps no marker.
    *
-   * @param info of a server that has read them
+   * @param info the INFO of a server that has loaded its data
    */
   static void note(Instance instance, Info info, Instant now) throws IOException {
     Path note = RedisDataLayout.of(instance).server().resolve(WRITER);
@@ -124,9 +130,7 @@ final class LaterFiles {
         : EngineVersion.tryParse(Files.readString(note).strip());
   }
 
-  /**
-   * The version of the program itself: a tag, or an image of one's own, may say less or another.
-   */
+  /** The binary's own version. An image tag may be less precise, or wrong for a custom image. */
   private EngineVersion program(Instance instance) {
     var ask =
         new ProcessSpec(List.of("redis-server", "--version"), Map.of(), instance.layout().data());
@@ -135,18 +139,23 @@ final class LaterFiles {
       return said.find() ? EngineVersion.parse(said.group(1)) : instance.version();
     } catch (PluginException e) {
       throw PluginException.retryable(
-          "redis-server doesn't say which version it is: " + e.getMessage(), e);
+          "redis-server did not report its version: " + e.getMessage(), e);
     }
   }
 
-  /** Each series reads what it and former ones wrote, so most starts need no program to tell. */
+  /**
+   * A release series reads its own and older formats, so most starts don't need {@code
+   * redis-check-rdb}.
+   */
   static boolean isOfKnownSeries(SnapshotHead head, EngineVersion own) {
     return EngineVersion.tryParse(head.writer())
         .filter(writer -> !Series.isLater(writer, own))
         .isPresent();
   }
 
-  /** The server's own program knows; it is given no more than the format, as it reads it all. */
+  /**
+   * Asks {@code redis-check-rdb}. It gets only the header, because it would read the whole file.
+   */
   private boolean isKnown(byte[] format, RedisDataLayout layout) throws IOException {
     Path trial = layout.start().resolveSibling("format.rdb");
     OwnerOnly.directory(layout.start().resolveSibling(""));
@@ -157,7 +166,7 @@ final class LaterFiles {
               List.of("redis-check-rdb", trial.toString()), Map.of(), trial.resolveSibling(""));
       return !processes.run(check, new byte[0], CHECK).output().contains(UNKNOWN);
     } catch (PluginException e) {
-      // Then the server itself is the first to say so.
+      // The server will report the problem when it starts.
       return true;
     } finally {
       Files.deleteIfExists(trial);
@@ -165,11 +174,11 @@ final class LaterFiles {
   }
 
   /**
-   * Moves them aside if the unit gets its data anew; they are deleted once it has ({@link
-   * #forget}).
+   * Moves the data aside if the Unit can resync. It is deleted after the resync ({@link
+   * #deleteAfterResync}).
    *
-   * @param writer version that wrote them; empty if that isn't known
-   * @throws PluginException of kind USER when there is nobody to get them from
+   * @param writer the version that wrote the data; empty if unknown
+   * @throws PluginException of kind USER if there is no source to resync from
    */
   void giveWay(Instance instance, String writer) throws IOException {
     List<Giver> givers = Giver.of(instance, accounts);
@@ -180,8 +189,8 @@ final class LaterFiles {
     RedisDataLayout layout = RedisDataLayout.of(instance);
     if (Files.exists(layout.unreadable())) {
       throw PluginException.user(
-          ("%s: %s has data that it gave away before, and nobody can tell whether others have them:"
-                  + " delete that folder if they do")
+          ("%s: %s has data that was moved aside earlier, and UPM can't verify that"
+                  + " other units have it: delete that directory if they do")
               .formatted(instance.identity().unit(), layout.unreadable()));
     }
     Files.write(
@@ -191,10 +200,10 @@ final class LaterFiles {
   }
 
   /**
-   * Deletes what was moved aside, now that the unit has all data of its source. Only while that is
-   * the very process that had them: one that was started again meanwhile may have come back empty.
+   * Deletes the data that was moved aside, now that the Unit has resynced. The source must still
+   * have the same run id, because it may have come back empty after a restart.
    *
-   * @param info of the unit's own server
+   * @param info the INFO of the local server
    */
   static void forget(Instance instance, Accounts accounts, Info info) throws IOException {
     Path unreadable = RedisDataLayout.of(instance).unreadable();
@@ -203,7 +212,7 @@ final class LaterFiles {
     }
     RedisLogin own = RedisLogin.administrator(instance, accounts);
     int port = (int) info.number("master_port");
-    // Whoever replicates with TLS listens without it, too.
+    // A source with a TLS port also listens on its plain port.
     int plain = port == RedisEngine.tlsPort(instance) ? own.port() : port;
     var source = new RedisLogin(info.get("master_host"), plain, own.user(), own.password());
     try (RedisSession session = RedisSession.open(source, ANSWER)) {
@@ -212,15 +221,15 @@ final class LaterFiles {
         Directories.delete(unreadable);
       }
     } catch (RedisFailure e) {
-      // They stay until it can be asked.
+      // The data is kept until the source can be queried.
     }
   }
 
   /**
-   * Why a unit can't get its data anew; empty when it can.
+   * Explains why a Unit can't resync, or returns empty if it can.
    *
-   * @param givers who have them, too
-   * @param writer version that wrote what it has; empty if that isn't known
+   * @param donors the other Units that have the data
+   * @param writer the version that wrote its data; empty if unknown
    */
   static Optional<String> obstacle(EngineVersion own, List<Giver> givers, String writer) {
     List<Giver> sources = givers.stream().filter(Giver::source).toList();
@@ -231,17 +240,17 @@ final class LaterFiles {
     }
     String why =
         later
-            .map(one -> "the source, %s, has Redis %s".formatted(one.unit(), one.version()))
-            .orElse("no other unit can give them");
+            .map(one -> "the source, %s, runs Redis %s".formatted(one.unit(), one.version()))
+            .orElse("no other unit can provide the data");
     String instead =
         givers.stream()
             .filter(one -> !one.source() && !Series.isLater(one.version(), own))
             .findFirst()
             .map(one ->
-                ", or have %s take over, which has Redis %s".formatted(one.unit(), one.version()))
+                ", or switch over to %s, which runs Redis %s".formatted(one.unit(), one.version()))
             .orElse("");
     return Optional.of(
         "Redis %s can't read its data, which %s wrote, and %s: set spec.version to %2$s again%s"
-            .formatted(own, writer.isEmpty() ? "a later version" : writer, why, instead));
+            .formatted(own, writer.isEmpty() ? "a newer version" : writer, why, instead));
   }
 }

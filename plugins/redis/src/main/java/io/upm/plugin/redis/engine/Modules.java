@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Modules that lie in an image, as JSON and search do in the official one from 8.0 on. Its entry
- * point loads each file of that folder; a server that is started without it has none of them.
+ * Loads the modules in an image, such as JSON and search in the official image since 8.0. The
+ * image's entry point loads them, but UPM starts the server without that entry point.
  */
 final class Modules {
-  /** Where the official image has them. */
+  /** The official image's module directory. */
   private static final Path FOLDER = Path.of("/usr/local/lib/redis/modules");
 
   private final Path folder;
@@ -30,9 +30,9 @@ final class Modules {
   }
 
   /**
-   * Lines that the server is started with; none unless the UnitSet wants them, as servers without
-   * modules can't read what others with them have written. A replica even goes on without what it
-   * doesn't understand, so those that had modules keep them until somebody says that none is used.
+   * The lines for the start file. Modules are opt-in, because a server without them can't read what
+   * they wrote, and a replica even skips such writes silently. So a server that had modules doesn't
+   * start without them until the user confirms that none was used.
    */
   List<String> lines(Instance instance) throws IOException {
     Path note = RedisDataLayout.of(instance).modules();
@@ -40,7 +40,8 @@ final class Modules {
       if (instance.settings().getOrDefault(RedisEngine.MODULES, "").isEmpty()
           && Files.exists(note)) {
         throw PluginException.user(
-            "spec.env.%s: its data were written with modules: set it to \"%s\" again, or to \"%s\" if none of them was used"
+            ("spec.env.%s: the data was written with modules loaded: set it to \"%s\""
+                    + " again, or to \"%s\" if no module was used")
                 .formatted(
                     RedisEngine.MODULES, RedisEngine.MODULES_OF_IMAGE, RedisEngine.NO_MODULES));
       }
@@ -50,14 +51,15 @@ final class Modules {
     List<String> lines = Files.isDirectory(folder) ? load() : List.of();
     if (lines.isEmpty()) {
       throw PluginException.user(
-          "spec.env.%s: the image has no modules in %s: take the official one of 8.0 or later, or leave the variable out"
+          ("spec.env.%s: the image has no modules in %s: use the official image of 8.0"
+                  + " or later, or remove the variable")
               .formatted(RedisEngine.MODULES, folder));
     }
     Files.write(note, new byte[0]);
     return lines;
   }
 
-  /** As the entry point does, which passes over empty files and those that can't be executed. */
+  /** Skips empty and non-executable files, as the entry point does. */
   private List<String> load() throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files

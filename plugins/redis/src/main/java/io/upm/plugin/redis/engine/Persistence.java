@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * That a server has its data after each start, whichever of snapshots and append-only file was in
- * use before. It is started with the one that has the latest data, and then told to use the other,
- * which is the only way that Redis knows (redis.conf, "appendonly").
+ * Ensures that a server loads its latest data at each start, whether that is in an RDB snapshot or
+ * in the AOF. The server is started with the newer one, and then switched to the configured one
+ * with CONFIG SET. That is the only safe way in Redis (see "appendonly" in redis.conf).
  */
 final class Persistence {
   private static final String SETTING = "appendonly";
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
-  /** What the server writes to until an append-only file is complete for the first time. */
+  /** The file that Redis appends to until its first AOF rewrite is complete. */
   private static final String INCOMPLETE = "temp-appendonly.aof.incr";
 
-  /** The offset that a replica tells as long as it has had no source. */
+  /** The offset that a replica reports before it has ever had a source. */
   private static final int NO_PLACE = 1;
 
   private final Accounts accounts;
@@ -42,7 +42,7 @@ final class Persistence {
     this.databases = databases;
   }
 
-  /** Lines that the server is started with, after its configuration. */
+  /** The lines for the start file, which override the configuration. */
   List<String> lines(Instance instance) throws IOException {
     RedisDataLayout layout = RedisDataLayout.of(instance);
     Saved latest = Saved.latest(layout);
@@ -71,7 +71,7 @@ final class Persistence {
       try {
         Files.writeString(layout.readUntil(), until.get().toString());
       } catch (IOException e) {
-        // A full volume keeps no server from starting.
+        // A full volume must not prevent the start.
       }
     }
   }
@@ -84,7 +84,7 @@ final class Persistence {
     return truth ? "yes" : "no";
   }
 
-  /** After each look at a server that has read its files. */
+  /** Updates the marker files. Called after each probe of a server that has loaded its data. */
   void keep(Instance instance, Info info) throws RedisFailure, IOException {
     databases.note(instance, info);
     if (info.isPlaced()) {
@@ -92,11 +92,14 @@ final class Persistence {
     } else {
       keepLatest(instance, info);
     }
-    // The last, as it fails on a full volume.
+    // This comes last, because it fails on a full volume.
     LaterFiles.note(instance, info, clock.instant());
   }
 
-  /** Of a server that appends to its file the snapshot is one of a backup, or what it was given. */
+  /**
+   * While the AOF is active, a newer snapshot is only from a backup or a full sync, so the AOF is
+   * marked as the latest data.
+   */
   private void keepLatest(Instance instance, Info info) throws IOException {
     RedisDataLayout layout = RedisDataLayout.of(instance);
     if (isAppending(info)
@@ -107,8 +110,8 @@ final class Persistence {
   }
 
   /**
-   * One that has a place among others, or is alone. Until then it stays as it was started, as what
-   * it has read tells who has the latest data.
+   * Maintains a server that has a role or is standalone. Until then it keeps the persistence that
+   * it was started with, because that shows which server has the latest data.
    */
   private void keepPlaced(Instance instance, Info info) throws RedisFailure, IOException {
     RedisDataLayout layout = RedisDataLayout.of(instance);
@@ -137,7 +140,7 @@ final class Persistence {
     }
   }
 
-  /** What somebody has set since the start counts for more than the configuration. */
+  /** A value that a user has set since the start overrides the configuration. */
   static String wanted(Instance instance) throws IOException {
     String set = Files.readString(RedisDataLayout.of(instance).switching()).strip();
     return set.isEmpty() ? word(appends(instance)) : set;
@@ -151,9 +154,8 @@ final class Persistence {
   }
 
   /**
-   * Whether it has its data from an append-only file, and followed nobody since. The snapshot that
-   * it would write when it ends has no place in a history, and would hide that the file is
-   * complete.
+   * Whether it loaded an AOF and has not replicated since. A snapshot at shutdown would have no
+   * replication offset, and would hide that the AOF is complete.
    */
   static boolean hasOnlyRead(Info info) {
     return info.is("aof_enabled", "1")
@@ -162,9 +164,9 @@ final class Persistence {
   }
 
   /**
-   * Has a server that is to end write a snapshot, if its next start would lack something otherwise:
-   * while it writes its first append-only file it would not even end, and one whose file was
-   * switched off for a time would come back without what it took since.
+   * Makes the server write a snapshot at shutdown if its next start would otherwise lack data.
+   * During its first AOF rewrite it would even refuse to stop, and with its AOF temporarily
+   * disabled it would lose the writes since then.
    */
   void beforeStop(Instance instance) {
     try (RedisSession session =
@@ -188,7 +190,7 @@ final class Persistence {
         session.call("CONFIG", "SET", "save", "");
       }
     } catch (RedisFailure | IOException e) {
-      // It is stopped all the same, and has what is in its files.
+      // It is stopped anyway, and keeps what is in its files.
     }
   }
 }

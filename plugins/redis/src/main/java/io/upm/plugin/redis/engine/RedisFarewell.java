@@ -14,14 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the master of a cluster's shard does before it is stopped: its best replica takes over,
- * after it has got everything. Nothing acknowledged is lost, and clients wait for milliseconds and
- * not until the others have noticed. When that fails it is stopped all the same.
+ * Performs a manual failover before a cluster master is stopped. Its most advanced replica catches
+ * up and takes over, so no acknowledged write is lost and clients wait only for milliseconds. If
+ * that fails, the master is stopped anyway.
  */
 final class RedisFarewell {
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
-  /** After that the servers themselves give it up. */
+  /** Redis aborts a manual failover after this time. */
   private static final Duration LONGEST = Duration.ofSeconds(5);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
@@ -32,7 +32,9 @@ final class RedisFarewell {
   private RedisFarewell() {}
 
   /**
-   * @param limit how long it may take
+   * Fails over to a replica, if this server is a master that has one.
+   *
+   * @param timeout the longest time to wait
    */
   static void handOver(Instance instance, Accounts accounts, Duration limit) {
     try (RedisSession own =
@@ -45,13 +47,13 @@ final class RedisFarewell {
         awaitSuccessor(own, limit.compareTo(LONGEST) < 0 ? limit : LONGEST);
       }
     } catch (RedisFailure e) {
-      // Its replicas notice that it is gone, and one of them takes over then.
+      // Its replicas will detect the failure, and one of them takes over then.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** The replica that has most of what this one has written; none when this one is a replica. */
+  /** The replica with the highest offset; empty if this server is a replica. */
   private static Optional<RedisLogin> heir(Info info, Instance instance, Accounts accounts) {
     RedisLogin own = RedisLogin.administrator(instance, accounts);
     return info.values().entrySet().stream()

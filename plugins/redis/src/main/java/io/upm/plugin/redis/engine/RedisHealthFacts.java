@@ -5,40 +5,46 @@ import io.upm.spi.instance.Health;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A server's state as names and values: facts that stay, and gauges that always move. */
+/**
+ * Converts a server's INFO to health facts, which rarely change, and gauges, which change
+ * constantly.
+ */
 public final class RedisHealthFacts {
-  /** {@code no} when the server's process isn't there: nobody can have a write acknowledged. */
+  /** Is {@code no} if the server's process is not running, so that it can't acknowledge writes. */
   public static final String LISTENING = "listening";
 
-  /** What a server answered that is well and can't be looked into. */
+  /** The error reply of a running server that rejects the probe. */
   public static final String PROBE = "probe";
 
-  /** {@code false} for one that takes writes. */
+  /** Is {@code false} if the server accepts writes. */
   public static final String READ_ONLY = "readOnly";
 
-  /** Which process of the server it is told of. */
+  /** The run id of the process that the facts describe. */
   public static final String RUN = "runId";
 
-  /** Whether what is on the volume is the server's: {@link #USED}, {@link #OLD}, or {@code new}. */
+  /** The state of the data volume: {@link #USED}, {@link #STALE} or {@code new}. */
   public static final String VOLUME = "volume";
 
   public static final String USED = "used";
 
-  /** It is, and may lack what came after a snapshot, or after an append-only file's last use. */
+  /**
+   * The volume has the server's data, but may lack the writes since its last snapshot or since its
+   * AOF was disabled.
+   */
   public static final String OLD = "old";
 
-  /** Up to when its files had been written; told until the server has its place among others. */
+  /** When the data files were last written. Reported until the server has a role. */
   public static final String DATA_UNTIL = "dataUntil";
 
-  /** {@code no} on a replica that misses a ping of its source. */
+  /** Is {@code no} on a replica that has missed a ping from its source. */
   public static final String SOURCE_HEARD = "sourceHeard";
 
   private RedisHealthFacts() {}
 
   /**
-   * A server that answers.
+   * The health of a server that answers.
    *
-   * @param replicates whether it is one of several, and so has a role
+   * @param replicates whether it is part of a topology, and so has a role
    */
   static Health of(Info info, boolean replicates) {
     boolean master = info.is("role", "master");
@@ -63,19 +69,19 @@ public final class RedisHealthFacts {
   }
 
   /**
-   * A replica in a cluster may have to take over at any time, so one that has been started isn't
-   * ready before it has its master's data: only then another server may be stopped.
+   * A cluster replica may have to take over at any time, so it is not ready before its first sync.
+   * Only then may another server be stopped.
    */
   private static String obstacle(Info info, boolean master) {
     if (!info.is("loading", "0")) {
-      return "it reads its data: %s %%".formatted(info.get("loading_loaded_perc"));
+      return "it is loading its data: %s %%".formatted(info.get("loading_loaded_perc"));
     }
     boolean unfed =
         !master
             && info.is("cluster_enabled", "1")
             && info.is("master_link_status", "down")
             && info.is("master_link_down_since_seconds", "-1");
-    return unfed ? "it does not have its master's data yet" : "";
+    return unfed ? "it has not synced with its master yet" : "";
   }
 
   private static String role(Info info, boolean master) {

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a Redis server is initialised, started, stopped and probed. */
+/** Initializes, starts, stops and probes a Redis server. */
 public final class RedisLifecycle implements EngineLifecycle {
   private final Accounts accounts;
   private final Persistence persistence;
@@ -59,8 +59,8 @@ public final class RedisLifecycle implements EngineLifecycle {
   }
 
   /**
-   * A server makes its data by itself; all it takes is a directory. One that a crash kept from
-   * taking its place takes it now: else its data would be held for lost.
+   * Redis needs only a data directory. An interrupted restore is finished first, because its data
+   * would otherwise be considered lost.
    */
   @Override
   public boolean isInitialized(Instance instance) {
@@ -73,7 +73,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public void initialize(Instance instance) {
     RedisLogin.required(instance.user(RedisEngine.ADMIN), accounts);
     InterruptedRestore.finish(RedisDataLayout.of(instance));
-    FileWork.run("the data directory can't be made", () -> makeDirectory(instance));
+    FileWork.run("the data directory can't be created", () -> makeDirectory(instance));
   }
 
   private static void makeDirectory(Instance instance) throws IOException {
@@ -82,7 +82,7 @@ public final class RedisLifecycle implements EngineLifecycle {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
   }
 
-  /** There is no program for it. */
+  /** Redis has no program that checks a configuration. */
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
     databases.check(instance, candidate);
@@ -90,15 +90,15 @@ public final class RedisLifecycle implements EngineLifecycle {
   }
 
   /**
-   * The server is given a file that only points to its configuration: {@code CONFIG REWRITE}, which
-   * Sentinels ask for, too, changes that one, and lasts until the next start.
+   * Starts the server with a file that includes its configuration. {@code CONFIG REWRITE}, which
+   * Sentinels also send, changes only that file, so its effect ends at the next start.
    */
   @Override
   public ProcessSpec start(Instance instance) {
     FileWork.run("the server's files can't be read", () -> seeToData(instance));
     new Users(instance, accounts).write();
     RedisDataLayout layout = RedisDataLayout.of(instance);
-    FileWork.run("the file to start with can't be written", () -> writeStart(instance, layout));
+    FileWork.run("the start file can't be written", () -> writeStart(instance, layout));
     return new ProcessSpec(
         List.of("redis-server", layout.start().toString()), Map.of(), instance.layout().data());
   }
@@ -116,7 +116,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     OwnerOnly.write(layout.start(), lines);
   }
 
-  /** That nothing is lost by the start, and the server can read what it finds. */
+  /** Ensures that the start loses no data, and that the server can read its files. */
   private void seeToData(Instance instance) throws IOException {
     Optional<String> later = laterFiles.find(instance);
     Succession.settle(instance, accounts, later.isEmpty());
@@ -134,8 +134,8 @@ public final class RedisLifecycle implements EngineLifecycle {
   }
 
   /**
-   * The server waits for its replicas, and writes a snapshot if it is configured to. One that takes
-   * the writes of a cluster's shard hands over before.
+   * On SIGTERM, Redis waits for its replicas and writes a snapshot if it has save points. A cluster
+   * master fails over first.
    */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
@@ -175,7 +175,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     return Optional.of(metrics);
   }
 
-  /** The server's log is its standard output. */
+  /** The server logs to standard output. */
   @Override
   public List<Path> logs(Instance instance) {
     return List.of();

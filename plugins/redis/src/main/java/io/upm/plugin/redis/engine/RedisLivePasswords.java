@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Passwords of a running server. A user has any number of them, each server its own users, so there
- * is nobody to wait for.
+ * Rotates the passwords of a running server. A user can have several passwords, and users are not
+ * replicated, so no server has to wait for another.
  */
 final class RedisLivePasswords implements LiveAccounts {
   private static final Duration LIMIT = Duration.ofSeconds(3);
@@ -28,9 +28,7 @@ final class RedisLivePasswords implements LiveAccounts {
     this.present = present;
   }
 
-  /**
-   * A link between replica and source that is there is not cut; the next one uses the new login.
-   */
+  /** An existing replication link stays up. The next connection uses the new credentials. */
   @Override
   public Optional<String> change(Instance instance, Accounts wanted, Accounts former) {
     var users = new Users(instance, wanted);
@@ -40,7 +38,7 @@ final class RedisLivePasswords implements LiveAccounts {
       RedisLogin replica = users.replicaLogin();
       session.call("CONFIG", "SET", "masteruser", replica.user());
       session.call("CONFIG", "SET", "masterauth", replica.password().reveal());
-      // Else ACL LOAD would bring back what was there at the start.
+      // Otherwise ACL LOAD would restore the passwords from the start.
       users.write();
       return RedisEngine.hasSentinels(instance.mode())
           ? changeBeside(instance, wanted)
@@ -50,11 +48,12 @@ final class RedisLivePasswords implements LiveAccounts {
     }
   }
 
-  /** With their rights: a user that is new to the server would have none. */
+  /** Includes the permissions, because a new user would have none. */
   private static void add(RedisSession session, Map<String, List<String>> rules)
       throws RedisFailure {
     for (var rule : rules.entrySet()) {
-      // Whoever is to log in no more may do so until the next start, as with a former password.
+      // A user that is to be disabled can still log in until the next start, as with a previous
+      // password.
       if (!rule.getValue().equals(Users.OFF)) {
         var command = new ArrayList<>(List.of("ACL", "SETUSER", rule.getKey()));
         command.addAll(rule.getValue());
@@ -63,7 +62,7 @@ final class RedisLivePasswords implements LiveAccounts {
     }
   }
 
-  /** The same for a Sentinel without a server beside it. */
+  /** Returns the password rotation for a standalone Sentinel. */
   LiveAccounts ofSentinel() {
     return new LiveAccounts() {
       @Override
@@ -88,8 +87,8 @@ final class RedisLivePasswords implements LiveAccounts {
   }
 
   /**
-   * It logs in at all servers and at the other Sentinels as the administrator, and connects anew
-   * with another password. A source that doesn't take that yet would seem lost.
+   * A Sentinel logs in to all servers and other Sentinels as the administrator, and reconnects when
+   * its password changes. A source that doesn't accept the new password yet would seem down.
    */
   private Optional<String> changeAtSentinel(Instance instance, Accounts wanted)
       throws RedisFailure {
@@ -100,7 +99,8 @@ final class RedisLivePasswords implements LiveAccounts {
       for (var master : masters) {
         Optional<String> late = refusing(session, master, login);
         if (late.isPresent()) {
-          return late.map("%s takes the new password, which the Sentinel logs in with"::formatted);
+          return late.map(
+              "%s accepts the new password, which the Sentinel logs in with"::formatted);
         }
       }
       session.call("SENTINEL", "CONFIG", "SET", "sentinel-pass", login.password().reveal());
@@ -116,7 +116,7 @@ final class RedisLivePasswords implements LiveAccounts {
     try {
       return changeAtSentinel(instance, wanted);
     } catch (RedisFailure e) {
-      // One that is started next begins with the wanted passwords.
+      // A Sentinel that starts later gets the new passwords.
       if (e.kind() != RedisFailure.Kind.ABSENT) {
         throw e;
       }
@@ -124,7 +124,10 @@ final class RedisLivePasswords implements LiveAccounts {
     }
   }
 
-  /** One of all that a Sentinel talks to which refuses a login; those that are away don't count. */
+  /**
+   * Finds a server or Sentinel that this Sentinel connects to and that rejects the login.
+   * Unreachable ones are ignored.
+   */
   private static Optional<String> refusing(
       RedisSession session, Map<String, String> master, RedisLogin login) throws RedisFailure {
     var all = new ArrayList<>(List.of(master));
@@ -174,14 +177,14 @@ final class RedisLivePasswords implements LiveAccounts {
     try {
       session.call("ACL", "SETUSER", user, "!" + UsersFile.digest(old));
     } catch (RedisFailure e) {
-      // It doesn't take it any more, as after a restart.
+      // The user no longer has this password, as after a restart.
       if (e.kind() != RedisFailure.Kind.REFUSED) {
         throw e;
       }
     }
   }
 
-  /** With what the server takes: the present password, or, after a restart, the wanted one. */
+  /** Logs in with the current password or, if the server has restarted, with the new one. */
   private RedisSession open(Instance instance, Accounts wanted, int port) throws RedisFailure {
     try {
       return RedisSession.open(RedisLogin.administrator(instance, present).at(port), LIMIT);

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 
-/** Asks the server how it is, over one connection that is kept. */
+/** Probes the server's health over a persistent connection. */
 final class RedisProbe implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
@@ -55,7 +55,7 @@ final class RedisProbe implements AutoCloseable {
     try {
       return Instant.parse(Files.readString(layout.readUntil())).toString();
     } catch (IOException | DateTimeParseException e) {
-      // A former version, or one with a full volume, could not note it.
+      // An older plugin version did not record it, or the volume was full.
       return "";
     }
   }
@@ -68,8 +68,8 @@ final class RedisProbe implements AutoCloseable {
   }
 
   /**
-   * Watches a replica for that long, or until it misses its source or hears it again: clients wait
-   * until a lost source is noticed.
+   * Watches a replica until it misses a ping, receives one again, or the time is up. Clients can't
+   * write until a failed source is detected, so the change is reported at once.
    */
   boolean awaitSilence(Instance instance, Duration limit) {
     boolean before = silence.isMissed();
@@ -83,7 +83,7 @@ final class RedisProbe implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RedisFailure e) {
-      // The next probe finds what is wrong.
+      // The next probe reports the problem.
       return true;
     }
     return false;
@@ -116,8 +116,8 @@ final class RedisProbe implements AutoCloseable {
   }
 
   /**
-   * A server that refuses the probe serves its clients none the less, so it stays ready: an
-   * observer that can't look must not take a database away from those who use it.
+   * A server that rejects the probe still serves its clients, so it stays ready. A monitoring
+   * failure must not take a database out of service.
    */
   static Health unanswered(RedisFailure failure) {
     String reason = failure.sentence();

@@ -9,8 +9,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells at once when Sentinels give the server beside another role: they cut off its clients then,
- * and with them this connection, which waits for nothing else. One call at a time.
+ * Detects at once that Sentinels have changed the local server's role. They disconnect its clients
+ * when they do, including this idle connection. Only one thread may wait at a time.
  */
 final class RoleNews implements AutoCloseable {
   private final Accounts accounts;
@@ -20,7 +20,7 @@ final class RoleNews implements AutoCloseable {
     this.accounts = accounts;
   }
 
-  /** Whether it was cut within that time. */
+  /** Returns whether the connection was closed within the timeout. */
   boolean await(Instance instance, Duration limit) {
     try {
       RedisSession session = idle;
@@ -34,7 +34,7 @@ final class RoleNews implements AutoCloseable {
       }
       return cut;
     } catch (RedisFailure e) {
-      // The next probe finds what is wrong.
+      // The next probe reports the problem.
       return false;
     }
   }

@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which of a server's files has its latest data. A server reads the one that its configuration
- * names, and is empty when that isn't there (redis.conf, "appendonly").
+ * Which of a server's files has its latest data. Redis loads the one that is configured, and starts
+ * empty if that one is missing (see "appendonly" in redis.conf).
  */
 enum Saved {
   NOTHING,
   SNAPSHOT,
   APPENDED;
 
-  /** What the manifest says of the file that the others are continued from. */
+  /** Marks the base file in the manifest. */
   private static final String BASE = " type b";
 
   /**
-   * As long as there is an append-only file it gets each write. So it lacks something only when the
-   * snapshot was begun after it was last written.
+   * An enabled AOF gets every write, so it lacks data only if the snapshot was started after its
+   * last write.
    */
   static Saved latest(RedisDataLayout layout) throws IOException {
     Path snapshot = layout.server().resolve(RedisDataLayout.SNAPSHOT);
@@ -39,8 +39,8 @@ enum Saved {
   }
 
   /**
-   * The same of its data alone: somebody who only notes that a file is in use, or starts with it,
-   * changes nothing in them.
+   * Like {@link #lastWrite}, but ignores the manifest, which is touched without any change to the
+   * data.
    */
   static Optional<Instant> changed(RedisDataLayout layout) throws IOException {
     if (latest(layout) != APPENDED) {
@@ -51,7 +51,7 @@ enum Saved {
         latestOf(files(manifest).stream().filter(one -> !one.equals(manifest)).toList()));
   }
 
-  /** Up to when a server had written what its files hold; empty if it has none. */
+  /** When the data files were last written; empty if there are none. */
   static Optional<Instant> until(RedisDataLayout layout) throws IOException {
     return switch (latest(layout)) {
       case NOTHING -> Optional.empty();
@@ -61,7 +61,7 @@ enum Saved {
     };
   }
 
-  /** The server appends to the files that the manifest names. */
+  /** Redis appends to the files that the manifest lists. */
   private static Instant appended(Path manifest) throws IOException {
     return latestOf(files(manifest));
   }
@@ -75,7 +75,7 @@ enum Saved {
     return latest.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** The manifest, and what it names. */
+  /** The manifest and the files that it lists. */
   private static List<Path> files(Path manifest) throws IOException {
     var files = new ArrayList<>(List.of(manifest));
     for (String line : Files.readAllLines(manifest)) {
@@ -88,7 +88,7 @@ enum Saved {
     return files;
   }
 
-  /** The file that a server would begin to read with; it may be a snapshot in either case. */
+  /** The file that the server would load first. It can be in RDB format in either case. */
   static Optional<Path> first(RedisDataLayout layout) throws IOException {
     Path manifest = layout.manifest();
     return switch (latest(layout)) {
@@ -103,15 +103,16 @@ enum Saved {
     };
   }
 
-  /** Notes that the append-only file is in use, so that it goes on from any snapshot there is. */
+  /** Marks the AOF as in use, so that it counts as newer than any existing snapshot. */
   static void used(RedisDataLayout layout, Instant now) throws IOException {
-    // Begun by another server's clock, or before this one was set back.
+    // The snapshot's time may come from another server's clock, or from before this clock was set
+    // back.
     Instant snapshot = SnapshotHead.of(layout.server().resolve(RedisDataLayout.SNAPSHOT)).began();
     Files.setLastModifiedTime(
         layout.manifest(), FileTime.from(snapshot.isAfter(now) ? snapshot : now));
   }
 
-  /** Notes that it isn't in use, so that a snapshot of the same second is the later one. */
+  /** Marks the AOF as unused, so that a snapshot from the same second counts as newer. */
   static void unused(RedisDataLayout layout, Instant now) throws IOException {
     if (Files.exists(layout.manifest())) {
       for (Path file : files(layout.manifest())) {

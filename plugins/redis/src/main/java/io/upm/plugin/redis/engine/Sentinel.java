@@ -23,16 +23,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A Sentinel, beside a server or on its own. It keeps what it knows in its configuration file,
- * which it writes itself: whom it watches over, who the other Sentinels are, and what was decided
- * last. That stays; all else is written anew before each start.
+ * Starts a Sentinel, in a server's Pod or as its own Unit. A Sentinel saves its state in its
+ * configuration file: the monitored source, the other Sentinels and the epochs. That state is kept,
+ * and everything else is rewritten before each start.
  */
 final class Sentinel {
   private static final String FILE = "sentinel.conf";
   private static final String USERS = "users.acl";
   private static final String OWN = "sentinel ";
 
-  /** Second words of lines that are UPM's, although Sentinel writes them, too. */
+  /** The directives that UPM sets, although Sentinel also writes them. */
   private static final Set<String> UPMS =
       Set.of(
           "resolve-hostnames",
@@ -52,14 +52,14 @@ final class Sentinel {
     this.directory = RedisDataLayout.of(instance).sentinel();
   }
 
-  /** Beside a server. */
+  /** Starts a Sentinel in a server's Pod. */
   ProcessSpec start() {
     return start(known -> known);
   }
 
   /**
-   * As a unit of its own. It is the same one to the others when its volume is new, and forgets a
-   * source that it knew by another name than it is to.
+   * Starts a Sentinel as its own Unit. It keeps its id even with a new volume, and forgets a source
+   * that it monitored under another master name.
    */
   ProcessSpec startAlone() {
     String name = SentinelEngine.masterName(instance.settings());
@@ -78,14 +78,16 @@ final class Sentinel {
     return words.length > 2 && (words[2].equals(name) || words[1].equals("current-epoch"));
   }
 
-  /** 40 hexadecimal digits. */
+  /** A stable Sentinel id of 40 hexadecimal digits. */
   private String id() {
     return UsersFile.digest(Password.of(instance.identity().host())).substring(0, 40);
   }
 
   /**
-   * @param keep what stays of the lines that it wrote itself
-   * @param first lines before all others
+   * Writes the files and returns the command.
+   *
+   * @param keep selects the saved lines to keep
+   * @param first the lines to put first
    */
   private ProcessSpec start(UnaryOperator<List<String>> keep, String... first) {
     try {
@@ -114,7 +116,7 @@ final class Sentinel {
                 "dir " + ConfWord.of(directory.toString()),
                 "aclfile " + ConfWord.of(directory.resolve(USERS).toString()),
                 "protected-mode no",
-                // Addresses of Pods change, their names don't.
+                // A Pod's IP address changes, but its DNS name doesn't.
                 "sentinel resolve-hostnames yes",
                 "sentinel announce-hostnames yes",
                 "sentinel announce-ip " + ConfWord.of(instance.identity().host()),
@@ -124,7 +126,7 @@ final class Sentinel {
     for (String line : known) {
       String[] words = line.split(" ", 4);
       if (line.startsWith(OWN) && words.length > 2 && !UPMS.contains(words[1])) {
-        // Passwords change, and Sentinel doesn't quote them.
+        // Passwords may have changed, and Sentinel saves them without quotes.
         lines.add(
             switch (words[1]) {
               case "auth-user" -> "sentinel auth-user %s %s".formatted(words[2], user);

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
-/** How a Sentinel that is a unit of its own is started, stopped and probed. */
+/** Starts, stops and probes a Sentinel that runs as its own Unit. */
 public final class SentinelLifecycle implements EngineLifecycle {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
@@ -48,7 +48,7 @@ public final class SentinelLifecycle implements EngineLifecycle {
   public void initialize(Instance instance) {
     RedisLogin.administrator(instance, accounts);
     FileWork.run(
-        "the Sentinel's directory can't be made",
+        "the Sentinel's directory can't be created",
         () -> OwnerOnly.directory(RedisDataLayout.of(instance).sentinel()));
   }
 
@@ -63,8 +63,8 @@ public final class SentinelLifecycle implements EngineLifecycle {
   }
 
   /**
-   * Ready when it can tell clients the source, and has found the others. How the source is doesn't
-   * count: clients need a Sentinel most when that is lost.
+   * A Sentinel is ready when it monitors a source and has discovered another Sentinel. The source's
+   * health doesn't matter, because clients need Sentinels most when the source is down.
    */
   @Override
   public Health probe(Instance instance) {
@@ -74,7 +74,7 @@ public final class SentinelLifecycle implements EngineLifecycle {
           .map(watched -> watching(instance, watched))
           .orElseGet(() ->
               Health.notReady(
-                  "it watches over nobody: spec.sentinel of RedisReplication %s has to name %s"
+                  "it monitors no source: spec.sentinel of RedisReplication %s must list %s"
                       .formatted(
                           SentinelEngine.replication(instance.settings()),
                           instance.identity().unit())));
@@ -90,8 +90,8 @@ public final class SentinelLifecycle implements EngineLifecycle {
         true,
         ready,
         "",
-        ready ? "" : "it knows no other Sentinel yet",
-        // The RedisReplication is looked at as soon as one of them changes.
+        ready ? "" : "it has not discovered another Sentinel yet",
+        // A change in any of these facts triggers a reconciliation of the RedisReplication.
         Map.of(
             "source", watched.group("address"),
             "sourceStatus", watched.group("status"),

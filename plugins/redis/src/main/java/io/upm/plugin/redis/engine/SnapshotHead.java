@@ -10,15 +10,15 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * What a snapshot says of itself at its beginning, be it a file of its own or what an append-only
- * file begins with (Redis' {@code rdb.c}, {@code rdbSaveInfoAuxFields}).
+ * The header of an RDB snapshot or of an AOF's base file (see {@code rdbSaveInfoAuxFields} in
+ * Redis' {@code rdb.c}).
  *
- * @param text its first bytes, each as a character
+ * @param text its first bytes, one character per byte
  */
 record SnapshotHead(String text) {
   private static final int BYTES = 256;
 
-  /** What every snapshot begins with; the four digits of its format follow. */
+  /** The magic string, which is followed by the four digits of the format version. */
   private static final String MAGIC = "REDIS";
 
   private static final int FORMAT_ENDS = MAGIC.length() + 4;
@@ -26,10 +26,10 @@ record SnapshotHead(String text) {
   private static final String WRITER = "redis-ver";
   private static final String BEGAN = "ctime";
 
-  /** Of the codes for the length of a text: this one stands for a number of four bytes. */
+  /** The length encoding that marks a 32-bit integer. */
   private static final char NUMBER = 0xC2;
 
-  /** Shorter texts have their length in one byte. */
+  /** The length of a shorter string is encoded in one byte. */
   private static final int SHORT = 64;
 
   static SnapshotHead of(Path file) throws IOException {
@@ -38,14 +38,14 @@ record SnapshotHead(String text) {
     }
   }
 
-  /** So much of it that a program can tell whether it knows the format; empty for other files. */
+  /** The magic string and the format version; empty if the file is not an RDB. */
   byte[] format() {
     return text.startsWith(MAGIC) && text.length() >= FORMAT_ENDS
         ? text.substring(0, FORMAT_ENDS).getBytes(StandardCharsets.ISO_8859_1)
         : new byte[0];
   }
 
-  /** Version of the server that wrote it; empty if it doesn't say. */
+  /** The version of the server that wrote it; empty if it is missing. */
   String writer() {
     int at = after(WRITER);
     int length = at < text.length() ? text.charAt(at) : SHORT;
@@ -54,7 +54,7 @@ record SnapshotHead(String text) {
         : "";
   }
 
-  /** The second in which it was begun; long ago if it doesn't say. */
+  /** The second in which the snapshot was started; the epoch if it is missing. */
   Instant began() {
     int at = after(BEGAN);
     if (at + 5 > text.length() || text.charAt(at) != NUMBER) {
@@ -64,7 +64,7 @@ record SnapshotHead(String text) {
     return Instant.ofEpochSecond(ByteBuffer.wrap(number).order(ByteOrder.LITTLE_ENDIAN).getInt());
   }
 
-  /** Where what belongs to a name begins; the end if the name isn't there. */
+  /** The offset of a field's value, or the end of the text if the field is missing. */
   private int after(String name) {
     int at = text.indexOf(name);
     return at < 0 ? text.length() : at + name.length();

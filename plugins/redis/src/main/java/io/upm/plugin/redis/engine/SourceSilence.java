@@ -6,14 +6,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Whether a replica has missed a ping of its source. Redis tells the silence in whole seconds, so
- * it is measured here: whatever comes from the source, a ping too, raises the offset.
+ * Detects that a replica has missed a ping from its source. Redis reports the idle time only in
+ * whole seconds, so this watches the read offset, which every ping advances.
  */
 final class SourceSilence {
-  /** By how much a ping may be late. */
+  /** How late a ping may be. */
   private static final Duration LATE = Duration.ofMillis(150);
 
-  /** Spares reading the configuration at each glance. */
+  /** Avoids reading the configuration at every poll. */
   private static final Duration SHORTEST_PING = Duration.ofSeconds(1);
 
   private final LongSupplier nanoTime;
@@ -26,10 +26,10 @@ final class SourceSilence {
   }
 
   /**
-   * Takes note of what the server says now.
+   * Updates the state from the server's INFO.
    *
-   * @param ping how often a source that has nothing to say sends one
-   * @return whether the server has a connection to its source, over which not even a ping comes
+   * @param pingPeriod the interval between an idle source's pings
+   * @return whether the link is up but a ping is overdue
    */
   synchronized boolean note(Info info, Supplier<Duration> ping) {
     String now =
@@ -45,7 +45,7 @@ final class SourceSilence {
     return missed;
   }
 
-  /** Whether the server had a connection to a source when it was asked last. */
+  /** Whether the link was up at the last update. */
   synchronized boolean isLinked() {
     return !place.isEmpty();
   }

@@ -24,31 +24,30 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What comes before the start of a server that took the writes of a cluster's shard when it was
- * killed, and has no append-only file. It would go on as the source with no keys or old ones, and
- * its replicas would delete theirs to be like it: see "Safety of replication when master has
- * persistence turned off" in Redis' manual. So the best of them takes over before.
+ * Promotes a replica before a killed cluster master without an AOF is started again. Otherwise it
+ * would resume as master with no keys or stale ones, and its replicas would drop theirs to match
+ * it. See "Safety of replication when master has persistence turned off" in the Redis manual.
  */
 public final class Succession {
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
-  /** After that the servers themselves give a vote up. */
+  /** Redis aborts a failover election after this time. */
   private static final Duration VOTE = Duration.ofSeconds(5);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
 
-  /** A replica counts whole seconds. */
+  /** A replica reports its link's downtime in whole seconds. */
   private static final Duration ROUNDING = Duration.ofSeconds(2);
 
-  /** The line of a server itself that follows nobody and has slots: its id. */
+  /** Matches the server's own line if it is a master with slots, and captures its node ID. */
   private static final Pattern SOURCE =
       Pattern.compile("(?m)^(\\w+) \\S+ \\S*myself\\S* - (?:\\S+ ){4}\\d");
 
-  /** The line of a server that follows another: its id, address and port, and whom it follows. */
+  /** Matches a replica's line, and captures its node ID, address, port and master. */
   private static final Pattern OTHER =
       Pattern.compile("(?m)^(\\w+) (\\S*):(\\d+)@\\S+ \\S+ (\\w+) .*$");
 
-  /** As the source last knew it. */
+  /** A replica, as the master last knew it. */
   record Replica(String id, String host, int port) {}
 
   private record Heir(Replica replica, long offset) {}
@@ -64,8 +63,9 @@ public final class Succession {
   /**
    * Returns when the server may be started.
    *
-   * @param readable whether it can read its files; else a replica that has all of them takes over
-   * @throws PluginException while a replica has later writes and can't take over
+   * @param readable whether it can read its data files; if not, a replica that has all of their
+   *     data takes over
+   * @throws PluginException while a replica has newer writes but can't take over
    */
   static void settle(Instance instance, Accounts accounts, boolean readable) throws IOException {
     RedisDataLayout layout = RedisDataLayout.of(instance);
@@ -81,7 +81,7 @@ public final class Succession {
     }
   }
 
-  /** Whether it reads an append-only file when it is started. */
+  /** Whether the server loads an AOF at its start. */
   private static boolean hasLog(RedisDataLayout layout) throws IOException {
     return !Files.readAllLines(layout.configuration()).contains("appendonly no")
         && Files.exists(layout.manifest());
@@ -94,9 +94,9 @@ public final class Succession {
   }
 
   /**
-   * Who follows the server that wrote a {@code nodes.conf}; nobody if it had no slots.
+   * The replicas of the server that wrote a {@code nodes.conf}; none if it had no slots.
    *
-   * @param text lines as of {@code CLUSTER NODES}, and one of variables
+   * @param text the lines of {@code CLUSTER NODES}, and one line of variables
    */
   static List<Replica> replicas(String text) {
     Matcher self = SOURCE.matcher(text);
@@ -111,12 +111,14 @@ public final class Succession {
         : List.of();
   }
 
-  /** Whether who wrote such a text takes the writes of some slots. */
+  /** Whether the server that wrote the text is a master with slots. */
   static boolean hasSlots(String text) {
     return SOURCE.matcher(text).find();
   }
 
-  /** Ids of the servers that hold the same keys as the one that wrote such a text, and its own. */
+  /**
+   * The node IDs of all servers in the shard of the server that wrote the text, including its own.
+   */
   static Set<String> shard(String text) {
     List<String[]> servers =
         text.lines().map(line -> line.split(" ", -1)).filter(words -> words.length > 4).toList();
@@ -131,16 +133,17 @@ public final class Succession {
   }
 
   /**
-   * Whether a replica has writes that its source would start without.
+   * Whether a replica has writes that its master would start without.
    *
-   * @param replica its answer to {@code INFO}
-   * @param snapshot when the source's snapshot was written, if it has one
+   * @param replica its reply to {@code INFO}
+   * @param snapshot when the master's snapshot was written, if it has one
    */
   public static boolean hasMore(Info replica, Optional<Instant> snapshot, Instant now) {
     if (!replica.is("role", "slave") || replica.keys() == 0) {
       return false;
     }
-    // Missing while it believes that it hears its source; -1 if it never did since its own start.
+    // The field is missing while the link is up, and -1 if it has never been up since the replica
+    // started.
     long seconds = replica.number("master_link_down_since_seconds");
     Instant heard = now.minusSeconds(seconds).plus(ROUNDING);
     return seconds >= 0 && snapshot.filter(heard::isBefore).isEmpty();
@@ -157,7 +160,7 @@ public final class Succession {
           heirs.add(new Heir(replica, info.number("slave_repl_offset")));
         }
       } catch (RedisFailure e) {
-        // Where others still hear it, it may have taken over.
+        // Other nodes may still reach it, so it may have been promoted.
         all = false;
       }
     }
@@ -173,12 +176,12 @@ public final class Succession {
   }
 
   /**
-   * It asks the other sources for their votes at once, and not after they missed this one. When
-   * most of those were killed, too, it does without, if nobody else can have taken over: there are
-   * no later writes than its own.
+   * Uses FORCE, which requests the other masters' votes without waiting for failure detection. If
+   * most masters were killed too, it uses TAKEOVER, but only if all replicas answered: then no
+   * other one was promoted, and there are no newer writes.
    */
   private void handOver(Replica heir, boolean alone) {
-    String why = "most sources didn't vote for it";
+    String why = "a majority of the masters didn't vote for it";
     try (RedisSession session = session(heir)) {
       if (takesOver(session, "FORCE") || (alone && takesOver(session, "TAKEOVER"))) {
         return;
@@ -190,8 +193,8 @@ public final class Succession {
       why = "it was interrupted";
     }
     throw PluginException.retryable(
-        ("%s would start without its latest keys; its replica at %s has them, and is to take over"
-                + " before: %s")
+        ("%s would start without its latest keys; its replica at %s has them and"
+                + " must take over first: %s")
             .formatted(instance.identity().unit(), heir.host(), why),
         null);
   }

@@ -19,21 +19,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who may log in, and what with. The users' file holds digests of passwords. */
+/** The ACL users that UPM manages. The ACL file contains only password hashes. */
 final class Users {
   private static final String EVERYTHING = "~* &* +@all";
 
-  /** What clients ask a Sentinel for, and listen to. */
+  /** The commands and channels that clients need to discover the source through a Sentinel. */
   static final String FINDING =
       "resetkeys &* -@all +@connection -client|kill +command +role +subscribe +psubscribe"
           + " +unsubscribe +punsubscribe +sentinel|get-master-addr-by-name +sentinel|master"
           + " +sentinel|masters +sentinel|myid +sentinel|replicas +sentinel|sentinels"
           + " +sentinel|slaves";
 
-  /** What a user who isn't in the file, and gives no name, would otherwise be let in with. */
+  /**
+   * The user of clients that send no user name. It needs no password unless the ACL file defines
+   * it.
+   */
   private static final String NAMELESS = "default";
 
-  /** The rule for whoever may not log in. */
+  /** The rule that disables a user. */
   static final List<String> OFF = List.of("off");
 
   private static final Map<Account, String> RIGHTS =
@@ -48,7 +51,9 @@ final class Users {
           "resetkeys resetchannels -@all +ping +info +role +dbsize +slowlog|len +latency|latest"
               + " +latency|histogram");
 
-  /** The same at a Sentinel, which knows other commands; replicas have no business there. */
+  /**
+   * The permissions on a Sentinel, which has other commands. The replication user has no access.
+   */
   private static final Map<Account, String> SENTINEL_RIGHTS =
       Map.of(
           RedisEngine.ADMIN,
@@ -67,9 +72,9 @@ final class Users {
   }
 
   /**
-   * Writes the file anew, and what a replica logs in with. Users that somebody made and saved stay.
+   * Rewrites the ACL file and the replication credentials. Other saved users are kept.
    *
-   * @throws PluginException of kind USER when the administrator has no password
+   * @throws PluginException of kind USER if the administrator has no password
    */
   void write() {
     FileWork.run(UsersFile.UNWRITTEN, () -> write(RedisDataLayout.of(instance)));
@@ -88,11 +93,15 @@ final class Users {
             "masterauth " + ConfWord.of(replica.password().reveal())));
   }
 
-  /** Lines of the users' file of the Sentinel beside, where clients log in as at the server. */
+  /**
+   * The lines of a Sentinel's ACL file. Clients log in there with the same credentials as on the
+   * server.
+   */
   List<String> ofSentinel() throws IOException {
     Map<String, String> own = lines(SENTINEL_RIGHTS);
     var lines = new ArrayList<>(own.values());
-    // Replicas have no business at a Sentinel, and are no user of somebody's either.
+    // Filter by the server's managed users, so that the replication user isn't copied as an
+    // ordinary user.
     for (String line : others(lines(RIGHTS))) {
       List<String> digests = UsersFile.digests(line);
       if (line.split(" ")[2].equals("on") && !digests.isEmpty()) {
@@ -104,14 +113,17 @@ final class Users {
     return lines;
   }
 
-  /** Those that somebody made, or declared. */
+  /** The users that were declared or created manually. */
   private List<String> others(Map<String, String> own) throws IOException {
     return UsersFile.of(instance).lines().stream()
         .filter(line -> !own.containsKey(UsersFile.user(line)))
         .toList();
   }
 
-  /** What replicas log in with, here and, as all have the same Secret, elsewhere. */
+  /**
+   * The credentials that replicas use. They are valid on every server, because all share the
+   * Secret.
+   */
   RedisLogin replicaLogin() {
     String user = instance.user(RedisEngine.REPLICATION);
     return accounts
@@ -120,14 +132,14 @@ final class Users {
         .orElseGet(() -> RedisLogin.administrator(instance, accounts));
   }
 
-  /** Accounts with a password, the administrator first. */
+  /** The accounts that have a password, the administrator first. */
   List<Account> present() {
     return RedisEngine.DESCRIPTOR.accounts().stream()
         .filter(account -> accounts.password(instance.user(account)).isPresent())
         .toList();
   }
 
-  /** What each user is to be, at the server or at the Sentinel beside it, as a server takes it. */
+  /** Each user's arguments for {@code ACL SETUSER}, on the server or on its Sentinel. */
   Map<String, List<String>> rules(boolean sentinel) {
     var rules = new LinkedHashMap<String, List<String>>();
     lines(sentinel ? SENTINEL_RIGHTS : RIGHTS)
@@ -135,7 +147,7 @@ final class Users {
     return rules;
   }
 
-  /** Who is let in with a password, and what with: passwords of accounts, and of the nameless. */
+  /** The password of each managed user, including {@code default}. */
   Map<String, Password> passwords() {
     var passwords = new LinkedHashMap<String, Password>();
     accounts
@@ -159,7 +171,7 @@ final class Users {
     lines.put(
         NAMELESS,
         hasApplication() ? "user default off" : line(NAMELESS, administrator, EVERYTHING));
-    // Two accounts may be one user: then the one that may do more counts.
+    // Two accounts may share a user, and then the more privileged one wins.
     for (Account account : present().reversed()) {
       String user = name(account);
       Optional<Password> password = accounts.password(user);
@@ -174,7 +186,7 @@ final class Users {
     String user = instance.user(account);
     if (!user.matches("[^\\s\\x00-\\x20]{1,128}")) {
       throw PluginException.user(
-          "%s: \"%s\" is not allowed: a user's name without blanks"
+          "%s: \"%s\" is not allowed: a user name without spaces"
               .formatted(account.variable(), user));
     }
     return user;

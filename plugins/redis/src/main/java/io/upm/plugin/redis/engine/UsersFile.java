@@ -16,9 +16,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The users that a server begins with, a line each, with digests of their passwords. */
+/** The ACL file that a server loads at its start: one line per user, with password hashes. */
 public final class UsersFile {
-  static final String UNWRITTEN = "the users' file can't be written";
+  static final String UNWRITTEN = "the ACL file can't be written";
 
   private static final int WORDS = 3;
 
@@ -32,7 +32,7 @@ public final class UsersFile {
     return new UsersFile(RedisDataLayout.of(instance).users());
   }
 
-  /** Lines of users, in their order. */
+  /** The users' lines, in file order. */
   List<String> lines() throws IOException {
     return Files.exists(file)
         ? Files.readAllLines(file).stream()
@@ -41,14 +41,13 @@ public final class UsersFile {
         : List.of();
   }
 
-  /** Of whom a line is. */
+  /** The user name in a line. */
   static String user(String line) {
     return line.split(" ", WORDS)[1];
   }
 
   /**
-   * Writes a user's line, and leaves those of all others as they are: some may have been changed in
-   * the server to be so until its next start.
+   * Writes one user's line. Unlike ACL SAVE, this doesn't persist temporary changes to other users.
    */
   public void put(String user, String line) {
     FileWork.run(UNWRITTEN, () -> change(user, List.of(line)));
@@ -69,7 +68,7 @@ public final class UsersFile {
     OwnerOnly.write(file, lines);
   }
 
-  /** Digests of the passwords in a line. */
+  /** The password hashes in a line. */
   public static List<String> digests(String line) {
     return Arrays.stream(line.split(" "))
         .filter(word -> word.startsWith("#"))
@@ -77,7 +76,7 @@ public final class UsersFile {
         .toList();
   }
 
-  /** What a line lets its user do. */
+  /** The permissions in a line. */
   public static String rules(String line) {
     return Arrays.stream(line.split(" "))
         .skip(WORDS)
@@ -85,7 +84,7 @@ public final class UsersFile {
         .collect(Collectors.joining(" "));
   }
 
-  /** What whoever may log in at a server may do at the Sentinel beside it. */
+  /** The permissions that every user of a server has on its Sentinel. */
   public static List<String> atSentinel() {
     return List.of(Users.FINDING.split(" "));
   }

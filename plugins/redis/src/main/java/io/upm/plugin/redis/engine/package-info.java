@@ -1,3 +1,3 @@
-/** Runs a server beside the agent. */
+/** Runs a Redis server or a Sentinel under the agent. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.engine;

@@ -28,22 +28,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The configuration file's values in the running server. */
+/** Applies the configuration file's values to the running server, and detects drift. */
 public final class LiveSettings implements LiveParameters {
-  /** Less memory for data means that keys go first. */
+  /** Lowering {@code maxmemory} evicts keys first, which can take long. */
   private static final Duration CHANGE = Duration.ofSeconds(60);
 
   private static final Duration LOOK = Duration.ofSeconds(3);
 
   /**
-   * What a server may have otherwise: the first it lowers by itself to the files that it may open,
-   * the second its cluster's manager sets for clients outside.
+   * Settings that may differ from the file. Redis lowers the first to fit the open file limit, and
+   * the cluster's topology sets the second for external clients.
    */
   private static final Set<String> OTHERS = Set.of("maxclients", "cluster-preferred-endpoint-type");
 
   private static final String MAX_CLIENTS = "maxclients";
 
-  /** Probes, metrics, the runtime and replicas keep theirs open, and a change needs one more. */
+  /**
+   * Probes, metrics, the runtime and replicas keep connections open, and a change needs one more.
+   */
   private static final int MIN_CLIENTS = 10;
 
   private final Accounts accounts;
@@ -61,7 +63,7 @@ public final class LiveSettings implements LiveParameters {
         LiveSettings::impact);
   }
 
-  /** What isn't in a file has the server's own value. */
+  /** A setting that is not in a file has Redis' default. */
   private static Optional<Impact> impact(
       Parameter parameter, Optional<String> before, Optional<String> after) {
     String own = standard(parameter);
@@ -74,7 +76,7 @@ public final class LiveSettings implements LiveParameters {
     return RedisValue.of(parameter, parameter.defaultValue());
   }
 
-  /** In one command, which the server carries out as a whole or not at all. */
+  /** Uses a single CONFIG SET, which Redis applies atomically. */
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
     ParameterCatalog catalog = RedisParameters.of(instance.version());
@@ -100,7 +102,7 @@ public final class LiveSettings implements LiveParameters {
     } catch (RedisFailure e) {
       throw e.kind() == RedisFailure.Kind.REFUSED && !e.passes()
           ? PluginException.user(
-              "all settings have their former values: " + e.sentence().replaceFirst("^ERR ", ""), e)
+              "no setting was changed: " + e.sentence().replaceFirst("^ERR ", ""), e)
           : e.unanswered("server");
     }
   }
@@ -129,7 +131,8 @@ public final class LiveSettings implements LiveParameters {
                 session.pairs("CONFIG", "GET", MAX_CLIENTS).getOrDefault(MAX_CLIENTS, "0"));
         if (Long.parseLong(change.after()) < Math.min(MIN_CLIENTS, present)) {
           throw PluginException.user(
-              "all settings have their former values: maxclients is %s, but UPM and replication need at least %d connections"
+              ("no setting was changed: maxclients is %s, but UPM and replication need at"
+                      + " least %d connections")
                   .formatted(change.after(), MIN_CLIENTS));
         }
       }
@@ -137,9 +140,9 @@ public final class LiveSettings implements LiveParameters {
   }
 
   /**
-   * A server that was started stays with the kind of file that it has read until it has its place:
-   * that tells who has the latest data. One that is about to lose its append-only file may be
-   * killed right after.
+   * Defers a change of {@code appendonly} until the server has a role, because the file that it
+   * loaded shows which server has the latest data. Before the AOF is disabled, the data is marked
+   * as outdated, because the server may be killed right afterwards.
    */
   private static void seeToFiles(Instance instance, RedisSession session, List<String> command)
       throws RedisFailure {
@@ -178,7 +181,7 @@ public final class LiveSettings implements LiveParameters {
             return SettingSpelling.same(parameter.name(), wanted, now, standard(parameter))
                 ? Stream.empty()
                 : Stream.of(
-                    "%s is \"%s\" until the next start, instead of \"%s\": CONFIG SET takes it back"
+                    "%s is \"%s\" instead of \"%s\" until the next start: use CONFIG SET to revert it"
                         .formatted(parameter.name(), now, wanted));
           })
           .toList();
@@ -187,7 +190,7 @@ public final class LiveSettings implements LiveParameters {
     }
   }
 
-  /** What the server has now, by name. */
+  /** The server's current values, by name. */
   public Map<String, String> now(Instance instance, Collection<String> names) {
     var command = new ArrayList<>(List.of("CONFIG", "GET"));
     command.addAll(names);

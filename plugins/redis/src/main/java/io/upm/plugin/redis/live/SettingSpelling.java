@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Settings that the server says otherwise than they were written, and means the same. Pure. */
+/** Compares settings that Redis reports in a different form than they were written in. */
 final class SettingSpelling {
-  /** What {@code A} stands for among the kinds of events. */
+  /** The event flags that {@code A} stands for. */
   private static final String ALL_EVENTS = "g$lshzxetd";
 
-  /** What the server leaves out when it says {@code A}: it may be on or not. */
+  /** The flags that Redis omits when it reports {@code A}, whether they are set or not. */
   private static final String UNTOLD_EVENTS = "anoc";
 
   private static final Pattern SIZE = Pattern.compile("(\\d+)(?:([kmg])(b)?|b)?");
@@ -23,9 +23,9 @@ final class SettingSpelling {
   private SettingSpelling() {}
 
   /**
-   * Whether both mean the same.
+   * Whether both values mean the same.
    *
-   * @param standard the server's own value, for what one of them leaves out
+   * @param defaultValue Redis' default, for the parts that a value omits
    */
   static boolean same(String name, String one, String other, String standard) {
     return switch (name) {
@@ -50,10 +50,7 @@ final class SettingSpelling {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /**
-   * The limits of each class of clients, in bytes and seconds; a class that isn't named keeps its
-   * own.
-   */
+  /** The limits of each client class, in bytes and seconds. An omitted class keeps its default. */
   private static Map<String, String> limits(String value, String standard) {
     var limits = new TreeMap<String, String>();
     for (String text : new String[] {standard, value}) {
@@ -68,7 +65,7 @@ final class SettingSpelling {
     return limits;
   }
 
-  /** To the server 1k is 1000 and 1kb 1024. */
+  /** In Redis, 1k is 1000 bytes and 1kb is 1024. */
   private static String bytes(String size) {
     Matcher matcher = SIZE.matcher(size);
     if (!matcher.matches() || matcher.group(2) == null) {

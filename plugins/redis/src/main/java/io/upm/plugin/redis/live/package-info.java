@@ -1,3 +1,3 @@
-/** Settings of a server that runs. */
+/** Changes the settings of a running server. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.live;

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a server's numbers in one exchange, as the account that may do the least. */
+/** Collects a server's metrics with one INFO command, as the least privileged account. */
 public final class RedisMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE =
       MetricTable.read(RedisMetrics.class)

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads what a Sentinel knows of the source that it watches over. */
+/** Collects a Sentinel's metrics about the source that it monitors. */
 public final class SentinelMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE =
       MetricTable.read(SentinelMetrics.class, "sentinel-metrics.table");
@@ -49,7 +49,7 @@ public final class SentinelMetrics implements EngineMetrics, AutoCloseable {
     }
   }
 
-  /** One that doesn't answer takes nothing from what the server beside it says. */
+  /** An unreachable Sentinel must not fail the collection for the server in the same Pod. */
   List<MetricSample> beside(Instance instance, Duration limit) {
     try {
       return samples(session.info(instance, limit));
@@ -58,7 +58,10 @@ public final class SentinelMetrics implements EngineMetrics, AutoCloseable {
     }
   }
 
-  /** The lines about sources, with the groups name, status, address, replicas and sentinels. */
+  /**
+   * The INFO lines about monitored sources, with the groups name, status, address, replicas and
+   * sentinels.
+   */
   public static Stream<Matcher> watched(Info info) {
     return info.values().values().stream().map(WATCHED::matcher).filter(Matcher::matches);
   }

@@ -1,3 +1,3 @@
-/** What a server tells to monitoring. */
+/** Collects metrics from Redis servers and Sentinels. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.metric;

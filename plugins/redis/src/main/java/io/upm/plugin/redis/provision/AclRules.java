@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a declared user may do, in Redis' own words. Pure. Whatever the rules say, the user can't
- * steer the server: who follows whom, who else may log in and what the server is set to is UPM's,
- * and a user who changes that ends what is promised about data.
+ * Validates a declared user's ACL rules. Administrative commands are always removed, because UPM's
+ * data guarantees depend on it alone controlling replication, users and configuration.
  */
 final class AclRules {
   static final String WORDS =
@@ -20,13 +19,16 @@ final class AclRules {
               + "|allkeys|resetkeys|allchannels|resetchannels|allcommands|nocommands",
           Pattern.CASE_INSENSITIVE);
 
-  /** What the category has that only looks, for those who name it. */
+  /** The commands in {@code @admin} that a user may be granted by name. */
   private static final Pattern HARMLESS =
       Pattern.compile(
           "[+-](role|lastsave|monitor|(latency|slowlog)(\\|.+)?|client\\|(list|kill|no-evict))",
           Pattern.CASE_INSENSITIVE);
 
-  /** The rest of the category, by name: it would be taken away again without a word. */
+  /**
+   * The rest of {@code @admin}. Granting one by name is rejected, instead of being revoked
+   * silently.
+   */
   private static final Pattern STEERING =
       Pattern.compile(
           "\\+(@admin|(config|debug|module)(\\|.+)?|bgrewriteaof|bgsave|failover|pfdebug"
@@ -38,7 +40,7 @@ final class AclRules {
               + "|saveconfig|set-config-epoch|setslot|slaves))",
           Pattern.CASE_INSENSITIVE);
 
-  /** Rules that let in more than they name. */
+  /** Rules that can grant administrative commands implicitly. */
   private static final Pattern WIDE =
       Pattern.compile("\\+@.+|allcommands|\\+(acl|client|cluster)", Pattern.CASE_INSENSITIVE);
 
@@ -46,15 +48,15 @@ final class AclRules {
 
   private AclRules() {}
 
-  /** Whether there is a password in them, so that nobody may repeat them in a message. */
+  /** Whether the rules contain a password, and so must not be repeated in a message. */
   static boolean holdPassword(String text) {
     return PASSWORD.matcher(text).find();
   }
 
   /**
-   * Words for {@code ACL SETUSER}.
+   * Returns the arguments for {@code ACL SETUSER}.
    *
-   * @throws IllegalArgumentException when there is something else in them, with what is allowed
+   * @throws IllegalArgumentException if a rule is not allowed; its message says what is
    */
   static List<String> parse(String text) {
     var words = new ArrayList<String>();
@@ -81,7 +83,7 @@ final class AclRules {
       }
     }
     if (inside) {
-      throw new IllegalArgumentException("a selector ends with a parenthesis");
+      throw new IllegalArgumentException("a selector must end with a closing parenthesis");
     }
     words.addAll(0, limited(rules));
     return words;
@@ -93,7 +95,8 @@ final class AclRules {
     }
     if (STEERING.matcher(rule).matches()) {
       throw new IllegalArgumentException(
-          "%s is left to UPM, as all that steers a server; +role, +slowlog, +latency, +client|list and the like may be given"
+          ("%s is reserved for UPM, like all administrative commands; you can grant"
+                  + " +role, +slowlog, +latency, +client|list and similar commands")
               .formatted(rule));
     }
     return rule;

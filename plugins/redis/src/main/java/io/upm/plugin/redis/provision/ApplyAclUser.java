@@ -19,15 +19,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a user of this server, or gives one that is there the declared password and rules. */
+/** Creates a declared user on this server, or updates its password and rules. */
 public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param name user name
-   * @param passwordKey key in the action's Secret
-   * @param options what the user may do: never left out, as that would take a user's rights away
-   * @param discardFormer whether other passwords are to be taken no longer
+   * @param name the user name
+   * @param passwordKey the key in the action's Secret
+   * @param options the user's permissions; required, because omitting them would revoke all
+   * @param discardFormer whether to remove the user's previous passwords
    */
   public record Wanted(
       @JsonPropertyDescription("User name.")
@@ -35,19 +35,19 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
           @Pattern(regexp = UserName.PATTERN, message = UserName.WORDS)
           String name,
       @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
-      @JsonPropertyDescription("What the user may do.") @NotNull @Valid Options options,
-      @JsonPropertyDescription(
-              "Whether passwords before the present one are to be taken no longer.")
+      @JsonPropertyDescription("The user's permissions.") @NotNull @Valid Options options,
+      @JsonPropertyDescription("Whether to remove the user's previous passwords.")
           @Nullable Boolean discardFormer) {
     /**
-     * Words for {@code ACL SETUSER}.
+     * Returns the arguments for {@code ACL SETUSER}.
      *
-     * @throws PluginException of kind USER when there is a password in them
+     * @throws PluginException of kind USER if the rules contain a password
      */
     List<String> rules() {
       if (AclRules.holdPassword(options.rules())) {
         throw PluginException.user(
-            "options.rules has a password in it, which belongs into the Secret of secretRef");
+            "options.rules contains a password; put it in the Secret that secretRef"
+                + " names instead");
       }
       return AclRules.parse(options.rules());
     }
@@ -58,18 +58,19 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
   }
 
   /**
-   * What a user may do.
+   * A user's permissions.
    *
-   * @param rules as {@code ACL SETUSER} takes them
+   * @param rules the rules in the syntax of {@code ACL SETUSER}
    */
   public record Options(
       @JsonPropertyDescription(
-              "All that the user may do, as ACL SETUSER takes it: ~orders:* &news +@read +@write"
-                  + " -@dangerous. Administration is left out of it.")
+              "All of the user's permissions, in the syntax of ACL SETUSER: ~orders:*"
+                  + " &news +@read +@write -@dangerous. Administrative commands are always"
+                  + " excluded.")
           @NotBlank
           String rules) {
     public Options {
-      // What is refused here is told with its words.
+      // An error thrown here quotes the rules, so it must not be thrown if they contain a password.
       if (!AclRules.holdPassword(rules)) {
         AclRules.parse(rules);
       }

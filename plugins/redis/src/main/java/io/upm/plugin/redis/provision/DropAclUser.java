@@ -9,14 +9,14 @@ import io.upm.spi.action.AgentAction;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 
-/** Drops a user of this server, who is logged out. */
+/** Drops a user from this server, which closes the user's connections. */
 public final class DropAclUser implements AgentAction<DropAclUser.Wanted> {
   static final String NAME = "drop-user";
 
   /**
-   * Parameters of the action.
+   * The action's parameters.
    *
-   * @param name user name
+   * @param name the user name
    */
   public record Wanted(
       @JsonPropertyDescription("User name.")
@@ -31,7 +31,7 @@ public final class DropAclUser implements AgentAction<DropAclUser.Wanted> {
 
   @Override
   public String description() {
-    return "Drops a user of this server, who is logged out.";
+    return "Drops a user from this server, and closes their connections.";
   }
 
   @Override

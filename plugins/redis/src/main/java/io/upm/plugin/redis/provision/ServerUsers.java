@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Declared users of the server beside, of the Sentinel there, and of the file that the server
- * begins with. A replica takes them as well as a source.
+ * Applies declared users to the local server, its Sentinel and its ACL file. This works on replicas
+ * as well as on a source.
  */
 final class ServerUsers {
   private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -45,7 +45,7 @@ final class ServerUsers {
       if (!wanted.discardsFormer()) {
         before.ifPresent(line -> digests.addAll(UsersFile.digests(line)));
       }
-      // The server takes all of it or nothing, and lets nobody notice who is logged in.
+      // ACL SETUSER is atomic, and doesn't disturb connections that are logged in.
       set(session, user, digests, wanted.rules());
       String after = line(session, user).orElseThrow(() -> gone(user));
       UsersFile.of(instance).put(user, after);
@@ -59,8 +59,8 @@ final class ServerUsers {
       }
       String what =
           before.isEmpty()
-              ? "is made"
-              : before.get().equals(after) ? "is as it is declared" : "is changed";
+              ? "was created"
+              : before.get().equals(after) ? "is unchanged" : "was updated";
       return new ActionResult("user %s %s".formatted(user, what), values);
     } catch (RedisFailure e) {
       throw failure(e);
@@ -89,7 +89,7 @@ final class ServerUsers {
     session.call(words.toArray(String[]::new));
   }
 
-  /** As the server writes it into its file. */
+  /** The user's line, as Redis would write it to the ACL file. */
   private static Optional<String> line(RedisSession session, String user) throws RedisFailure {
     return session.all(List.of(List.of("ACL", "LIST"))).getFirst().stream()
         .map(line -> new String(line, StandardCharsets.UTF_8))
@@ -101,7 +101,10 @@ final class ServerUsers {
     void at(RedisSession session) throws RedisFailure;
   }
 
-  /** One that is being started may have read its users already, so it is waited for. */
+  /**
+   * A Sentinel that is starting may already have read its ACL file, so the action fails and is
+   * retried until it is up.
+   */
   private void atSentinel(Change change) throws RedisFailure {
     try (RedisSession session = open(RedisEngine.sentinelPort(instance))) {
       change.at(session);
@@ -114,12 +117,12 @@ final class ServerUsers {
   }
 
   private static PluginException gone(String user) {
-    return PluginException.retryable("somebody removed user %s just now".formatted(user), null);
+    return PluginException.retryable("user %s was removed concurrently".formatted(user), null);
   }
 
   private static PluginException failure(RedisFailure e) {
     return e.kind() == RedisFailure.Kind.REFUSED && !e.passes()
-        ? PluginException.user("the server refuses that: " + e.sentence())
+        ? PluginException.user("the server rejected the change: " + e.sentence())
         : e.unanswered("server");
   }
 }

@@ -5,17 +5,20 @@ import io.upm.plugin.redis.RedisEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 
-/** Which users can be declared. */
+/** Validates the names of declared users. */
 final class UserName {
   static final String PATTERN = "(?!default$)[A-Za-z0-9_.@:$-]{1,128}";
 
   static final String WORDS =
-      "1 to 128 letters, digits, _, ., @, :, $ and -, and not default, who is the UnitSet's own";
+      "1 to 128 letters, digits, _, ., @, :, $ and -, and not default, which the"
+          + " UnitSet manages";
 
   private UserName() {}
 
   /**
-   * @throws PluginException of kind USER when it is one that UPM made for itself
+   * Rejects a name that UPM uses.
+   *
+   * @throws PluginException of kind USER if it is one of UPM's own users
    */
   static void refuseOwn(Instance instance, String name) {
     if (name.equals("default")) {

@@ -1,3 +1,3 @@
-/** Users that objects declare, of which each server has its own. */
+/** Applies declared users. Redis doesn't replicate users, so each server has its own. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.provision;

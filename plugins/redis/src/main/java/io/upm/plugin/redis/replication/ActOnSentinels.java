@@ -10,7 +10,7 @@ import io.upm.spi.topology.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Carries out steps that are for Sentinels. All can be repeated. */
+/** Executes the steps that are sent to Sentinels. All of them are idempotent. */
 final class ActOnSentinels {
   private final Nodes nodes;
   private final RedisReplicationSpec spec;
@@ -39,11 +39,11 @@ final class ActOnSentinels {
                   session.call("SENTINEL", "REMOVE", watch.name());
                 }
               });
-      default -> throw PluginException.internal("there is no step \"" + step.kind() + "\"", null);
+      default -> throw PluginException.internal("unknown step \"" + step.kind() + "\"", null);
     }
   }
 
-  /** What is done in a session with a Sentinel. */
+  /** Commands to run in a session with a Sentinel. */
   @FunctionalInterface
   private interface Change {
     void on(RedisSession session, Watch watch) throws RedisFailure;
@@ -58,7 +58,8 @@ final class ActOnSentinels {
         name,
         RedisObserve.LIMIT,
         node -> {
-          Watch watch = Watch.of(node, spec).orElseThrow(() -> failed(name, "there is none"));
+          Watch watch =
+              Watch.of(node, spec).orElseThrow(() -> failed(name, "the node has no Sentinel"));
           try (RedisSession session =
               RedisLogins.session(watch.at(), credential, RedisObserve.ANSWER)) {
             change.on(session, watch);
@@ -71,7 +72,7 @@ final class ActOnSentinels {
 
   private PluginException failed(String name, String why) {
     return PluginException.retryable(
-        "%s at the Sentinel of %s failed: %s".formatted(step.kind(), name, why), null);
+        "step %s failed on the Sentinel of %s: %s".formatted(step.kind(), name, why), null);
   }
 
   private static boolean watches(RedisSession session, Watch watch) throws RedisFailure {
@@ -80,8 +81,9 @@ final class ActOnSentinels {
   }
 
   /**
-   * Who the source is counts only for one that watches over nobody: the others know better. All
-   * else is set at once, as one that has its options counts as set up.
+   * Configures a Sentinel. The source's address is set only if it monitors nothing yet, because
+   * otherwise it may know of a newer source. All options are set in one command, because a Sentinel
+   * that has its options counts as configured.
    */
   private void watch(RedisSession session, Watch watch) throws RedisFailure {
     String quorum = step.argument(RedisSteps.QUORUM);

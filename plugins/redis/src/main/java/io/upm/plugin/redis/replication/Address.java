@@ -4,16 +4,19 @@ import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Member;
 import java.util.Locale;
 
-/** Where a server is reached, as replicas are told. */
+/** The host and port at which replicas connect to a server. */
 record Address(String host, int port) {
-  /** Whom a server follows that is to take no writes, and to get none. */
+  /** An address at which nothing listens. A replica of it accepts no writes and receives none. */
   static final Address NOBODY = new Address(RedisEngine.NOBODY_HOST, RedisEngine.NOBODY_PORT);
 
   Address {
     host = host.toLowerCase(Locale.ROOT);
   }
 
-  /** Whether UPM reaches a server here; a Pod's name may go on with the cluster's domain. */
+  /**
+   * Whether this is the address at which UPM connects to the server, ignoring the cluster domain in
+   * a Pod's DNS name.
+   */
   boolean isOwnOf(Member server) {
     String own = server.host().toLowerCase(Locale.ROOT);
     return port == server.port() && inCluster(host).equals(inCluster(own));

@@ -13,12 +13,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What Sentinels need that are units of their own, beside all that {@link Monitored} does. They
- * outlive their place in the spec, and clients may reach servers at other addresses than UPM. Pure.
+ * Extra decisions for Sentinels that run as their own Units, on top of {@link ManagedSentinels}.
+ * Such Sentinels keep running after they are removed from the spec, and clients may reach the
+ * servers at other addresses than UPM does. Has no side effects.
  */
 final class Attended {
-  /** Without them UPM replaces a source by itself, and they begin anew when they are put back. */
-  static final String WITHOUT = "take spec.sentinel out until all is Ready, then put it back";
+  /**
+   * Without Sentinels, UPM performs the failover itself. It configures them from scratch when they
+   * are added again.
+   */
+  static final String WITHOUT =
+      "remove spec.sentinel until the topology is Ready, then add it again";
 
   private final RedisSituation situation;
 
@@ -27,8 +32,9 @@ final class Attended {
   }
 
   /**
-   * A Sentinel that the spec no longer names must not decide beside those who do now. What it has
-   * decided counts. One that can't be reached holds nothing up, and is told when it is back.
+   * Stops Sentinels that were removed from the spec from competing with the current ones. A
+   * failover that they have already performed is adopted. An unreachable one blocks nothing, and is
+   * released when it is back.
    */
   Optional<Decision> dismissal() {
     List<String> leaving =
@@ -46,8 +52,8 @@ final class Attended {
                 .unseen()
                 .map(name ->
                     situation.waitFor(
-                        "%s, which the Sentinels made the source, can be reached".formatted(name),
-                        "bring it back, or put spec.sentinel back")))
+                        "%s, which the Sentinels promoted, is reachable".formatted(name),
+                        "restore that server, or restore spec.sentinel")))
         .or(() -> leaving.stream().flatMap(unit -> dismiss(unit).stream()).findFirst());
   }
 
@@ -61,19 +67,21 @@ final class Attended {
     if (state.filter(SentinelState::failingOver).isPresent()) {
       return Optional.of(
           situation.waitFor(
-              "the Sentinel %s ends the failover that it has begun".formatted(unit),
-              "nothing needs to be done"));
+              "Sentinel %s has finished its failover".formatted(unit), "no action is needed"));
     }
     return Optional.of(
         state.flatMap(SentinelState::source).isPresent()
-            ? new Perform(RedisSteps.dismiss(unit, "spec.sentinel doesn't name %s".formatted(unit)))
+            ? new Perform(
+                RedisSteps.dismiss(unit, "%s is no longer in spec.sentinel".formatted(unit)))
             : situation.remember(
-                situation.facts().withoutSentinel(unit), "%s watches over nobody".formatted(unit)));
+                situation.facts().withoutSentinel(unit),
+                "%s no longer monitors a source".formatted(unit)));
   }
 
   /**
-   * A Sentinel that knows a server by two addresses finds all anew, as soon as each has only one,
-   * or it has had the source follow itself.
+   * Resets a Sentinel that knows one server under two addresses. This waits until every server
+   * announces a single address, unless the Sentinel has already made the source a replica of
+   * itself.
    */
   Optional<Decision> doubles(Known source) {
     boolean due = unannounced().isEmpty() || situation.follows(source, source.member());
@@ -81,10 +89,14 @@ final class Attended {
         .filter(_ -> due && !situation.sentinels().areFailingOver())
         .findFirst()
         .map(unit ->
-            new Perform(RedisSteps.reset(unit, "%s takes one server for two".formatted(unit))));
+            new Perform(
+                RedisSteps.reset(unit, "%s knows one server under two addresses".formatted(unit))));
   }
 
-  /** Noted before they are set up, so that none is forgotten when it leaves the spec. */
+  /**
+   * Records the Sentinels before they are configured, so that each can be released when it is
+   * removed from the spec.
+   */
   Optional<Decision> enrolment() {
     if (!situation.isAttended()) {
       return Optional.empty();
@@ -95,12 +107,15 @@ final class Attended {
     }
     return all.equals(situation.facts())
         ? Optional.empty()
-        : Optional.of(situation.remember(all, "the units in spec.sentinel are to decide"));
+        : Optional.of(
+            situation.remember(
+                all, "the Sentinels in spec.sentinel are now responsible for failover"));
   }
 
   /**
-   * Sentinels learn where replicas are from the source. A replica connects anew to tell it, so one
-   * at a time does: the source takes no writes without replicas.
+   * Makes one server announce the spec's address, because Sentinels discover replicas through the
+   * source. A replica must reconnect to announce it, and the source rejects writes without
+   * replicas, so only one reconnects at a time.
    */
   Optional<Decision> announcement() {
     return unannounced().stream()
@@ -111,10 +126,11 @@ final class Attended {
             new Perform(
                 RedisSteps.announce(
                     one,
-                    "Sentinels are to know %s at %s".formatted(one.name(), one.member().at()))));
+                    "%s must announce %s to the Sentinels"
+                        .formatted(one.name(), one.member().at()))));
   }
 
-  /** Servers that Sentinels would get to know by another address than the spec's. */
+  /** The servers that Sentinels would discover under an address other than the spec's. */
   List<Known> unannounced() {
     return situation.where(one -> one.belongs() && !situation.isAnnounced(one));
   }
@@ -123,7 +139,10 @@ final class Attended {
     return !situation.any(one -> one.belongs() && !one.state().isMaster() && !one.state().linked());
   }
 
-  /** Sentinels know one port of a server, and would send a replica that encrypts there. */
+  /**
+   * Sentinels know only a server's plain port, and would point a replica that uses TLS at that
+   * port.
+   */
   Optional<Decision> plainText(Known source) {
     return situation
         .first(one ->
@@ -137,10 +156,11 @@ final class Attended {
                     one,
                     source,
                     false,
-                    "%s is to follow as Sentinels tell it".formatted(one.name()))));
+                    "%s must replicate without TLS, because Sentinels use the plain port"
+                        .formatted(one.name()))));
   }
 
-  /** What only the user can mend. */
+  /** Reports problems that only the user can fix. */
   Optional<Decision> obstacle() {
     return situation.isAttended() ? isolated().or(this::trouble) : Optional.empty();
   }
@@ -150,7 +170,9 @@ final class Attended {
         .first(one -> !one.belongs() && !one.state().isClosed())
         .map(one ->
             situation.waitFor(
-                "%s is not isolated: Sentinels have every server follow".formatted(one.name()),
+                ("%s is no longer isolated. Sentinels make every server replicate, so they"
+                        + " don't support isolation")
+                    .formatted(one.name()),
                 "set isolated to false, and stop its Unit instead"));
   }
 
@@ -158,13 +180,13 @@ final class Attended {
     return problem()
         .map(problem ->
             situation.waitFor(
-                "every Sentinel watches over the source; " + problem,
-                "see that spec.sentinel names units that run, with the servers' password; if an"
-                    + " address in the spec was changed, "
+                "every Sentinel monitors the source; " + problem,
+                "check that spec.sentinel names running Units that have the servers'"
+                    + " password; if you changed an address in the spec, "
                     + WITHOUT));
   }
 
-  /** What is wrong with the first Sentinel that isn't well. */
+  /** Describes the problem of the first unhealthy Sentinel. */
   Optional<String> problem() {
     Stream<String> named =
         new TreeMap<>(situation.sentinels().readings())
@@ -175,7 +197,8 @@ final class Attended {
         situation.seen().dismissed().keySet().stream()
             .sorted()
             .map(
-                "Sentinel %s has left the spec and may still decide: bring it back, or delete it"
+                ("Sentinel %s was removed from the spec but may still start a failover."
+                        + " Restore it or delete it")
                     ::formatted);
     return Stream.concat(named, leaving).findFirst();
   }
@@ -187,11 +210,11 @@ final class Attended {
     if (source.isEmpty()) {
       return Optional.of(
           reading.known()
-              ? "Sentinel %s watches over nobody yet".formatted(unit)
-              : "Sentinel %s can't be asked: %s".formatted(unit, reading.why()));
+              ? "Sentinel %s doesn't monitor a source yet".formatted(unit)
+              : "Sentinel %s can't be queried: %s".formatted(unit, reading.why()));
     }
     return source
         .filter(at -> situation.members().stream().map(Member::at).noneMatch(at::equals))
-        .map(at -> "Sentinel %s watches over %s, which the spec doesn't name".formatted(unit, at));
+        .map(at -> "Sentinel %s monitors %s, which is not in the spec".formatted(unit, at));
   }
 }

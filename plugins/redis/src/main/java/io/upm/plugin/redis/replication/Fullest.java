@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who has most of what the source had, when no process is left that followed it. Pure; asked when
- * all have read their files.
+ * Finds the server with the most recent data when no in-sync replica is left, as after a restart of
+ * all servers. The servers must have finished loading their data files. Has no side effects.
  */
 final class Fullest {
   private static final Comparator<Known> BY_OFFSET =
       Comparator.comparingLong((Known one) -> one.state().history().offset())
           .thenComparing(one -> one.state().mayLead());
 
-  /** How far two nodes' clocks may be apart. */
+  /** The largest tolerated difference between the clocks of two nodes. */
   private static final Duration CLOCKS = Duration.ofMinutes(1);
 
   private final RedisSituation situation;
@@ -26,7 +26,7 @@ final class Fullest {
     this.situation = situation;
   }
 
-  /** Whether the source surely has all that it acknowledged, whatever the others hold. */
+  /** Whether the server loaded an up-to-date AOF, and so has every write that it acknowledged. */
   static boolean isComplete(Known restarted) {
     RedisServerState state = restarted.state();
     return !state.isLoading()
@@ -36,8 +36,9 @@ final class Fullest {
   }
 
   /**
-   * A snapshot has a place in the source's history, which says who has most. An append-only file
-   * has none; that of the source holds all that it acknowledged.
+   * Chooses the source after the previous one has restarted. An RDB snapshot contains a replication
+   * offset, so snapshots can be compared. An AOF has no offset, but the source's AOF contains every
+   * write that it acknowledged.
    */
   Known after(Known restarted) {
     RedisServerState state = restarted.state();
@@ -48,7 +49,7 @@ final class Fullest {
       return restarted;
     }
     List<Known> same = within(situation.facts().history());
-    // Its last snapshot may be from before it was the source.
+    // Its last snapshot may date from before it became the source.
     List<Known> comparable = same.isEmpty() ? within(state.history().id()) : same;
     Known most =
         comparable.stream()
@@ -58,8 +59,8 @@ final class Fullest {
   }
 
   /**
-   * A complete append-only file that was written to long after the others' files: it has what came
-   * while the source had switched off its own. Nobody's clock is that wrong.
+   * Finds a server whose complete AOF is newer than the candidate's files by more than the clock
+   * skew. It has the writes that arrived while the source's AOF was disabled.
    */
   private Optional<Known> later(Known most) {
     Instant until = most.state().files().until();
@@ -75,7 +76,7 @@ final class Fullest {
             .max(Comparator.comparing(one -> one.state().files().until()));
   }
 
-  /** It lost its volume. */
+  /** Chooses among the other servers, because the source lost its volume. */
   private Known ofOthers(Known restarted) {
     return within(situation.facts().history()).stream()
         .filter(one -> one.state().keys() > 0)

@@ -10,17 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A replica that writers were led to, and that hasn't taken over. Its clients are cut off when it
- * begins to follow, so that waits until none would come back to it. Pure.
+ * Delays reattaching a replica that writers were routed to in a failover, but that was not
+ * promoted. Reattaching disconnects its clients, so this waits until they would no longer reconnect
+ * to it. Has no side effects.
  */
 record Misled(RedisSituation situation) {
   private static final String SERVER = "misled";
   private static final String UNTIL = "misledUntil";
 
-  /** kube-proxy may let a second pass between two changes. */
+  /** kube-proxy may wait a second between two updates. */
   private static final Duration REROUTED = Duration.ofSeconds(2);
 
-  /** The memory for the end of a failover, after which that server is the source. */
+  /** Returns the state to persist when a failover ends with the given server as the source. */
   Memory after(String source) {
     return situation
         .memory()
@@ -37,7 +38,7 @@ record Misled(RedisSituation situation) {
         && situation.memory().fact(SERVER).equals(Optional.of(server.name()));
   }
 
-  /** Waits that out, and forgets it then. */
+  /** Waits for the delay to end, and then clears it. */
   Optional<Decision> next() {
     return situation
         .memory()
@@ -46,16 +47,16 @@ record Misled(RedisSituation situation) {
             until()
                 .<Decision>map(until ->
                     new Decision.WaitFor(
-                        "no writers are led to %s any more".formatted(name),
+                        "writers are no longer routed to %s".formatted(name),
                         until,
-                        "nothing needs to be done"))
+                        "no action is needed"))
                 .orElseGet(() ->
                     new Decision.Remember(
                         situation.memory().without(SERVER, UNTIL),
-                        "no writers are led to " + name)));
+                        "writers are no longer routed to " + name)));
   }
 
-  /** A clock that was set back doesn't make it longer. */
+  /** The end of a running delay. Setting the clock back doesn't extend it. */
   private Optional<Instant> until() {
     return situation
         .memory()

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sentinels that UPM runs decide who takes over from a source that failed. They are set up and
- * followed, and what they leave open is done; DESIGN.md gives reasons.
+ * Decides the next step when Sentinels that UPM manages are responsible for failover. UPM
+ * configures the Sentinels, adopts the source that they promote, and does what they leave undone.
+ * DESIGN.md gives the reasons.
  */
 final class Monitored {
-  /** Priority of a replica that is not preferred, as servers have it. */
+  /** The default {@code replica-priority}. */
   private static final int USUAL = 100;
 
   private final RedisSituation situation;
@@ -54,10 +55,11 @@ final class Monitored {
     }
     Memory memory = situation.memory();
     return new Decision.Remember(
-        memory.withoutIntent(), "%s is left to the Sentinels".formatted(intent.kind()));
+        memory.withoutIntent(),
+        "the Sentinels are responsible for the %s".formatted(intent.kind()));
   }
 
-  /** What has to be done before a source that is well hands over. */
+  /** Makes the candidate the Sentinels' preferred replica before the source pauses writes. */
   private Optional<Decision> ready(Known candidate, Known source, Intent intent) {
     if (candidate.state().priority() != SentinelState.PREFERRED) {
       return Optional.of(
@@ -65,18 +67,21 @@ final class Monitored {
               RedisSteps.prefer(
                   candidate,
                   SentinelState.PREFERRED,
-                  "the Sentinels are to choose %s".formatted(candidate.name()))));
+                  "the Sentinels must prefer %s for the switchover".formatted(candidate.name()))));
     }
     return sentinels.thatPrefers(candidate.member().at(), source.member().at()).isPresent()
         ? Optional.empty()
         : Optional.of(
             new Decision.WaitFor(
-                "the Sentinels know that %s is to take over".formatted(candidate.name()),
+                "the Sentinels see %s as the preferred replica".formatted(candidate.name()),
                 intent.deadline(),
-                "nothing needs to be done: they ask every 10 s"));
+                "no action is needed: they refresh every 10 s"));
   }
 
-  /** The source has handed over, and the candidate has all that it had. */
+  /**
+   * Asks a Sentinel to promote the candidate. The source is read-only by now, and the candidate has
+   * caught up.
+   */
   private Optional<Decision> promote(Known candidate, Known source, Intent intent) {
     if (sentinels.areFailingOver()) {
       return Optional.of(underWay(intent.target()));
@@ -84,7 +89,8 @@ final class Monitored {
     return situation.at().isBefore(intent.deadline())
         ? sentinels
             .thatPrefers(candidate.member().at(), source.member().at())
-            .map(sentinel -> ask(sentinel, "%s is to take over".formatted(candidate.name())))
+            .map(sentinel ->
+                ask(sentinel, "%s is the switchover target".formatted(candidate.name())))
         : Optional.empty();
   }
 
@@ -94,7 +100,7 @@ final class Monitored {
 
   private Decision underWay(String who) {
     return situation.waitFor(
-        "the Sentinels make %s the source".formatted(who), "nothing needs to be done");
+        "the Sentinels have promoted %s".formatted(who), "no action is needed");
   }
 
   private Decision withSource(String name) {
@@ -105,21 +111,22 @@ final class Monitored {
     if (source.isEmpty()) {
       return sentinels.canDecide()
           ? situation.waitFor(
-              "the Sentinels choose a successor of %s, which can't be reached".formatted(name),
-              "bring it back, or ask one of them: SENTINEL FAILOVER "
+              "the Sentinels promote a replica in place of the unreachable source %s"
+                  .formatted(name),
+              "restore the source, or run this on a Sentinel: SENTINEL FAILOVER "
                   + situation.spec().monitor().map(Monitor::name).orElse("NAME"))
           : situation.waitFor(
-              "more than half of the Sentinels can be reached, and choose a successor of " + name,
+              "a majority of the Sentinels is reachable and promotes a replica in place of " + name,
               situation.isAttended()
-                  ? "bring it or them back, or " + Attended.WITHOUT
-                  : "bring their Pods back");
+                  ? "restore the source or the Sentinels, or " + Attended.WITHOUT
+                  : "restore their Pods");
     }
     return situation.facts().isRun(source.get()) ? upkeep(source.get()) : restarted(source.get());
   }
 
   /**
-   * It takes no writes after a start, and Sentinels would take half a minute to mind that. So they
-   * are asked for the same successor that UPM would choose.
+   * A restarted source is read-only, and Sentinels would take 30 s to react to that. So if UPM
+   * would choose another server, it asks them to fail over now.
    */
   private Decision restarted(Known source) {
     Decision decision = RedisFailover.ofRestarted(situation, source);
@@ -130,12 +137,12 @@ final class Monitored {
     if (sentinels.areFailingOver()) {
       return underWay("another server");
     }
-    // Units that can't be reached may be choosing another one.
+    // Unreachable Sentinels may be promoting another server.
     Decision alone =
         situation.isAttended() && !sentinels.allKnown()
             ? situation.waitFor(
-                "the Sentinels can be reached, and choose a successor of " + source.name(),
-                "bring them back, or " + Attended.WITHOUT)
+                "the Sentinels are reachable and promote a replica in place of " + source.name(),
+                "restore the Sentinels, or " + Attended.WITHOUT)
             : decision;
     return sentinels.where(one -> one.names(source.member().at())).stream()
         .findFirst()
@@ -181,8 +188,8 @@ final class Monitored {
   }
 
   /**
-   * Servers that were started a moment ago, and a former source that came back: Sentinels take a
-   * while to see to those. All others follow whom the Sentinels told them.
+   * Attaches servers that have just started, and an old source that is back, because Sentinels are
+   * slow to do so. All other replicas are left to the Sentinels.
    */
   private Optional<Decision> followers(Known source) {
     Address at = source.member().at();
@@ -200,7 +207,7 @@ final class Monitored {
                     one,
                     source,
                     false,
-                    "%s is to follow %s".formatted(one.name(), source.name()))));
+                    "%s must replicate from %s".formatted(one.name(), source.name()))));
   }
 
   private Optional<Decision> setUp(Known source) {
@@ -216,18 +223,18 @@ final class Monitored {
                     due,
                     source,
                     quorum,
-                    "%s is to be watched over by %d Sentinels"
+                    "%s must be monitored by %d Sentinels"
                         .formatted(source.name(), sentinels.readings().size()))));
   }
 
   /**
-   * Sentinels never forget a server or one of theirs, and would wait for the votes of those that
-   * are gone. One at a time is made to find them anew, when all others have done so.
+   * Sentinels never forget a replica or another Sentinel, and would wait for the votes of removed
+   * ones. This resets one Sentinel at a time, once all others have finished their discovery.
    */
   private Optional<Decision> surplus(Known source) {
     int others = sentinels.readings().size() - 1;
     long replicas = situation.replicas(source.name());
-    // They find whoever follows the source, also one that the spec doesn't want there.
+    // Sentinels discover every replica of the source, including those that are not in the spec.
     long most = Math.max(replicas, source.state().followers());
     boolean complete =
         sentinels.allKnown()
@@ -242,7 +249,8 @@ final class Monitored {
                 new Perform(
                     RedisSteps.reset(
                         sentinel,
-                        "the Sentinel of %s still counts those that are gone".formatted(sentinel))))
+                        "the Sentinel of %s still counts removed servers or Sentinels"
+                            .formatted(sentinel))))
         : Optional.empty();
   }
 
@@ -252,6 +260,8 @@ final class Monitored {
         .map(one ->
             new Perform(
                 RedisSteps.prefer(
-                    one, USUAL, "%s is no more than any other again".formatted(one.name()))));
+                    one,
+                    USUAL,
+                    "%s no longer needs to be the preferred replica".formatted(one.name()))));
   }
 }

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Carries out one step, after a look at whether what it was decided on still holds. */
+/** Executes one replication step, after checking that the state it was decided on still holds. */
 final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
   private static final Duration LIMIT = Duration.ofSeconds(12);
 
-  /** How long clients wait at most while a successor gets what it lacks. */
+  /** The longest time that writes are paused while the switchover target catches up. */
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
-  /** Ends by itself, should nobody be there to end it. */
+  /** The pause expires by itself, in case the runtime fails before ending it. */
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(2);
@@ -79,7 +79,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     openAfter(
         lookAtOthers(RedisObserve.LIMIT, this::takesWrites, this::requireNoMaster),
         (session, state) -> {
-          // Its replicas come only after that.
+          // The new source has no replicas yet, so it can't require any.
           session.call("CONFIG", "SET", RedisServerState.NEEDED, "0");
           session.call("CLIENT", "UNPAUSE");
           session.call("REPLICAOF", "NO", "ONE");
@@ -94,7 +94,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
             .filter(name -> !names(RedisSteps.APART).contains(name))
             .toList();
     if (!masters.isEmpty()) {
-      throw changed("%s takes writes".formatted(String.join(", ", masters)));
+      throw changed("%s is writable".formatted(String.join(", ", masters)));
     }
   }
 
@@ -109,8 +109,8 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
         session.call("CONFIG", "SET", "masteruser", access.user());
         session.call("CONFIG", "SET", "masterauth", access.password().reveal());
       }
-      // What is held back of a former source's clients would be refused, and its new source's
-      // writes would be held back with it.
+      // Paused writes of an old source's clients would be rejected, so those clients are
+      // disconnected. The pause must end, because it would also block the new source's writes.
       if (flag(RedisSteps.CUT)) {
         session.call("CLIENT", "KILL", "TYPE", "normal");
         session.call("CLIENT", "KILL", "TYPE", "pubsub");
@@ -124,7 +124,10 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     });
   }
 
-  /** Its own Secret may be another one than the source's, while that changes unit by unit. */
+  /**
+   * Whether the source accepts the replica's current replication credentials. The two may use
+   * different Secrets during a rolling change.
+   */
   private static boolean isTaken(Map<String, String> replica, RedisLogin source)
       throws RedisFailure {
     String password = replica.getOrDefault("masterauth", "");
@@ -145,7 +148,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     }
   }
 
-  /** What it can be logged in to with. */
+  /** Checks that the node is still the source, and returns credentials that it accepts. */
   private RedisLogin source(Node node) throws RedisFailure {
     try (RedisSession session = connect(node)) {
       RedisServerState state = RedisObserve.state(session);
@@ -157,7 +160,10 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     }
   }
 
-  /** A lag that is shorter is somebody's choice. */
+  /**
+   * Sets {@code min-replicas-to-write}. A shorter {@code min-replicas-max-lag} is the user's choice
+   * and is kept.
+   */
   private void need(RedisSession session, RedisServerState state) throws RedisFailure {
     if (state.need().lag() == 0 || state.need().lag() > ShutOut.LAG) {
       session.call("CONFIG", "SET", RedisServerState.LAG, String.valueOf(ShutOut.LAG));
@@ -165,7 +171,10 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     session.call("CONFIG", "SET", RedisServerState.NEEDED, step.argument(RedisSteps.COUNT));
   }
 
-  /** A replica says where it is when it connects; it goes on from where it was. */
+  /**
+   * A replica announces its address when it connects, so it is made to reconnect. It resumes with a
+   * partial resync.
+   */
   private void announce(RedisSession session, RedisServerState state) throws RedisFailure {
     session.call(
         "CONFIG",
@@ -174,7 +183,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
         step.argument(RedisSteps.HOST),
         RedisObserve.ANNOUNCED_PORT,
         step.argument(RedisSteps.PORT));
-    // Where its agent finds it, and keeps it for the next start.
+    // The agent reads the address from the rewritten file, and keeps it for the next start.
     session.call("CONFIG", "REWRITE");
     if (!state.isMaster()) {
       session.call("CLIENT", "KILL", "TYPE", "master");
@@ -186,12 +195,15 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
   }
 
   /**
-   * From the pause on nothing is written, so what the source has then is all that was ever
-   * acknowledged. Its clients wait until they are told to connect anew, to the successor.
+   * Pauses writes, waits for the target to catch up, and makes the source read-only. After the
+   * pause, the source's offset covers every acknowledged write. Its clients stay paused until a
+   * later step disconnects them, and then reconnect to the new source.
    */
   private void handOver(RedisSession session) throws RedisFailure, InterruptedException {
     Node to =
-        nodes.find(step.argument(RedisSteps.TO)).orElseThrow(() -> changed("nobody is to follow"));
+        nodes
+            .find(step.argument(RedisSteps.TO))
+            .orElseThrow(() -> changed("the switchover target is not in the spec"));
     try (RedisSession successor = connect(to)) {
       boolean done = false;
       session.call("CLIENT", "PAUSE", String.valueOf(PAUSE.toMillis()), "WRITE");
@@ -213,7 +225,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     while (successor.info().number("slave_repl_offset") < offset) {
       if (nodes.now().isAfter(end)) {
         throw PluginException.retryable(
-            "%s did not get everything that %s has within %d s"
+            "%s did not catch up with %s within %d s"
                 .formatted(step.argument(RedisSteps.TO), step.node(), CATCH_UP.toSeconds()),
             null);
       }

@@ -8,7 +8,15 @@ import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;
 import java.util.Optional;
 
-/** The one next step of a replication topology, in the order that DESIGN.md gives reasons for. */
+/**
+ * Decides the next step for a replication topology. Has no side effects.
+ *
+ * <p>An operation in progress is resumed first. A source that is unreachable or has restarted is
+ * handled by {@link RedisFailover}. With a healthy source, the order is: make other writers
+ * read-only, make the source writable, attach the replicas, set the required acks, track in-sync
+ * replicas, and start a requested switchover. A server is recorded as the source before UPM makes
+ * it writable. DESIGN.md gives the reasons.
+ */
 final class RedisDecide {
   private final RedisSituation situation;
 
@@ -49,7 +57,9 @@ final class RedisDecide {
 
   Optional<Decision> twins() {
     return situation.twins(
-        RedisSteps.SERVER, "one process answers for both", "correct the hosts in the spec");
+        RedisSteps.SERVER,
+        "both addresses lead to the same process",
+        "correct the hosts in the spec");
   }
 
   Decision withSource(String name) {
@@ -85,7 +95,10 @@ final class RedisDecide {
         .orElseGet(Decision.Nothing::new);
   }
 
-  /** Somebody made another server the source, by hand and to the end. */
+  /**
+   * Adopts a server that a user promoted manually, if the recorded source already replicates from
+   * it.
+   */
   private Optional<Decision> successor(Known source) {
     return situation
         .first(other ->
@@ -94,10 +107,14 @@ final class RedisDecide {
                 && situation.follows(source, other.member()))
         .map(other ->
             situation.adopt(
-                other, "%s follows %s, which takes writes".formatted(source.name(), other.name())));
+                other,
+                "%s replicates from %s, which is writable".formatted(source.name(), other.name())));
   }
 
-  /** A former source that comes back among them: what it takes now would be lost. */
+  /**
+   * Makes any other writable server read-only, such as an old source that is back. Its writes would
+   * be lost.
+   */
   private Optional<Decision> rivals(Known source) {
     return situation
         .first(other ->
@@ -109,13 +126,13 @@ final class RedisDecide {
             new Perform(
                 RedisSteps.close(
                     other,
-                    "%s takes writes, and %s is the source"
+                    "%s is writable, but %s is the source"
                         .formatted(other.name(), source.name()))));
   }
 
   /**
-   * A master with data that never had to do with this topology. To follow would delete them, so it
-   * is left as it is.
+   * Whether the server is a master with keys that never belonged to this topology. Replication
+   * would delete them, so UPM doesn't touch it.
    */
   static boolean isApart(RedisSituation situation, Known server) {
     boolean related =
@@ -134,11 +151,13 @@ final class RedisDecide {
                 RedisSteps.open(
                     source,
                     situation.where(other -> isApart(situation, other)),
-                    "%s is the source, and no other server takes writes"
-                        .formatted(source.name()))));
+                    "%s is the source, and no other server is writable".formatted(source.name()))));
   }
 
-  /** A server that becomes a master begins a stream of its own, which goes on from the former. */
+  /**
+   * Records the source's replication ID. A promoted server gets a new one, which continues the
+   * previous history.
+   */
   Optional<Decision> history(Known source) {
     String id = source.state().history().id();
     Facts facts = situation.facts();
@@ -146,12 +165,12 @@ final class RedisDecide {
         ? Optional.empty()
         : Optional.of(
             situation.remember(
-                facts.writing(id), "%s writes a new history".formatted(source.name())));
+                facts.writing(id), "%s has a new replication ID".formatted(source.name())));
   }
 
   /**
-   * Noted before anything is done about it: until a server is gone, it may be the only replica that
-   * confirms a write.
+   * Records an isolation before acting on it. Until the server is detached, it may be the only
+   * replica that acknowledges a write.
    */
   private Optional<Decision> isolation(Known source) {
     return situation.members().stream()
@@ -162,17 +181,18 @@ final class RedisDecide {
             member.isolated()
                 ? situation.remember(
                     situation.facts().leaving(member.name()),
-                    "%s is isolated, and counts until others have what it confirmed"
+                    ("%s is isolated, and counts towards the quorum until other replicas have"
+                            + " the writes that it acknowledged")
                         .formatted(member.name()))
                 : situation.remember(
                     situation.facts().belonging(member.name()),
-                    "%s is not isolated any more".formatted(member.name())));
+                    "%s is no longer isolated".formatted(member.name())));
   }
 
   private Optional<Decision> replicas(Known source) {
     for (Known server : situation.known()) {
       RedisServerState state = server.state();
-      // One that still reads its files takes no orders.
+      // A server that is loading its data rejects commands.
       if (server.name().equals(source.name()) || state.isLoading() || isApart(situation, server)) {
         continue;
       }
@@ -190,15 +210,15 @@ final class RedisDecide {
                     server,
                     source,
                     encrypts,
-                    "%s is to follow %s".formatted(server.name(), source.name()))));
+                    "%s must replicate from %s".formatted(server.name(), source.name()))));
       }
     }
     return Optional.empty();
   }
 
   /**
-   * The source takes writes only while so many replicas are there that it can be shut out by taking
-   * them away. What is remembered is never more than what is in force.
+   * Keeps {@code min-replicas-to-write} at half of the replicas, so that a failover can fence the
+   * source by detaching them. The recorded value never exceeds the value in effect on the source.
    */
   Optional<Decision> promise(Known source) {
     long replicas = situation.replicas(source.name());
@@ -213,8 +233,8 @@ final class RedisDecide {
           situation.remember(
               facts.promising(sure, need.lag()),
               sure == 0
-                  ? "%s takes writes without replicas".formatted(source.name())
-                  : "%s takes writes only with %d replicas, and misses one after %d s"
+                  ? "%s accepts writes without replicas".formatted(source.name())
+                  : "%s accepts writes only with %d replicas that lag by at most %d s"
                       .formatted(source.name(), sure, need.lag())));
     }
     boolean possible = wanted < inForce || situation.followers(source).size() >= wanted;
@@ -225,7 +245,7 @@ final class RedisDecide {
                 RedisSteps.need(
                     source,
                     wanted,
-                    "%d of %d replicas are to be there for a write".formatted(wanted, replicas))))
+                    "writes must require %d of %d replicas".formatted(wanted, replicas))))
         : Optional.empty();
   }
 
@@ -234,9 +254,9 @@ final class RedisDecide {
         .first(server -> server.belongs() && isApart(situation, server))
         .map(server ->
             situation.waitFor(
-                "%s holds nothing of its own; it has %d keys that no other server has"
+                "%s has no foreign data. It has %d keys that no other server has"
                     .formatted(server.name(), server.state().keys()),
-                "FLUSHALL on it if they don't count, or take it out of the spec"));
+                "run FLUSHALL on it if you don't need the keys, or remove it from the spec"));
   }
 
   Optional<Decision> trouble(Known source) {
@@ -245,7 +265,7 @@ final class RedisDecide {
             server.belongs() && !server.name().equals(source.name()) && !server.state().linked())
         .map(server ->
             situation.waitFor(
-                "%s gets the data of %s".formatted(server.name(), source.name()),
-                "nothing needs to be done if it is being given them; else its log says why"));
+                "%s replicates from %s".formatted(server.name(), source.name()),
+                "no action is needed during a full sync; otherwise check the replica's log"));
   }
 }

@@ -17,31 +17,45 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Another server takes over from a source that failed. Pure; DESIGN.md has the proof. Witnesses are
- * replicas that had everything the source had, and whose process is still the same.
+ * Replaces a failed source with a replica. Has no side effects.
+ *
+ * <p>An in-sync replica is one that has caught up with the source and has not restarted since. A
+ * replica is promoted only if the reachable in-sync replicas intersect every set of replicas that
+ * could have acknowledged a write. If the source's process has ended, the one with the highest
+ * offset is promoted at once. If the source is only unreachable, it is fenced first:
+ *
+ * <ol>
+ *   <li>Wait until no replica is connected to it.
+ *   <li>Record the failover, and detach the replicas.
+ *   <li>Wait until {@code min-replicas-to-write} makes it reject writes ({@link FencingDelay}).
+ *   <li>Promote the in-sync replica with the highest offset.
+ * </ol>
+ *
+ * <p>The invariant is that no write confirmed by {@code WAIT} for the required acks is lost.
+ * DESIGN.md has the proof.
  */
 final class RedisFailover {
   static final String KIND = "failover";
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** A replica notices a little later than UPM that nothing comes any more. */
+  /** A replica notices the source's failure slightly later than UPM does. */
   private static final Duration AGAIN = Duration.ofMillis(300);
 
   /**
-   * Pings that a replica has missed when it doesn't hear its source any more. One may be late where
-   * only UPM is cut off, or the source is slow. It is neither where the source's agent gets no
-   * answer, or where a replica's agent has measured the silence and the source's host is silent
-   * too.
+   * The number of missed pings after which a replica counts as disconnected. One ping may just be
+   * late if the source is slow or only UPM is partitioned. One is enough if the source's agent gets
+   * no answer either, or if a replica's agent measured the gap and the source's host accepts no
+   * connection.
    */
   private static final int MISSED = 2;
 
   private static final int MISSED_OF_HUNG = 1;
 
-  /** Note: the source that is lost. */
+  /** Intent note: the failed source. */
   private static final String FROM = "from";
 
-  /** Note: when enough replicas had been taken from it. */
+  /** Intent note: when enough replicas had been detached from the failed source. */
   static final String CUT = "cutAt";
 
   private final RedisSituation situation;
@@ -63,12 +77,12 @@ final class RedisFailover {
                 && facts.isWitness(server));
   }
 
-  /** Its process ended, so whatever it took, it takes nothing now. */
+  /** The source has a new run id. Its old process has ended, so it needs no fencing. */
   static Decision ofRestarted(RedisSituation situation, Known source) {
     if (source.state().isMaster()) {
-      // Not started by UPM. It is too late to keep it from taking writes.
+      // UPM did not start this process, so it is too late to keep it read-only.
       return situation.adopt(
-          source, "%s was restarted and takes writes again".formatted(source.name()));
+          source, "%s was restarted and is already writable".formatted(source.name()));
     }
     var failover = new RedisFailover(situation, source.name());
     if (failover.isSure()) {
@@ -77,7 +91,10 @@ final class RedisFailover {
     return situation.unknown().isEmpty() ? failover.compare(source) : failover.awaitOthers();
   }
 
-  /** All were restarted. What they hold can be told when they have read it, if it matters. */
+  /**
+   * All servers have restarted. Compares their data once they have loaded it, unless the source's
+   * AOF is complete.
+   */
   private Decision compare(Known restarted) {
     Optional<Decision> wait =
         Fullest.isComplete(restarted)
@@ -86,12 +103,13 @@ final class RedisFailover {
     return wait.orElseGet(() ->
         situation.adopt(
             new Fullest(situation).after(restarted),
-            "too few replicas had all data when it ended"));
+            "too few replicas were in sync when the source stopped, so the server with"
+                + " the most recent data is chosen"));
   }
 
   /**
-   * Where somebody has an append-only file it matters when all files were written, unless the
-   * source's are complete or gone.
+   * Waits for agents to report on their volumes. If any server has an AOF, the age of all data
+   * files matters, unless the source's files are complete or lost.
    */
   private Optional<Decision> awaitAgent(Known restarted) {
     boolean appended = situation.any(one -> one.belongs() && one.state().files().appends());
@@ -107,53 +125,62 @@ final class RedisFailover {
         .findFirst()
         .map(one ->
             situation.waitFor(
-                "the agent of %s tells whether it has the latest data on its volume"
+                "the agent of %s reports whether its volume has the latest data"
                     .formatted(one.name()),
-                ("nothing needs to be done if it does so within a minute; else see that the runtime"
-                        + " reaches port 2214 of %s, or restart its Pod")
+                ("no action is needed for the first minute; after that, check that the"
+                        + " runtime can reach port 2214 of %s, or restart its Pod")
                     .formatted(one.name())));
   }
 
-  /** It can't be reached, which may be the fault of whoever looks. */
+  /**
+   * The source is unreachable, possibly only from UPM. Starts a failover once that is safe, and
+   * waits otherwise.
+   */
   static Decision ofLost(RedisSituation situation, String source) {
     Optional<String> busy = situation.busy(source);
     if (busy.isPresent()) {
-      // What it is at will be acknowledged, and another server would never have it.
+      // The running script's writes will be acknowledged, and a new source would never get them.
       return situation.waitFor(
           "%s answers again; it is %s".formatted(source, busy.get()),
-          "wait, or end it as is said; if it has written something, a restart of %s ends it"
+          ("wait, or kill it with that command; if it has already written data, only a"
+                  + " restart of %s stops it")
               .formatted(source));
     }
     var failover = new RedisFailover(situation, source);
     Optional<Known> witness = failover.hearing();
     if (witness.isPresent()) {
       return new Decision.WaitFor(
-          "%s can be reached from here; %s hears it".formatted(source, witness.get().name()),
+          ("UPM can reach source %s. There is no failover, because replica %s is still"
+                  + " connected to it")
+              .formatted(source, witness.get().name()),
           situation.at().plus(AGAIN),
-          "see to the network between UPM and " + source);
+          "check the network between the runtime and " + source);
     }
     boolean ended = situation.seen().ended().contains(source);
     if (!ended && situation.facts().promise() == 0) {
       return situation.waitFor(
-          "the source %s can be reached".formatted(source),
-          "bring it back: nothing shows that it takes no writes, and with fewer than three servers"
-              + " nothing keeps it from taking them");
+          "source %s is reachable".formatted(source),
+          "restore the source. It may still accept writes, and with fewer than three"
+              + " servers UPM can't fence it");
     }
     if (!failover.isSure()) {
       return failover.awaitOthers();
     }
-    return ended ? failover.promote("has ended") : failover.begin();
+    return ended ? failover.promote("has stopped") : failover.begin();
   }
 
   private Decision leave(List<Known> attached) {
     return new Perform(
         RedisSteps.leave(
             attached,
-            "%s is lost to UPM and to its replicas, and is to take no more writes"
+            "source %s is unreachable from UPM and from its replicas, and must be fenced"
                 .formatted(source)));
   }
 
-  /** Isolated ones don't count, so they must not keep it going either. */
+  /**
+   * The replicas to detach. Isolated ones are included, because they could keep the source
+   * writable.
+   */
   private List<Known> attached() {
     return situation.where(one ->
         !one.state().isMaster()
@@ -162,8 +189,8 @@ final class RedisFailover {
   }
 
   /**
-   * Remembered before its replicas are taken from it: if only some of them leave, it may refuse
-   * writes, and must not be left so.
+   * Records the failover before detaching any replica. A source that loses only some replicas may
+   * reject writes, and must not be left in that state.
    */
   private Decision begin() {
     var notes = new HashMap<>(Map.of(FROM, source));
@@ -172,10 +199,11 @@ final class RedisFailover {
     }
     return new Decision.Remember(
         situation.memory().withIntent(situation.intent(KIND, best().name(), LIMIT, notes)),
-        "%s is lost to UPM and to its replicas, and is to take no more writes".formatted(source));
+        "source %s is unreachable from UPM and from its replicas, and must be fenced"
+            .formatted(source));
   }
 
-  /** Goes on with one that has begun, or gives it up. */
+  /** Continues or aborts a failover in progress. */
   static Decision resume(RedisSituation situation, Intent intent) {
     String source = intent.notes().getOrDefault(FROM, "");
     return new RedisFailover(situation, source).next(intent);
@@ -183,19 +211,19 @@ final class RedisFailover {
 
   private Decision next(Intent intent) {
     if (situation.known(source).isPresent() || situation.busy(source).isPresent()) {
-      return abandon("%s is back".formatted(source));
+      return abandon("%s is reachable again".formatted(source));
     }
     if (!situation.at().isBefore(intent.deadline())) {
-      return abandon("it was not done within %d s".formatted(LIMIT.toSeconds()));
+      return abandon("it did not finish within %d s".formatted(LIMIT.toSeconds()));
     }
     String cut = intent.notes().getOrDefault(CUT, "");
     List<Known> attached = attached();
     if (!attached.isEmpty()) {
-      // What a former runtime had begun may have led one back to it.
+      // A step that a previous runtime started may have reattached a replica.
       return cut.isEmpty() ? leave(attached) : noteCut(intent, Map.of());
     }
     if (!isSure()) {
-      return new Decision.WaitFor(missing(), intent.deadline(), "bring them back");
+      return new Decision.WaitFor(missing(), intent.deadline(), "restore the missing replicas");
     }
     if (cut.isEmpty()) {
       return noteCut(intent, cutNotes());
@@ -203,19 +231,24 @@ final class RedisFailover {
     Instant shutOut = Instant.parse(cut).plus(ShutOut.after(situation.facts().lag()));
     return situation.at().isBefore(shutOut)
         ? new Decision.WaitFor(
-            "%s refuses writes for lack of replicas".formatted(source),
+            "%s rejects writes because it has too few replicas".formatted(source),
             shutOut,
-            "nothing needs to be done")
-        : promote("is lost, and refuses writes by now");
+            "no action is needed")
+        : promote("is unreachable and has been fenced");
   }
 
-  /** Clients are led to the successor while it waits, and so are there when it is opened. */
+  /**
+   * Naming the successor routes clients to it during the fencing delay, so they are connected when
+   * it becomes writable.
+   */
   private Map<String, String> cutNotes() {
     return Map.of(CUT, situation.at().toString(), Intent.SUCCESSOR, best().name());
   }
 
   /**
-   * @param cut empty while one of them is still there
+   * Replaces the intent's notes about the detachment.
+   *
+   * @param detachedAt the new notes; empty while a replica is still attached
    */
   private Decision noteCut(Intent intent, Map<String, String> cut) {
     var notes = new HashMap<>(intent.notes());
@@ -233,14 +266,14 @@ final class RedisFailover {
                     intent.deadline(),
                     notes)),
         cut.isEmpty()
-            ? "%s has a replica again, which is taken from it".formatted(source)
-            : "%s has too few replicas to take writes".formatted(source));
+            ? "%s has a replica again, which must be detached".formatted(source)
+            : "%s has too few replicas left to accept writes".formatted(source));
   }
 
   private Decision abandon(String why) {
     return new Decision.Remember(
         new Misled(situation).after(source).withoutIntent(),
-        "the failover from %s ends: %s".formatted(source, why));
+        "the failover from %s is aborted: %s".formatted(source, why));
   }
 
   private Decision promote(String why) {
@@ -248,12 +281,12 @@ final class RedisFailover {
     return situation.adopt(
         successor,
         new Facts(new Misled(situation).after(successor.name())),
-        "%s takes over: %s %s".formatted(successor.name(), source, why));
+        "%s is promoted because source %s %s".formatted(successor.name(), source, why));
   }
 
   /**
-   * Whether everything that a write's author was told replicas have, some witness has; and whether
-   * the source is left with fewer replicas than it needs when the witnesses are taken from it.
+   * Whether every write that {@code WAIT} confirmed is on a reachable in-sync replica. If so,
+   * detaching those replicas also leaves the source with fewer than it requires.
    */
   private boolean isSure() {
     return !witnesses.isEmpty() && quorum().isProvenBy(witnessNames());
@@ -267,7 +300,10 @@ final class RedisFailover {
     return witnesses.stream().map(Known::name).toList();
   }
 
-  /** Of those that have as much, one that all others can read takes over. */
+  /**
+   * The in-sync replica with the highest offset. Ties go to a nonzero priority, then to the oldest
+   * release series, whose data all others can read, then to the preferred source.
+   */
   private Known best() {
     Comparator<Known> order = Comparator.comparingLong(one -> one.state().history().offset());
     String wish = situation.wished();
@@ -292,12 +328,14 @@ final class RedisFailover {
   private Decision awaitOthers() {
     return situation.waitFor(
         missing(),
-        "bring %s or them back; or, if what only they have doesn't count, set isolated and lost on them"
+        ("restore %s or the missing replicas. To accept data loss instead, set"
+                + " isolated: true and lost: true on those replicas")
             .formatted(source));
   }
 
   private String missing() {
-    return "%s shows what it had of %s"
+    return ("replica %s is available and in sync. Failover is blocked because it may"
+            + " have writes from %s that no other replica has")
         .formatted(String.join(" or ", quorum().unheard(witnessNames())), source);
   }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is the source of a topology that never had one as far as anybody remembers. It may be fresh
- * servers, or ones that have long been running and were only now described.
+ * Chooses the source when none is recorded. The servers may be new, or may have been running long
+ * before the resource was created.
  */
 final class RedisFirstSource {
   private RedisFirstSource() {}
@@ -23,7 +23,7 @@ final class RedisFirstSource {
     }
     if (!situation.unknown().isEmpty() || preferred.isEmpty()) {
       return situation.awaitFirstSight(
-          "start it, or take it out of the spec, or set isolated on it");
+          "start it, remove it from the spec, or set isolated: true on it");
     }
     if (preferred.get().state().isMaster()) {
       return observed(situation, preferred.get());
@@ -39,25 +39,26 @@ final class RedisFirstSource {
     }
     if (used.size() > 1) {
       return situation.waitFor(
-          "one server is the source; %s all take writes".formatted(Respondent.names(used, ", ")),
-          "name the one whose data count in spec.source, and empty the others");
+          "only one server is the source; %s are all writable"
+              .formatted(Respondent.names(used, ", ")),
+          "set spec.source to the server whose data you want to keep, and empty the others");
     }
     List<Known> full = situation.where(server -> server.belongs() && server.state().keys() > 0);
     return preferred.state().keys() == 0 && !full.isEmpty()
         ? situation.waitFor(
-            "%s, which spec.source names, holds the data; it is empty, and %s isn't"
+            "spec.source names a server that has the data; %s is empty, but %s is not"
                 .formatted(preferred.name(), full.getFirst().name()),
-            "name the server whose data count in spec.source")
-        : situation.adopt(preferred, "%s is to be the source".formatted(preferred.name()));
+            "set spec.source to the server whose data you want to keep")
+        : situation.adopt(preferred, "%s is the preferred source".formatted(preferred.name()));
   }
 
-  /** Whether it has data, or others follow it. */
+  /** Whether the master has keys or replicas. */
   private static boolean isUsed(RedisSituation situation, Known master) {
     return master.state().keys() > 0
         || situation.any(other -> situation.follows(other, master.member()));
   }
 
   private static Decision observed(RedisSituation situation, Known source) {
-    return situation.adopt(source, "%s was observed as the source".formatted(source.name()));
+    return situation.adopt(source, "%s is already the source".formatted(source.name()));
   }
 }

@@ -11,17 +11,17 @@ import io.upm.spi.topology.Endpoint;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Sessions with servers that may not have been given the Secret's present password yet. */
+/** Opens sessions with servers that may not have the Secret's current password yet. */
 public final class RedisLogins {
-  /** Purpose of the credential that topologies are managed with. */
+  /** The purpose of the credential that manages topologies. */
   public static final String MANAGEMENT = "redis";
 
   private RedisLogins() {}
 
-  /** With the first password that the server takes, the present one before former ones. */
+  /** Logs in with the current password, and falls back to previous ones. */
   public static RedisSession session(Endpoint endpoint, Credential credential, Duration limit)
       throws RedisFailure {
-    // The limit is one for each answer, and stays with the session.
+    // The timeout applies to each reply, for the whole session.
     return new FirstPassword<>(RedisFailure.class, failure -> failure.kind() == Kind.LOGIN)
         .open(
             credential,
@@ -32,7 +32,7 @@ public final class RedisLogins {
                     limit));
   }
 
-  /** Why a step failed, for {@link GuardedStep}. */
+  /** Describes why a step failed, for {@link GuardedStep}. */
   public static Optional<String> explain(Exception failure) {
     return failure instanceof RedisFailure told ? Optional.of(told.sentence()) : Optional.empty();
   }

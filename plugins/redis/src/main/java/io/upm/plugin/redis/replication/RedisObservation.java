@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What was learned from all servers.
+ * The state that was read from all servers and Sentinels.
  *
- * @param at when
- * @param servers by name; each is known, or unknown for a reason
- * @param ended names of servers whose process isn't there, as their agent says
- * @param hung names of servers whose process is there and answers nobody, its agent neither; and of
- *     a source that a replica misses, whose host takes no connection
- * @param sentinels what each Sentinel says, by the name of its unit or of the server beside it;
- *     none where UPM sets none up
- * @param dismissed what Sentinels say that were set up, and that the spec no longer names
- * @param announced what servers tell their source of where they are; not where Sentinels are beside
- *     them
+ * @param at the time of the observation
+ * @param servers each server's state, or the reason why it is unknown, by name
+ * @param ended the servers whose process has ended, according to their agent
+ * @param hung the servers whose process runs but doesn't answer even its agent, and a source whose
+ *     pings a replica misses and whose host accepts no connection
+ * @param sentinels the state of each Sentinel that UPM manages, by the name of its Unit or of the
+ *     server in the same Pod
+ * @param dismissed the state of Sentinels that UPM configured and that are no longer in the spec
+ * @param announced the address that each server announces to its source; not read when Sentinels
+ *     run in the servers' Pods
  */
 public record RedisObservation(
     Instant at,
@@ -37,18 +37,21 @@ public record RedisObservation(
     announced = Map.copyOf(announced);
   }
 
-  /** Of servers without Sentinels. */
+  /** Creates an observation without Sentinels. */
   public RedisObservation(
       Instant at, Map<String, Reading<RedisServerState>> servers, Set<String> ended) {
     this(at, servers, ended, Set.of(), Map.of(), Map.of(), Map.of());
   }
 
-  /** The same at another time, with other servers. */
+  /** Returns a copy with another time and other server states. */
   RedisObservation with(Instant time, Map<String, Reading<RedisServerState>> others) {
     return new RedisObservation(time, others, ended, hung, sentinels, dismissed, announced);
   }
 
-  /** How much the source has written; without limit when none was seen, or not everybody. */
+  /**
+   * The source's replication offset, or {@link Long#MAX_VALUE} if there is no source or a server
+   * did not answer.
+   */
   static long writtenBy(Collection<Reading<RedisServerState>> readings) {
     return readings.stream().allMatch(Reading::known)
         ? readings.stream()

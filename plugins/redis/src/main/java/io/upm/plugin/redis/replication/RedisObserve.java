@@ -31,24 +31,32 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads all servers side by side. */
+/** Reads the state of all servers in parallel. */
 final class RedisObserve {
-  /** A server that is frozen or cut off costs every look that much. */
+  /** A frozen or partitioned server delays every observation by this long. */
   static final Duration LIMIT = Duration.ofSeconds(2);
 
-  /** For connecting, and for each answer; within the limit, so that what is wrong can be told. */
+  /**
+   * The timeout for connecting and for each reply. It is shorter than the overall timeout, so that
+   * the cause of a failure can be reported.
+   */
   static final Duration ANSWER = Duration.ofMillis(1500);
 
-  /** For one that its own agent, or a replica, doesn't hear either. */
+  /** The timeout for a server that its own agent or a replica can't reach either. */
   private static final Duration DOUBTFUL = Duration.ofMillis(500);
 
-  /** For the host of a source that a replica misses. A server that is only slow needs no more. */
+  /**
+   * The TCP connect timeout for a source whose pings a replica misses. A server that is only slow
+   * connects within it.
+   */
   private static final Duration HANDSHAKE = Duration.ofMillis(250);
 
-  /** For an answer where a Sentinel is asked, too; they don't wait for whoever looks. */
+  /**
+   * The reply timeout when a Sentinel is queried too. Sentinels don't wait for UPM's observation.
+   */
   private static final Duration SHORT_ANSWER = Duration.ofMillis(900);
 
-  /** Settings: where a replica tells its source that it is. */
+  /** The settings that hold the address that a replica announces to its source. */
   static final String ANNOUNCED_HOST = "replica-announce-ip";
 
   static final String ANNOUNCED_PORT = "replica-announce-port";
@@ -57,16 +65,16 @@ final class RedisObserve {
   private final RedisReplicationSpec spec;
   private final Credential credential;
 
-  /** Whether a replica says that it doesn't hear its source. */
+  /** Whether any replica's agent reports a missed ping from the source. */
   private final boolean missed;
 
-  /** Servers whose host answered that nobody listens at their port. */
+  /** The servers whose host refused the connection. */
   private final Set<String> absent = ConcurrentHashMap.newKeySet();
 
-  /** Sources that a replica misses, and whose host has not answered at all. */
+  /** The suspect sources whose host did not answer at all. */
   private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
-  /** What a node said as a server and as a Sentinel, or why it didn't; empty for what it isn't. */
+  /** The state of a node's server and Sentinel. Each is empty if the node doesn't run it. */
   private record Answer(
       Optional<Reading<RedisServerState>> server,
       Optional<Reading<SentinelState>> sentinel,
@@ -142,7 +150,7 @@ final class RedisObserve {
     }
   }
 
-  /** Where the server doesn't answer in time the Sentinel is not waited for, too: others know. */
+  /** Skips the Sentinel if the server times out. The other Sentinels have the same information. */
   private Answer pair(Node node, Watch watch) {
     Reading<RedisServerState> server =
         reading(node.endpoint(), RedisObserve::state, e -> note(node, e));
@@ -159,7 +167,7 @@ final class RedisObserve {
     return reading(watch.at(), session -> SentinelState.read(session, watch), _ -> {});
   }
 
-  /** What is asked in a session. */
+  /** A query to run in a session. */
   @FunctionalInterface
   private interface Question<T> {
     T ask(RedisSession session) throws RedisFailure;
@@ -195,7 +203,8 @@ final class RedisObserve {
   }
 
   /**
-   * A server that runs a script says so only now and then, and its agent has more time to hear it.
+   * Adds the agent's report that the server is running a script. Redis replies BUSY only
+   * occasionally, and the agent waits longer for that reply.
    */
   private Reading<RedisServerState> withBusy(String name, Reading<RedisServerState> reading) {
     return reading.known()
@@ -221,8 +230,8 @@ final class RedisObserve {
   }
 
   /**
-   * Where nobody can tell, an empty server is taken for one that lost its data: if it were followed
-   * all others would lose theirs.
+   * Returns the state of the server's volume. Without an agent, an empty server is assumed to have
+   * lost its data, because making it the source would empty all replicas.
    */
   static Volume volume(Node node, RedisServerState state) {
     if (!node.managed()) {
@@ -250,7 +259,7 @@ final class RedisObserve {
         .orElse(Instant.EPOCH);
   }
 
-  /** What its agent says of this very process. */
+  /** The agent's health facts, if they are about this run of the server. */
   private static Optional<Map<String, String>> facts(Node node, RedisServerState state) {
     return node.health()
         .map(Health::facts)
@@ -258,15 +267,15 @@ final class RedisObserve {
   }
 
   /**
-   * Servers are read at the same time, so a replica may have been a moment earlier than its source.
-   * Read once more it has what the source had then, or is behind; and if that one has ended, it has
-   * all that it ever gets of it.
+   * Reads a replica again. Servers are read in parallel, so it may have been read just before its
+   * source. The second reading shows whether it really lags or, if the source has stopped,
+   * everything that it received.
    */
   private Reading<RedisServerState> again(String name, Reading<RedisServerState> before) {
     try {
       return Reading.of(nodes.on(name, LIMIT, this::read), nodes.now());
     } catch (PluginException e) {
-      // What was read a moment ago still stands.
+      // The first reading is still valid.
       return before;
     }
   }
@@ -286,9 +295,11 @@ final class RedisObserve {
         node.endpoint(), credential, doubtful || isHung(node) ? DOUBTFUL : ANSWER);
   }
 
-  /** Tells a host that is cut off from a server that is slow: the kernel takes its connections. */
+  /**
+   * Distinguishes a partitioned host from a slow server, whose kernel still accepts connections.
+   */
   private void knock(Node node) throws RedisFailure {
-    // A name server that is slow says nothing of the host.
+    // Resolve the name first, because slow DNS says nothing about the host.
     var address = new InetSocketAddress(node.endpoint().host(), node.endpoint().port());
     cutOff.add(node.name());
     try (var socket = new Socket()) {
@@ -297,7 +308,8 @@ final class RedisObserve {
     } catch (SocketTimeoutException e) {
       throw new RedisFailure(RedisFailure.Kind.SILENT, RedisFailure.LATE);
     } catch (IOException e) {
-      // A look that doesn't wait any longer interrupts. The session tells of any other failure.
+      // An observation that times out interrupts this thread. The session reports any other
+      // failure.
       if (!Thread.currentThread().isInterrupted()) {
         cutOff.remove(node.name());
       }
@@ -333,7 +345,7 @@ final class RedisObserve {
     }
   }
 
-  /** An agent may have spoken a while ago, so the server's own port has to say the same. */
+  /** The agent's report may be stale, so the server's port must also refuse connections. */
   private boolean isGone(Node node) {
     return absent.contains(node.name()) && says(node, RedisHealthFacts.LISTENING, "no");
   }
@@ -342,7 +354,7 @@ final class RedisObserve {
     return node.attendant().filter(unit -> unit.engine().equals(SentinelEngine.NAME)).isPresent();
   }
 
-  /** Its process is there, and its agent gets no answer from it. */
+  /** Whether the process is running but doesn't answer its agent. */
   private static boolean isHung(Node node) {
     return node.health().filter(health -> !health.alive()).isPresent()
         && !says(node, RedisHealthFacts.LISTENING, "no");

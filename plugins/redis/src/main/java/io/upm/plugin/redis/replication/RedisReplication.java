@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keeps one source and its replicas. */
+/** Manages a Redis source and its replicas. */
 public final class RedisReplication
     implements TopologyManager<RedisReplicationSpec, RedisObservation> {
   private static final TopologyDescriptor<RedisReplicationSpec> DESCRIPTOR =
@@ -37,7 +37,7 @@ public final class RedisReplication
           List.of(RedisReport.SOURCE, RedisReport.REPLICA, RedisReport.NONE),
           List.of(new Column("SOURCE", ".status.source")));
 
-  /** Milliseconds after which Sentinels miss a source. */
+  /** The default {@code down-after-milliseconds} of the Sentinels. */
   private static final int PATIENCE = 3000;
 
   @Override
@@ -50,7 +50,10 @@ public final class RedisReplication
     return RedisSpecRules.check(spec);
   }
 
-  /** Sentinels that were set up go on deciding until they are told otherwise. */
+  /**
+   * Includes Sentinels that were removed from the spec, because they can start failovers until they
+   * are released.
+   */
   @Override
   public List<String> attendants(RedisReplicationSpec spec, Memory memory) {
     return Stream.concat(spec.sentinel().stream(), new Facts(memory).sentinels().stream())
@@ -85,7 +88,7 @@ public final class RedisReplication
     return specFor(set, current, Memory.EMPTY);
   }
 
-  /** A server that took over is what its set prefers from then on; nothing fails back by itself. */
+  /** A promoted server becomes the UnitSet's preferred source. There is no automatic failback. */
   @Override
   public Optional<RedisReplicationSpec> specFor(
       SetView set, Optional<RedisReplicationSpec> current, Memory memory) {
@@ -111,8 +114,8 @@ public final class RedisReplication
   }
 
   /**
-   * Units that are to be removed are isolated first, and stay until others have what they may have
-   * been the only ones to confirm. Sentinels can't isolate one.
+   * Units that are being removed are isolated first. They stay in the spec until other replicas
+   * have every write that they acknowledged. Isolation is not possible with Sentinels.
    */
   private static Stream<Replica> leaving(
       SetView set, Optional<RedisReplicationSpec> current, Memory memory) {

@@ -18,25 +18,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code spec} of a {@code RedisReplication}. */
+/** The {@code spec} of a {@code RedisReplication}. */
 public record RedisReplicationSpec(
     @JsonPropertyDescription("Secret with the password.") @NotNull SecretRef secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the password is in the old encrypted format.")
+            "Location of the AES key, if the password is in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
     @JsonPropertyDescription("The preferred source.") @NotNull Source source,
-    @JsonPropertyDescription("Servers that follow the source.") List<Replica> replica,
+    @JsonPropertyDescription("Replicas of the source.") List<Replica> replica,
     @JsonPropertyDescription("The read-write and read-only Services.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         ClientServices service,
     @JsonPropertyDescription(
-            "Names of Sentinels, which then decide who is the source. UPM sets up those that are"
-                + " units of type redis-sentinel. With others it only observes, and changes nothing.")
+            "Names of Sentinels that are responsible for failover. UPM configures those"
+                + " that are Units of type redis-sentinel. With any others, it only observes"
+                + " and changes nothing.")
         List<String> sentinel,
     @JsonPropertyDescription(
-            "A Sentinel beside each server: they decide who takes over from a source that failed."
-                + " UPM sets them up, and follows them.")
+            "Runs a Sentinel in each server's Pod. The Sentinels perform failovers; UPM"
+                + " configures them and adopts the source that they promote.")
         Optional<Monitor> monitor)
     implements TopologySpec {
 
@@ -60,16 +61,16 @@ public record RedisReplicationSpec(
     return service.type();
   }
 
-  /** A key of a Secret, which is also the name of the user. */
+  /** A key of a Secret. The key is also the user name. */
   public record SecretRef(
       @JsonPropertyDescription("Name of the Secret.") @NotBlank String name,
       @JsonProperty(defaultValue = "redis")
           @JsonPropertyDescription(
-              "Key, and user, that replication is managed with. A server that knows no such user is"
-                  + " given the password alone.")
+              "Key in the Secret, and name of the user that manages replication. If a"
+                  + " server has no such user, UPM logs in with the password alone.")
           @NotBlank
           String redis) {
-    /** That of a UnitSet. */
+    /** Returns the reference to a UnitSet's Secret. */
     public static SecretRef of(SetView set) {
       return new SecretRef(
           set.secret(),
@@ -81,33 +82,38 @@ public record RedisReplicationSpec(
     }
   }
 
-  /** The server that takes writes. */
+  /** The server that accepts writes. */
   public record Source(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. For a Unit, use the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port for clients.") @Min(1) @Max(65535) int port,
-      @JsonPropertyDescription("Where replicas reach it, if that isn't host.")
+      @JsonPropertyDescription("Host at which replicas connect to it. Defaults to host.")
           Optional<String> announceHost,
-      @JsonPropertyDescription("Port at which replicas reach it, if that isn't port.")
+      @JsonPropertyDescription("Port at which replicas connect to it. Defaults to port.")
           Optional<Integer> announcePort) {}
 
-  /** A server that follows the source. */
+  /** A server that replicates from the source. */
   public record Replica(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. For a Unit, use the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port for clients.") @Min(1) @Max(65535) int port,
-      @JsonPropertyDescription("Where replicas reach it as a source, if that isn't host.")
+      @JsonPropertyDescription(
+              "Host at which replicas connect to it when it is the source. Defaults to host.")
           Optional<String> announceHost,
-      @JsonPropertyDescription("Port at which they do, if that isn't port.")
+      @JsonPropertyDescription(
+              "Port at which replicas connect to it when it is the source. Defaults to port.")
           Optional<Integer> announcePort,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
-              "Taken out: kept read-only, replication stopped, not served to clients.")
+              "Isolates the server: it stays read-only, doesn't replicate, and gets no"
+                  + " client traffic.")
           boolean isolated,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
-              "Gone for good: writes that only it has don't count, so that others need not wait for"
-                  + " it. Only together with isolated.")
+              "Declares the server permanently lost. A failover no longer waits for it,"
+                  + " and writes that only it has are lost. Requires isolated.")
           boolean lost,
       @JsonPropertyDescription(
               "Set by UPM when it isolates the server for a scale-in. Reverting the scale-in ends"
@@ -118,9 +124,10 @@ public record RedisReplicationSpec(
     }
   }
 
-  /** Sentinels beside the servers. */
+  /** The settings of Sentinels that run in the servers' Pods. */
   public record Monitor(
-      @JsonPropertyDescription("What clients ask the Sentinels for.") @NotBlank String name,
+      @JsonPropertyDescription("Master name that clients ask the Sentinels for.") @NotBlank
+          String name,
       @JsonProperty(defaultValue = "26379")
           @JsonPropertyDescription("Port of the Sentinels.")
           @Min(1)
@@ -128,17 +135,18 @@ public record RedisReplicationSpec(
           int port,
       @JsonProperty(defaultValue = "3000")
           @JsonPropertyDescription(
-              "Milliseconds without an answer of the source until a Sentinel takes it for lost.")
+              "Milliseconds without a reply from the source after which a Sentinel"
+                  + " considers it down.")
           @Min(500)
           @Max(600_000)
           int downAfterMilliseconds) {}
 
   /**
-   * A server, whichever of the two it is.
+   * The source or a replica.
    *
-   * @param host where UPM reaches it
-   * @param at where replicas reach it
-   * @param lost whether what only it has doesn't count
+   * @param host the host at which UPM connects to it
+   * @param at the address at which replicas connect to it
+   * @param lost whether the user accepts losing writes that only this server has
    */
   record Member(String name, String host, int port, Address at, boolean isolated, boolean lost)
       implements Participant {

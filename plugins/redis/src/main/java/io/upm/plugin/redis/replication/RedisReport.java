@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What users are told, and where their clients are sent: only what was observed. Pure. */
+/** Builds the status and the client routes from observed state only. Has no side effects. */
 final class RedisReport {
   static final String SOURCE = "Source";
   static final String REPLICA = "Replica";
@@ -54,13 +54,13 @@ final class RedisReport {
           .memory()
           .source()
           .flatMap(name -> situation.busy(name).map(busy -> "%s is %s".formatted(name, busy)))
-          .orElse("no server takes writes");
+          .orElse("no server accepts writes");
     }
     String name = source.get().name();
     return NodeReports.firstProblem(nodes)
         .orElse(
             name.equals(situation.wished())
-                ? "every server is as the spec wants it"
+                ? "all servers match the spec"
                 : "the source is %s; the spec prefers %s".formatted(name, situation.wished()));
   }
 
@@ -72,7 +72,7 @@ final class RedisReport {
       return node(
           server,
           NONE,
-          server.state().isClosed() ? "" : "it is isolated, and not yet taken out",
+          server.state().isClosed() ? "" : "it is isolated, but not yet detached",
           Optional.empty());
     }
     boolean follows = source.filter(one -> situation.follows(server, one.member())).isPresent();
@@ -83,7 +83,9 @@ final class RedisReport {
         serves(server, follows) ? Optional.of(Route.READONLY) : Optional.empty());
   }
 
-  /** Replicas that don't answer here may be there for the source. */
+  /**
+   * Replicas that UPM can't reach may still be connected to the source, so they count as connected.
+   */
   private String shortage(Known server) {
     int needed = server.state().needed();
     long possible =
@@ -93,7 +95,7 @@ final class RedisReport {
                     one.belongs() && !one.name().equals(server.name()) && !one.state().linked())
                 .size();
     return possible < needed
-        ? "it refuses writes: %d replicas have to be there for one, and %d are"
+        ? "it rejects writes: it requires %d connected replicas, and has %d"
             .formatted(needed, possible)
         : "";
   }
@@ -101,28 +103,27 @@ final class RedisReport {
   private String problem(Known server, boolean follows) {
     if (server.state().isMaster()) {
       return RedisDecide.isApart(situation, server)
-          ? "it holds data of its own, and is left as it is"
-          : "it takes writes and is not the source";
+          ? "it has foreign data, so UPM doesn't change it"
+          : "it is writable but is not the source";
     }
     if (server.state().isLoading()) {
-      return "it still reads its files";
+      return "it is loading its data";
     }
     if (!follows) {
-      return "it follows no source";
+      return "it doesn't replicate from the source";
     }
     if (server.state().syncing()) {
-      return "it is being given all data";
+      return "a full sync is in progress";
     }
     if (!server.state().linked()) {
       return Series.silence(server.state().version(), source.map(one -> one.state().version()));
     }
-    // Until then it can't take over.
-    return situation.facts().isWitness(server) ? "" : "it catches up with the source";
+    // A replica can't be promoted until it is in sync.
+    return situation.facts().isWitness(server) ? "" : "it is catching up with the source";
   }
 
   /**
-   * While no source can be seen there is nothing newer than what complete replicas hold, so those
-   * go on serving reads.
+   * While there is no source, in-sync replicas have the newest data, so they keep serving reads.
    */
   private boolean serves(Known server, boolean follows) {
     if (server.state().isMaster() || server.state().syncing()) {
@@ -147,7 +148,7 @@ final class RedisReport {
         details(server.state()));
   }
 
-  /** What is wrong with the Sentinel beside a server, where there is to be one. */
+  /** Describes the problem of the Sentinel in the server's Pod, or returns an empty string. */
   private String sentinel(Known server) {
     Reading<SentinelState> reading = situation.seen().sentinels().get(server.name());
     if (reading == null) {
@@ -155,8 +156,9 @@ final class RedisReport {
     }
     return reading
         .value()
-        .map(state -> state.source().isPresent() ? "" : "its Sentinel watches over nobody yet")
-        .orElseGet(() -> "its Sentinel can't be asked: " + reading.why());
+        .map(state ->
+            state.source().isPresent() ? "" : "its Sentinel doesn't monitor the source yet")
+        .orElseGet(() -> "its Sentinel can't be queried: " + reading.why());
   }
 
   private static Map<String, Object> details(RedisServerState state) {

@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one server said of itself.
+ * The replication state that one server reported.
  *
- * @param runId another one after each start
- * @param version of the server
- * @param upstream whom it follows; empty for a master, which takes writes
- * @param missed pings of that one that surely failed to come; {@link #APART} without a connection
- * @param syncing whether it is being given all data anew
- * @param history which stream of changes its data come from, and the place in it; says nothing
- *     while it still reads its files
- * @param keys how many it holds; of those in its files as many as it has read
- * @param files what it has from its volume
- * @param need which replicas have to be there for it to take a write
- * @param followers how many get what it writes, as it sees it
- * @param priority Sentinels choose the replica with the smallest, and never one with 0
- * @param tls what it can do about encryption
+ * @param runId changes with every start
+ * @param version the Redis version
+ * @param upstream the address that it replicates from; empty for a master, which accepts writes
+ * @param missedPings how many of the source's pings it has certainly missed; {@link #DISCONNECTED}
+ *     if the link is down
+ * @param syncing whether a full sync is in progress
+ * @param history its replication ID and offset; meaningless while it is loading its data
+ * @param keys the number of keys; while it is loading, the number loaded so far
+ * @param files the state of its data files
+ * @param minReplicas the replicas that it requires to accept a write
+ * @param connectedReplicas the number of replicas that it reports as connected
+ * @param priority {@code replica-priority}: Sentinels promote the lowest, and never 0
+ * @param tls its TLS settings
  */
 record RedisServerState(
     String runId,
@@ -36,33 +36,32 @@ record RedisServerState(
     int priority,
     Tls tls) {
 
-  /** Setting: replicas that have to be there for a write. */
+  /** The setting for the number of replicas that a write requires. */
   static final String NEEDED = "min-replicas-to-write";
 
-  /** Setting: seconds without a word from a replica until it doesn't count for that. */
+  /** The setting for the seconds of lag after which a replica no longer counts. */
   static final String LAG = "min-replicas-max-lag";
 
   private static final String PRIORITY = "replica-priority";
 
   private static final String PING = "repl-ping-replica-period";
 
-  /** What a replica without a connection to its source has missed. */
+  /** The number of missed pings of a replica whose link is down. */
   static final int APART = Integer.MAX_VALUE;
 
-  /** Pings that may be missed before a replica counts as one without a connection. */
+  /** The number of missed pings at which a link counts as down. */
   private static final int MISSED = 3;
 
   /**
-   * Without whom a source takes no writes.
+   * The replicas that a source requires to accept writes.
    *
-   * @param replicas how many; 0 while it doesn't mind them, or minds them later than a failover
-   *     reckons with
-   * @param lag seconds without a word from one after which it isn't there
+   * @param replicas their number; 0 if the check is disabled, or too slow for a failover to rely on
+   * @param lag the seconds of lag after which a replica no longer counts
    */
   record Need(int replicas, int lag) {
     static final Need NONE = new Need(0, 0);
 
-    /** To Redis a lag of 0 means that no replica has to be there. */
+    /** In Redis, a lag of 0 disables the check. */
     static Need of(Map<String, String> settings) {
       int lag = Integer.parseInt(settings.getOrDefault(LAG, "0"));
       return lag == 0 || lag > ShutOut.LONGEST_LAG
@@ -72,11 +71,11 @@ record RedisServerState(
   }
 
   /**
-   * A place in a stream of changes. Two offsets can be compared only in the same stream.
+   * A position in a replication stream. Offsets are comparable only within one replication ID.
    *
-   * @param id of the stream
-   * @param former id of the stream that it goes on from
-   * @param offset bytes
+   * @param id {@code master_replid}
+   * @param previousId {@code master_replid2}, the stream that this one continues
+   * @param offset the offset in bytes
    */
   record History(String id, String former, long offset) {
     boolean shares(History other) {
@@ -85,14 +84,15 @@ record RedisServerState(
   }
 
   /**
-   * What a server has from its volume.
+   * The state of a server's data files.
    *
-   * @param loading whether it still reads it; it answers meanwhile, and takes no orders
-   * @param appends whether it has an append-only file: unless the volume is an old one, that holds
-   *     all that it acknowledged; it knows no place in a history
-   * @param volume what its agent knows of the volume
-   * @param until when the files were written last that it began with, by its node's clock; {@link
-   *     Instant#EPOCH} if nobody says so
+   * @param loading whether it is still loading them; meanwhile it answers INFO but rejects most
+   *     commands
+   * @param hasAof whether the AOF is enabled. Unless the volume is stale, the AOF has every
+   *     acknowledged write. It has no replication offset.
+   * @param volume what the agent knows about the volume
+   * @param writtenAt when the files that it started from were last written, by its node's clock;
+   *     {@link Instant#EPOCH} if unknown
    */
   record Files(boolean loading, boolean appends, Volume volume, Instant until) {
     Files(boolean loading, boolean appends, Volume volume) {
@@ -100,31 +100,31 @@ record RedisServerState(
     }
 
     static Files of(Info info) {
-      // A replica that is given all data reads those, and not its volume.
+      // During a full sync, a replica loads the source's data and not its own files.
       boolean synced = info.is("master_sync_in_progress", "1");
       return new Files(
           info.is("loading", "1") && !synced, info.is("aof_enabled", "1"), Volume.UNTOLD);
     }
   }
 
-  /** Whether a server without keys may have lost them. */
+  /** The state of the data volume, which shows whether an empty server may have lost its keys. */
   enum Volume {
-    /** It began with nothing, and got nothing since. */
+    /** The server started with an empty volume and has received no data since. */
     NEW,
-    /** What is on it is the server's, even if that is no key. */
+    /** The volume has the server's current data, even if there are no keys. */
     USED,
-    /** The same, but what it has read there may lack what came later. */
+    /** The volume has the server's data, but the loaded files may lack later writes. */
     OLD,
-    /** Its agent has not spoken yet since the server was started. */
+    /** The agent has not reported since the server started. */
     UNTOLD
   }
 
   /**
-   * Encryption, as far as replication goes.
+   * The TLS settings that matter for replication.
    *
-   * @param port at which it serves encrypted connections; 0 for none
-   * @param trusts whether it can check a source's certificate
-   * @param used whether it asks its source for an encrypted connection
+   * @param port the TLS port; 0 if there is none
+   * @param hasCa whether it can verify a source's certificate
+   * @param used whether it replicates over TLS
    */
   record Tls(int port, boolean trusts, boolean used) {
     static final Tls NONE = new Tls(0, false, false);
@@ -136,17 +136,17 @@ record RedisServerState(
           settings.getOrDefault(REPLICATION, "no").equals("yes"));
     }
 
-    /** Setting: whether a replica encrypts what it says to its source. */
+    /** The setting that makes a replica connect to its source over TLS. */
     static final String REPLICATION = "tls-replication";
   }
 
-  /** A source says something at least this often, unless it is set otherwise. */
+  /** Redis' default interval between the source's pings. */
   private static final int PING_SECONDS = 10;
 
   /**
-   * Of two offsets that a server has, the one that counts is what it carried out.
+   * Parses the state. For a replica, the offset is the applied one and not the received one.
    *
-   * @param settings those about replicas and encryption
+   * @param settings the replica and TLS settings
    */
   static RedisServerState of(Info info, Map<String, String> settings) {
     int ping = Integer.parseInt(settings.getOrDefault(PING, String.valueOf(PING_SECONDS)));
@@ -173,14 +173,14 @@ record RedisServerState(
         Tls.of(settings));
   }
 
-  /** It counts by whole seconds, so one of them may have been a moment. */
+  /** Redis counts whole seconds, so one second is subtracted for rounding. */
   private static int missed(Info info, int ping) {
     return info.is("master_link_status", "up")
         ? (int) Math.max(0, info.number("master_last_io_seconds_ago") - 1) / ping
         : APART;
   }
 
-  /** Whether it hears its source, and gets what that writes. */
+  /** Whether it is connected to its source and receives its writes. */
   boolean linked() {
     return missed < MISSED;
   }
@@ -193,30 +193,33 @@ record RedisServerState(
     return upstream.isEmpty();
   }
 
-  /** Whether it may have got more since it was read, of so much that was written. */
+  /**
+   * Whether it is an attached replica behind the given offset, and so may have received more since
+   * it was read.
+   */
   boolean mayLack(long written) {
     return !isMaster() && !isClosed() && history.offset() < written;
   }
 
-  /** Whoever set its priority to 0 wants it to stay a replica. */
+  /** A priority of 0 means that the user doesn't want it promoted. */
   boolean mayLead() {
     return priority != 0;
   }
 
-  /** Follows nobody, and takes no writes. */
+  /** Whether it is read-only and replicates from no source. */
   boolean isClosed() {
     return upstream.filter(Address.NOBODY::equals).isPresent();
   }
 
-  /** Whether what it has can be compared with what others have. */
+  /** Whether it is still loading its data, which can't be compared until then. */
   boolean isLoading() {
     return files.loading();
   }
 
   /**
-   * The same with what its agent says.
+   * Returns a copy with the facts that the agent reported.
    *
-   * @param deaf whether it has missed a ping, which its agent knows sooner than it does
+   * @param missedPing whether it has missed a ping, which the agent detects before Redis does
    */
   RedisServerState on(Volume volume, Instant until, boolean deaf) {
     return new RedisServerState(

@@ -17,12 +17,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Everything that a decision is made from, and the questions that are asked about it. */
+/**
+ * The input of a decision: the spec, the observation and the persisted state, with queries on them.
+ */
 final class RedisSituation extends Survey<Member, RedisServerState, RedisSituation.Known> {
   private final RedisReplicationSpec spec;
   private final RedisObservation seen;
 
-  /** Whether {@code spec.sentinel} names a Unit of the Sentinels' type. */
+  /** Whether {@code spec.sentinel} names a Unit of type {@code redis-sentinel}. */
   private final boolean units;
 
   private final boolean attended;
@@ -40,7 +42,7 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     this.attended = units || spec.sentinel().stream().anyMatch(facts()::hasSentinel);
     var readings = new HashMap<>(seen.sentinels());
     if (attended) {
-      String why = units ? Watch.NOT_MEANT : "there is no such Unit";
+      String why = units ? Watch.NOT_MEANT : "the Unit doesn't exist";
       spec.sentinel().forEach(unit -> readings.putIfAbsent(unit, Reading.unknown(at(), why)));
     }
     this.sentinels = sentinels(readings);
@@ -54,12 +56,12 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     return seen;
   }
 
-  /** Name of the source that the spec prefers. */
+  /** The name of the source that the spec prefers. */
   String wished() {
     return spec.source().name();
   }
 
-  /** What it is busy with, if it answers nothing but that. */
+  /** Describes the script or function that the server is running, if it replies BUSY. */
   Optional<String> busy(String name) {
     return Busy.in(reading(name).why());
   }
@@ -69,29 +71,28 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
         server -> server.belongs() && follows(server, source.member()) && server.state().linked());
   }
 
-  /**
-   * Whether its Sentinels are units of their own, which UPM runs, or ran until they were deleted.
-   */
+  /** Whether the Sentinels are Units that UPM runs, or ran until they were deleted. */
   boolean isAttended() {
     return attended;
   }
 
   /**
-   * Whether a server tells its source the spec's address; only Sentinels that are units need it.
+   * Whether the server announces the spec's address to its source. Only standalone Sentinels need
+   * that.
    */
   boolean isAnnounced(Known server) {
     Address said = seen.announced().get(server.name());
     return !units || said == null || said.equals(server.member().at());
   }
 
-  /** Whether Sentinels decide that UPM sets up. */
+  /** Whether Sentinels that UPM configures are responsible for failover. */
   boolean isMonitored() {
     return spec.monitor().isPresent() || isAttended();
   }
 
   /**
-   * The spec's address of a server for its own. A server announces its own after a start until it
-   * is told the other, so Sentinels may know it by that one.
+   * Maps a server's own address to its address in the spec. A newly started server announces its
+   * own address until UPM changes that, so Sentinels may know it by either.
    */
   Address usual(Address address) {
     return attended || !seen.dismissed().isEmpty()
@@ -99,12 +100,15 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
         : address;
   }
 
-  /** Those that are to decide. */
+  /** The Sentinels in the spec. */
   Sentinels sentinels() {
     return sentinels;
   }
 
-  /** With those that have left the spec, and may have decided last. */
+  /**
+   * Also includes Sentinels that were removed from the spec, which may have performed the latest
+   * failover.
+   */
   Sentinels allSentinels() {
     var readings = new HashMap<>(seen.sentinels());
     readings.putAll(seen.dismissed());
@@ -120,7 +124,7 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     return new Sentinels(readings);
   }
 
-  /** Whether a server gets its data from another one, at whichever of its ports. */
+  /** Whether the replica replicates from the source, on its plain port or its TLS port. */
   boolean follows(Known replica, Member source) {
     Optional<Address> upstream = replica.state().upstream().map(this::usual);
     if (!replica.state().tls().used()) {
@@ -134,8 +138,8 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
   }
 
   /**
-   * Whether a replica is to encrypt what it says to a source. Sentinels know one port of a server
-   * only, the other one.
+   * Whether the replica should replicate over TLS. It never does with Sentinels, which know only
+   * the plain port.
    */
   boolean encrypts(Known replica, Known source) {
     return !isMonitored()
@@ -144,16 +148,16 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
         && replica.state().tls().trusts();
   }
 
-  /** Waits for those that still read their files: what they hold can't be told before. */
+  /** Waits for servers that are loading their data, which can't be compared until then. */
   Optional<Decision> loading() {
     return first(one -> one.belongs() && one.state().isLoading())
         .map(one ->
             waitFor(
-                "%s has read its files".formatted(one.name()),
-                "nothing needs to be done; its log says how far it is"));
+                "%s has loaded its data".formatted(one.name()),
+                "no action is needed; its log shows the progress"));
   }
 
-  /** How many are to follow the source. */
+  /** The number of servers that should replicate from the source. */
   long replicas(String source) {
     return members().stream()
         .filter(member -> !member.isolated() && !member.name().equals(source))
@@ -161,8 +165,8 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
   }
 
   /**
-   * All that may be the only ones, beside the source, that hold a write that was confirmed: an
-   * isolated one, too, until it is known that others have what it has.
+   * The replicas that may have the only other copy of an acknowledged write. An isolated replica is
+   * included until others are known to have its writes.
    */
   Set<String> confirmers(String source) {
     return members().stream()
@@ -181,7 +185,7 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     return new Decision.Remember(facts.memory(), reason);
   }
 
-  /** From here on it is the source, at an epoch of its own; it is opened if it isn't. */
+  /** Records the server as the source, with a new epoch. A later step makes it writable. */
   Decision adopt(Known source, String reason) {
     return adopt(source, facts(), reason);
   }
@@ -192,43 +196,48 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
         noted.withEpoch(noted.epoch() + 1).withSource(source.name()).withoutIntent(), reason);
   }
 
-  /** What is remembered beside the source's name. */
+  /** Typed access to the persisted facts in {@code status.facts}. */
   record Facts(Memory memory) {
-    /** Which process of the source takes writes. */
+    /** The run id of the source's writable process. */
     private static final String RUN = "sourceRunId";
 
-    /** Which stream of changes it writes. */
+    /** The source's replication ID. */
     private static final String HISTORY = "history";
 
-    /** How many replicas a write has needed since then. */
+    /** The number of replicas that the source is known to require for a write. */
     private static final String PROMISE = "promise";
 
-    /** After how many seconds it misses them; of which process and number that is said. */
+    /**
+     * The source's {@code min-replicas-max-lag}, prefixed with the run id and required acks that it
+     * applies to.
+     */
     private static final String LAG = "promiseLag";
 
-    /** Prefix, with a server's name: which of its processes had all that the source had. */
+    /**
+     * Prefix of a server's name. The value is the run id with which it caught up with the source.
+     */
     private static final String WITNESS = "witness.";
 
     /**
-     * Prefix, with a server's name: a process of it and an offset of the source. Under writes no
-     * replica is ever level with its source, so it is measured by where that was at an earlier
-     * look.
+     * Prefix of a server's name. The value is its run id and the source's offset that it must
+     * reach. Under load a replica never equals its source, so it is compared with the offset from
+     * an earlier observation.
      */
     private static final String MARK = "mark.";
 
-    /** Prefix, with a server's name: it was the source, or a replica of it. */
+    /** Prefix of the name of a server that has been the source or one of its replicas. */
     private static final String MEMBER = "member.";
 
     /**
-     * Prefix, with the name of a server that was isolated while there was a source: whether what
-     * only it confirmed may still be on no other.
+     * Prefix of the name of a server that was isolated while there was a source. The value says
+     * whether it may still have acknowledged writes that no other replica has.
      */
     private static final String ISOLATED = "isolated.";
 
-    /** Least epoch of a decision of the Sentinels that is newer than the source. */
+    /** The lowest Sentinel configuration epoch that is newer than the recorded source. */
     private static final String SENTINEL_EPOCH = "sentinelEpoch";
 
-    /** Prefix, with a unit's name: its Sentinel may have been set up. */
+    /** Prefix of the name of a Sentinel Unit that UPM may have configured. */
     private static final String SENTINEL = "sentinel.";
 
     private static final String LEAVING = "leaving";
@@ -274,7 +283,9 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     }
 
     /**
-     * @param lag seconds after which a replica that is silent isn't there any more
+     * Records the source's required acks.
+     *
+     * @param lag the seconds of lag after which a replica no longer counts
      */
     Facts promising(int replicas, int lag) {
       if (replicas == 0) {
@@ -285,8 +296,8 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     }
 
     /**
-     * What is in force at the source. An earlier version of the plugin says nothing of it, nor when
-     * it changes it.
+     * The {@code min-replicas-max-lag} in effect on the source. An older plugin version neither
+     * records nor updates it, so the longest lag is assumed unless the record matches.
      */
     int lag() {
       String said = values().getOrDefault(LAG, "");
@@ -310,7 +321,10 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     }
 
     /**
-     * @param run the process that the mark holds for; empty for a server that is leaving
+     * Records the source's offset that replicas must reach.
+     *
+     * @param runId the server run that the target applies to; empty for a server that is being
+     *     isolated
      */
     Facts marking(String server, String run, RedisServerState.History source) {
       return with(MARK + server, "%s/%s/%d".formatted(run, source.id(), source.offset()));

@@ -7,7 +7,7 @@ import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;
 
-/** What a schema can't say about a spec. */
+/** Validates what the CRD's schema can't express. */
 final class RedisSpecRules {
   private RedisSpecRules() {}
 
@@ -41,13 +41,14 @@ final class RedisSpecRules {
         spec.sentinel().isEmpty(),
         "spec.sentinel",
         String.join(", ", spec.sentinel()),
-        "nothing beside spec.monitor: Sentinels run beside the servers, or on their own");
+        "no entries if spec.monitor is set: Sentinels run either in the servers'"
+            + " Pods or as their own Units");
     Optional<String> isolated =
         spec.members().stream().filter(Member::isolated).map(Member::name).findFirst();
     problems.require(
         isolated.isEmpty(),
         "spec.replica.isolated",
         "true for " + isolated.orElse(""),
-        "false: Sentinels have every server follow; stop the Unit instead");
+        "false, because Sentinels make every server replicate; stop the Unit instead");
   }
 }

@@ -7,45 +7,48 @@ import io.upm.spi.topology.Step;
 import java.util.List;
 import java.util.Map;
 
-/** The changes that can be made to one server, as data; {@link RedisAct} carries them out. */
+/** Creates the steps of a replication topology as data. {@link RedisAct} executes them. */
 final class RedisSteps {
-  /** Take no writes, and follow nobody. */
+  /** Makes a server read-only, with no source. */
   static final String CLOSE = "follow-nobody";
 
-  /** The same for several replicas at once: whoever they leave is to refuse writes. */
+  /** Detaches several replicas at once, so that their source rejects writes. */
   static final String LEAVE = "leave-source";
 
-  /** Take writes. */
+  /** Makes a server writable. */
   static final String OPEN = "open-for-writes";
 
-  /** Replicate from the source. */
+  /** Makes a server replicate from the source. */
   static final String FOLLOW = "follow";
 
-  /** Take a write only while so many replicas are there. */
+  /** Sets the number of replicas that a write requires. */
   static final String NEED = "need-replicas";
 
-  /** Let clients wait until the successor has everything, then close. */
+  /** Pauses writes until the switchover target has caught up, then makes the source read-only. */
   static final String HAND_OVER = "hand-over";
 
-  /** Have Sentinels watch over the source. */
+  /** Makes Sentinels monitor the source. */
   static final String WATCH = "set-up-sentinels";
 
-  /** Have a Sentinel make another server the source. */
+  /** Asks a Sentinel to fail over. */
   static final String FAIL_OVER = "have-sentinels-fail-over";
 
-  /** Have a Sentinel find servers and other Sentinels anew. */
+  /** Makes a Sentinel rediscover the replicas and the other Sentinels. */
   static final String RESET = "reset-sentinel";
 
-  /** Have a Sentinel watch over nobody. */
+  /** Makes a Sentinel stop monitoring. */
   static final String DISMISS = "dismiss-sentinel";
 
-  /** Tell its source, and so the Sentinels, the address that the spec has for it. */
+  /** Makes a server announce the spec's address to its source, and so to the Sentinels. */
   static final String ANNOUNCE = "announce";
 
-  /** Have Sentinels choose a replica before others, or no more than them. */
+  /** Sets a replica's {@code replica-priority}. */
   static final String PREFER = "set-priority";
 
-  /** The process that the step was decided for; another one at the same place is left alone. */
+  /**
+   * The run id that the step was decided for. The step is not applied to a server that has
+   * restarted since.
+   */
   static final String RUN = "runId";
 
   static final ServerIdentity<RedisServerState> SERVER =
@@ -62,13 +65,13 @@ final class RedisSteps {
   static final String QUORUM = "quorum";
   static final String PRIORITY = "priority";
 
-  /** Names of replicas, with commas between. */
+  /** Comma-separated names of the replicas or Sentinels that the step applies to. */
   static final String REPLICAS = "names";
 
-  /** Names of masters that are databases of their own, with commas between. */
+  /** Comma-separated names of masters that have foreign data. */
   static final String APART = "apart";
 
-  /** Whether clients are to connect anew, as they came to a server that took writes. */
+  /** Whether to disconnect the clients, because they may have connected to this server to write. */
   static final String CUT = "cutClients";
 
   private RedisSteps() {}
@@ -78,7 +81,9 @@ final class RedisSteps {
   }
 
   /**
-   * @param replicas one that was restarted since has nothing to leave
+   * Creates the step that fences a source.
+   *
+   * @param replicas the replicas to detach; one that has restarted since is already detached
    */
   static Step leave(List<Known> replicas, String reason) {
     return SERVER.step(
@@ -114,7 +119,9 @@ final class RedisSteps {
   }
 
   /**
-   * @param sentinels names of their nodes
+   * Creates the step that configures Sentinels.
+   *
+   * @param sentinels the names of their nodes
    */
   static Step watch(List<String> sentinels, Known source, int quorum, String reason) {
     return new Step(

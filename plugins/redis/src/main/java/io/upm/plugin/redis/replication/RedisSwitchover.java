@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A planned change of the source: {@code spec.source} was changed to another server while the
- * source is well. Pure. A source that came to be without the wish being changed, as by a failover,
- * stays: nothing fails back by itself.
+ * Performs a planned change of the source, which the user requests by changing {@code spec.source}.
+ * Has no side effects.
+ *
+ * <p>The old source pauses writes, waits for the target to catch up, and becomes read-only. Only
+ * then is the target promoted, so no acknowledged write is lost. A source that a failover promoted
+ * stays until {@code spec.source} changes: there is no automatic failback.
  */
 final class RedisSwitchover {
   static final String KIND = "switchover";
@@ -28,7 +31,10 @@ final class RedisSwitchover {
   private final Means before;
   private final Means promotion;
 
-  /** Something that is to be done at a point of the way, if it is. */
+  /**
+   * A phase of the switchover that differs with Sentinels. It returns its next decision, if there
+   * is one.
+   */
   @FunctionalInterface
   interface Means {
     Optional<Decision> next(Known candidate, Known source, Intent intent);
@@ -41,7 +47,7 @@ final class RedisSwitchover {
     this.promotion = promotion;
   }
 
-  /** Begins one if the wish was changed, or says why not yet. */
+  /** Starts a switchover if the preferred source has changed, or reports what blocks it. */
   static Optional<Decision> consider(RedisSituation situation, Known source) {
     String wanted = situation.wished();
     var wish = new SourceWish(situation.memory());
@@ -51,7 +57,8 @@ final class RedisSwitchover {
     if (wanted.equals(source.name())) {
       return Optional.of(
           new Remember(
-              wish.settled(wanted), "the spec wants %s, which is the source".formatted(wanted)));
+              wish.settled(wanted),
+              "the preferred source %s is already the source".formatted(wanted)));
     }
     return Optional.of(
         wish.pause(wanted, situation.at())
@@ -70,19 +77,20 @@ final class RedisSwitchover {
         ? Optional.empty()
         : Optional.of(
             situation.waitFor(
-                "%s can take over from %s: it doesn't get its data"
+                "%s replicates from %s, which the switchover requires"
                     .formatted(wanted, source.name()),
-                "mend %s, or set spec.source back to %s".formatted(wanted, source.name())));
+                "fix replication on %s, or set spec.source back to %s"
+                    .formatted(wanted, source.name())));
   }
 
   private static Decision begin(RedisSituation situation, Known source, String wanted) {
     Map<String, String> notes = Map.of(FROM, source.name(), FROM_RUN, source.state().runId());
     return new Remember(
         situation.memory().withIntent(situation.intent(KIND, wanted, LIMIT, notes)),
-        "%s is to take over from %s".formatted(wanted, source.name()));
+        "a switchover to %s from %s was requested".formatted(wanted, source.name()));
   }
 
-  /** Goes on with one that has begun, or gives it up. */
+  /** Continues or aborts a switchover in progress. */
   static Decision resume(RedisSituation situation, Intent intent) {
     return resume(
         situation,
@@ -92,15 +100,15 @@ final class RedisSwitchover {
             Optional.of(
                 situation.adopt(
                     candidate,
-                    "%s has everything that %s has".formatted(candidate.name(), source.name()))));
+                    "%s has caught up with %s".formatted(candidate.name(), source.name()))));
   }
 
   /**
-   * The same where others decide who is the source.
+   * Continues a switchover with custom phases, for Sentinels.
    *
-   * @param before what has to be done before the source hands over
-   * @param promotion how the candidate becomes the source after that; it is given up when there is
-   *     no way
+   * @param preparation what must happen before the source pauses writes
+   * @param promotion promotes the target after that; the switchover is aborted if it returns
+   *     nothing
    */
   static Decision resume(RedisSituation situation, Intent intent, Means before, Means promotion) {
     return new RedisSwitchover(situation, intent, before, promotion).next();
@@ -110,13 +118,13 @@ final class RedisSwitchover {
     Optional<Known> candidate = situation.known(intent.target());
     Optional<Known> old = situation.known(intent.notes().getOrDefault(FROM, ""));
     if (!situation.wished().equals(intent.target())) {
-      return abandon("the spec wants another source");
+      return abandon("spec.source has changed again");
     }
     if (candidate.isEmpty()) {
-      return abandon("%s can't be reached".formatted(intent.target()));
+      return abandon("%s is unreachable".formatted(intent.target()));
     }
     if (old.isEmpty()) {
-      return abandon("%s can't be reached".formatted(intent.notes().get(FROM)));
+      return abandon("%s is unreachable".formatted(intent.notes().get(FROM)));
     }
     if (!old.get().state().runId().equals(intent.notes().get(FROM_RUN))) {
       return abandon("%s was restarted".formatted(old.get().name()));
@@ -134,8 +142,8 @@ final class RedisSwitchover {
                       RedisSteps.handOver(
                           old,
                           candidate,
-                          "%s is to take over from %s".formatted(candidate.name(), old.name()))))
-          : abandon("%s did not get everything in time".formatted(candidate.name()));
+                          "%s is taking over from %s".formatted(candidate.name(), old.name()))))
+          : abandon("%s did not catch up in time".formatted(candidate.name()));
     }
     boolean complete =
         candidate.state().history().shares(old.state().history())
@@ -143,11 +151,12 @@ final class RedisSwitchover {
     return complete
         ? promotion
             .next(candidate, old, intent)
-            .orElseGet(() -> abandon("nobody made %s the source".formatted(candidate.name())))
-        : abandon("%s lacks data of %s".formatted(candidate.name(), old.name()));
+            .orElseGet(
+                () -> abandon("the Sentinels did not promote %s".formatted(candidate.name())))
+        : abandon("%s is missing writes from %s".formatted(candidate.name(), old.name()));
   }
 
-  /** The old source is still the one that is remembered, and is opened again if it was closed. */
+  /** The old source is still the recorded one, so a later step makes it writable again. */
   private Decision abandon(String why) {
     return new SourceWish(situation.memory()).abandon(intent, why, situation.at());
   }

@@ -4,13 +4,16 @@ import io.upm.plugin.redis.replication.RedisSituation.Known;
 import io.upm.spi.topology.Decision;
 import java.util.List;
 
-/** Sentinels decide who is the source. What came of it is remembered, so that routes lead there. */
+/**
+ * Records the source that external Sentinels chose, so that clients are routed to it. UPM changes
+ * nothing on the servers.
+ */
 final class RedisWatched {
   private RedisWatched() {}
 
   static Decision decide(RedisSituation situation) {
     List<Known> masters = situation.where(server -> server.state().isMaster());
-    // A former source that comes back is a master, too, until a Sentinel has told it otherwise.
+    // An old source that is back is also a master, until a Sentinel reconfigures it.
     List<Known> followed =
         masters.stream()
             .filter(master ->
@@ -19,8 +22,9 @@ final class RedisWatched {
             .toList();
     if (followed.size() != 1) {
       return situation.waitFor(
-          "one server is the source to all others",
-          "ask the Sentinels: SENTINEL MASTERS; if there are none, take spec.sentinel out");
+          "exactly one server is the source of the others",
+          "check the Sentinels with SENTINEL MASTERS; if there are no Sentinels,"
+              + " remove spec.sentinel");
     }
     Known source = followed.getFirst();
     boolean known =
@@ -28,6 +32,6 @@ final class RedisWatched {
             && situation.facts().isRun(source);
     return known
         ? new Decision.Nothing()
-        : situation.adopt(source, "%s was observed as the source".formatted(source.name()));
+        : situation.adopt(source, "%s is already the source".formatted(source.name()));
   }
 }

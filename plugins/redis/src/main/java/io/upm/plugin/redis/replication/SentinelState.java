@@ -10,18 +10,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What one Sentinel says of the servers that it watches over.
+ * The state that one Sentinel reported.
  *
- * @param source whom it takes for the source; empty while it watches over nobody
- * @param epoch of that decision: all Sentinels end up with the greatest one
- * @param quorum how many Sentinels have to miss a source
- * @param tuned whether it has the options that it is to have
- * @param others how many other Sentinels it knows
+ * @param source the source that it monitors; empty if there is none
+ * @param epoch the configuration epoch; all Sentinels converge on the highest
+ * @param quorum how many Sentinels must agree that the source is down
+ * @param hasOptions whether it has the desired options
+ * @param otherSentinels how many other Sentinels it knows
  * @param replicas how many replicas it knows
- * @param failingOver whether it is making another server the source; also when that one is it
- *     already, until all others follow
- * @param preferred replicas that it would choose before others
- * @param servers addresses of the replicas that it knows
+ * @param failingOver whether it is performing a failover, which lasts until all replicas are
+ *     reconfigured
+ * @param preferred the replicas that it would promote first
+ * @param servers the addresses of the replicas that it knows
  */
 record SentinelState(
     Optional<Address> source,
@@ -33,7 +33,7 @@ record SentinelState(
     boolean failingOver,
     Set<Address> preferred,
     List<Address> servers) {
-  /** Priority of a replica that is to take over; the smaller, the sooner. */
+  /** The {@code replica-priority} of a switchover target. Sentinels promote the lowest. */
   static final int PREFERRED = 1;
 
   private static final SentinelState IDLE =
@@ -49,7 +49,7 @@ record SentinelState(
       }
       throw e;
     }
-    // Unlike the other answer, this one names who was promoted as soon as that is done.
+    // Unlike SENTINEL MASTER, this returns the promoted replica right after its promotion.
     Map<String, String> source = session.pairs("SENTINEL", "GET-MASTER-ADDR-BY-NAME", watch.name());
     List<Map<String, String>> replicas = session.records("SENTINEL", "REPLICAS", watch.name());
     return new SentinelState(
@@ -79,7 +79,7 @@ record SentinelState(
     return Long.parseLong(values.getOrDefault(name, "0"));
   }
 
-  /** The same, with one address for a server that has two. */
+  /** Returns a copy in which each server has its canonical address. */
   SentinelState with(UnaryOperator<Address> usual) {
     return new SentinelState(
         source.map(usual),
@@ -93,7 +93,9 @@ record SentinelState(
         servers.stream().map(usual).toList());
   }
 
-  /** Whether it takes one server for two: it would tell that one to follow itself. */
+  /**
+   * Whether it knows one server under two addresses. It would make that server a replica of itself.
+   */
   boolean seesDouble() {
     return !failingOver
         && (Set.copyOf(servers).size() < servers.size()

@@ -5,7 +5,10 @@ import io.upm.plugin.redis.replication.RedisSituation.Known;
 import io.upm.spi.topology.Decision;
 import java.util.Optional;
 
-/** Whether what Sentinels say of the source is newer than what is remembered, or older. Pure. */
+/**
+ * Compares the Sentinels' view of the source with the recorded source, and decides which is newer.
+ * Has no side effects.
+ */
 final class SentinelVerdict {
   private final RedisSituation situation;
   private final Sentinels sentinels;
@@ -17,17 +20,18 @@ final class SentinelVerdict {
     this.facts = situation.facts();
   }
 
-  /** Sentinels that lost what they knew count their decisions from the beginning. */
+  /** Sentinels that lost their configuration count epochs from zero again. */
   Optional<Decision> forgotten() {
     return facts.sentinelEpoch() > 0 && sentinels.allKnown() && !sentinels.watch()
         ? Optional.of(
-            situation.remember(facts.sentinelEpoch(0), "the Sentinels watch over nobody yet"))
+            situation.remember(facts.sentinelEpoch(0), "the Sentinels don't monitor a source yet"))
         : Optional.empty();
   }
 
   /**
-   * Whom the Sentinels made the source. A replica that takes writes was promoted by them, even
-   * before they say so; what they say counts if it is newer than the last source.
+   * Adopts a server that the Sentinels promoted. An in-sync replica that is writable was promoted
+   * by them, even before they report it. Any other server is adopted only if they report it with an
+   * epoch newer than the recorded source.
    */
   Optional<Decision> chosen() {
     String source = situation.memory().source().orElse("");
@@ -41,10 +45,10 @@ final class SentinelVerdict {
             situation.adopt(
                 one,
                 facts.sentinelEpoch(sentinels.epoch() + 1),
-                "the Sentinels made %s the source".formatted(one.name())));
+                "the Sentinels promoted %s".formatted(one.name())));
   }
 
-  /** A server that can't be reached, and that they have made the source since. */
+  /** An unreachable server that the Sentinels have promoted since the source was recorded. */
   Optional<String> unseen() {
     return situation.members().stream()
         .filter(member ->
@@ -59,7 +63,10 @@ final class SentinelVerdict {
     return epoch >= facts.sentinelEpoch();
   }
 
-  /** Once they name the source, that decision is no news any more, whatever UPM does later. */
+  /**
+   * Once the Sentinels report the recorded source, their epoch no longer counts as newer, whatever
+   * UPM does later.
+   */
   Optional<Decision> agreed(Known source) {
     long epoch = sentinels.epoch();
     boolean named =
@@ -67,13 +74,14 @@ final class SentinelVerdict {
     return named && isNew(epoch) && !sentinels.areFailingOver()
         ? Optional.of(
             situation.remember(
-                facts.sentinelEpoch(epoch + 1), "the Sentinels name " + source.name()))
+                facts.sentinelEpoch(epoch + 1),
+                "the Sentinels agree that the source is " + source.name()))
         : Optional.empty();
   }
 
   /**
-   * A Sentinel that missed how UPM chose the source would promote a second one. It is made to
-   * forget, and set up again, unless another one is going to tell it better.
+   * A Sentinel that missed UPM's choice of the source would promote a second one. It is released
+   * and configured again, unless a Sentinel with a higher epoch will correct it.
    */
   Optional<Decision> outdated(Known source) {
     if (sentinels.areFailingOver()) {

@@ -9,18 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What all Sentinels say together, by the name of their node. */
+/** The states of all Sentinels, by node name. */
 record Sentinels(Map<String, Reading<SentinelState>> readings) {
   private Collection<SentinelState> known() {
     return readings.values().stream().flatMap(reading -> reading.value().stream()).toList();
   }
 
-  /** So many have to miss a source: more than half. */
+  /** The number of Sentinels that must agree that the source is down: a majority. */
   int quorum() {
     return WriteQuorum.majority(readings.size());
   }
 
-  /** One that was set up only after the source was lost would find no replicas. */
+  /**
+   * Counts only configured Sentinels, because one that is configured after the source failed would
+   * discover no replicas.
+   */
   boolean canDecide() {
     return where(one -> one.source().isPresent()).size() >= quorum();
   }
@@ -29,7 +32,7 @@ record Sentinels(Map<String, Reading<SentinelState>> readings) {
     return known().stream().anyMatch(one -> one.source().isPresent());
   }
 
-  /** The greatest epoch that any of them knows; its decision is the one that counts. */
+  /** The highest configuration epoch. The Sentinel that has it determines the source. */
   long epoch() {
     return known().stream().mapToLong(SentinelState::epoch).max().orElse(0);
   }
@@ -45,17 +48,17 @@ record Sentinels(Map<String, Reading<SentinelState>> readings) {
     return known().stream().filter(one -> one.names(server)).count() >= quorum();
   }
 
-  /** Two failovers at a time can leave them divided for ever. */
+  /** Two concurrent failovers can leave the Sentinels in permanent disagreement. */
   boolean areFailingOver() {
     return known().stream().anyMatch(SentinelState::failingOver);
   }
 
-  /** One that takes a server for the source, and would choose another one next. */
+  /** A Sentinel that monitors {@code source} and would promote {@code next}. */
   Optional<String> thatPrefers(Address next, Address source) {
     return where(one -> one.names(source) && one.preferred().contains(next)).stream().findFirst();
   }
 
-  /** Names of nodes whose Sentinel says so. */
+  /** The sorted names of the nodes whose Sentinel matches the condition. */
   List<String> where(Predicate<SentinelState> condition) {
     return readings.entrySet().stream()
         .filter(entry -> entry.getValue().value().filter(condition).isPresent())

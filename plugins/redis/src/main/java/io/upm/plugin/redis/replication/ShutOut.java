@@ -3,32 +3,34 @@ package io.upm.plugin.redis.replication;
 import java.time.Duration;
 
 /**
- * When a source whose replicas were taken from it surely refuses writes.
+ * Computes how long a source may still accept writes after its replicas were detached.
  *
- * <p>Redis notes in which second a replica spoke last, and counts once a second how many did within
- * {@code min-replicas-max-lag} ({@code replication.c}, {@code refreshGoodSlavesCount}; the same
- * from 7.0 to 8.8). One that spoke at the beginning of a second is missed a whole second later than
- * the lag says, and that is noticed up to another second later.
+ * <p>Redis records the second of each replica's last acknowledgement, and once a second counts the
+ * replicas within {@code min-replicas-max-lag} ({@code refreshGoodSlavesCount} in {@code
+ * replication.c}, unchanged from 7.0 to 8.8). Rounding adds up to one second to the lag, and the
+ * periodic count adds up to another.
  */
 final class ShutOut {
-  /** Seconds without a word from a replica after which a source of UPM's doesn't count it. */
+  /** The {@code min-replicas-max-lag} that UPM sets, in seconds. */
   static final int LAG = 2;
 
-  /** What sources were given before; one that minds its replicas later isn't reckoned with. */
+  /**
+   * The lag that older plugin versions set. A failover doesn't rely on a source with a longer one.
+   */
   static final int LONGEST_LAG = 3;
 
   private static final int WHOLE_SECONDS = 1;
   private static final int BETWEEN_COUNTS = 1;
 
-  /** A server that is busy counts a little less often. */
+  /** A busy server counts its replicas slightly less often. */
   private static final Duration LATE = Duration.ofMillis(500);
 
   private ShutOut() {}
 
   /**
-   * How long after the last of them left.
+   * Returns the delay from the moment the last replica was detached.
    *
-   * @param lag in force at the source
+   * @param lag the {@code min-replicas-max-lag} in effect on the source
    */
   static Duration after(int lag) {
     return Duration.ofSeconds((long) lag + WHOLE_SECONDS + BETWEEN_COUNTS).plus(LATE);

@@ -11,19 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One Sentinel that UPM sets up, and what it is to be told.
+ * A Sentinel that UPM manages, and its desired configuration.
  *
- * @param at where it listens
- * @param name what clients ask it for
- * @param options of {@code SENTINEL SET}, as {@code SENTINEL MASTER} tells them again
+ * @param at its address
+ * @param name the master name that clients ask for
+ * @param options the options for {@code SENTINEL SET}, in the form that {@code SENTINEL MASTER}
+ *     returns
  */
 record Watch(Endpoint at, String name, Map<String, String> options) {
-  /** Why a name in {@code spec.sentinel} has none. */
+  /** Why an entry of {@code spec.sentinel} is not a Sentinel that UPM can manage. */
   static final String NOT_MEANT =
-      "it is no Unit of type %s whose %s names this object"
+      "it is not a Unit of type %s whose %s names this object"
           .formatted(SentinelEngine.NAME, SentinelEngine.REPLICATION);
 
-  /** The Sentinel that a node is, or has beside it. */
+  /** Returns the Sentinel that the node is, or that runs in its Pod. */
   static Optional<Watch> of(Node node, RedisReplicationSpec spec) {
     return node.attendant().isEmpty()
         ? spec.monitor().map(monitor -> beside(node.endpoint(), monitor))
@@ -36,7 +37,10 @@ record Watch(Endpoint at, String name, Map<String, String> options) {
                     SentinelParameters.options(unit.parameters())));
   }
 
-  /** Both have to name each other: two objects would take the Sentinel from one another. */
+  /**
+   * The Unit and the topology must name each other. Otherwise two topologies could fight over one
+   * Sentinel.
+   */
   private static boolean isMeant(Attendant unit) {
     return unit.engine().equals(SentinelEngine.NAME)
         && SentinelEngine.replication(unit.settings()).equals(unit.topology());

@@ -8,9 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Whose word counts for what the source has confirmed. Pure. */
+/**
+ * Tracks which replicas are in sync with the source, and so count towards the failover quorum. Has
+ * no side effects.
+ */
 record Witnesses(RedisSituation situation, Known source) {
-  /** A replica's process counts once it has all that a former process of it may have confirmed. */
+  /**
+   * A replica is in sync once it has every write that it may have acknowledged before its last
+   * restart.
+   */
   Optional<Decision> admit() {
     return followers().stream()
         .filter(server -> !situation.facts().isWitness(server))
@@ -26,13 +32,16 @@ record Witnesses(RedisSituation situation, Known source) {
       return Optional.of(
           situation.remember(
               facts.witnessed(server),
-              "%s has everything that %s had".formatted(server.name(), source.name())));
+              "%s has caught up with %s and is in sync".formatted(server.name(), source.name())));
     }
     return markOnce(
-        server.name(), run, "%s catches up with %s".formatted(server.name(), source.name()));
+        server.name(), run, "%s is catching up with %s".formatted(server.name(), source.name()));
   }
 
-  /** An isolated server confirms nothing more, and others have all that it did. */
+  /**
+   * Removes an isolated server from the quorum once it is detached and other replicas have every
+   * write that it acknowledged.
+   */
   Optional<Decision> dismiss() {
     return situation.members().stream()
         .map(Member::name)
@@ -50,18 +59,19 @@ record Witnesses(RedisSituation situation, Known source) {
           ? Optional.empty()
           : Optional.of(
               situation.remember(
-                  facts.unmarked(name), "%s may confirm writes again".formatted(name)));
+                  facts.unmarked(name), "%s may be acknowledging writes again".formatted(name)));
     }
     long holders = followers().stream().filter(server -> has(server, mark)).count();
     if (holders >= Math.min(replicas, Math.max(1, replicas / 2))) {
       return Optional.of(
           situation.remember(
-              facts.left(name), "%s has confirmed nothing that others lack".formatted(name)));
+              facts.left(name),
+              "other replicas have every write that %s acknowledged".formatted(name)));
     }
-    return markOnce(name, "", "%s confirms nothing more".formatted(name));
+    return markOnce(name, "", "%s no longer acknowledges writes".formatted(name));
   }
 
-  /** Notes how far the source is now, unless that was noted: others have to come only that far. */
+  /** Records the source's current offset as the catch-up target, unless one is already recorded. */
   private Optional<Decision> markOnce(String name, String run, String reason) {
     Facts facts = situation.facts();
     return facts.mark(name, run, history()).isPresent()

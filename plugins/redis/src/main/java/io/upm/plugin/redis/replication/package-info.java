@@ -1,3 +1,3 @@
-/** One source and the replicas that follow it; see DESIGN.md. */
+/** Manages a Redis source and its replicas. DESIGN.md describes the algorithms. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.redis.replication;

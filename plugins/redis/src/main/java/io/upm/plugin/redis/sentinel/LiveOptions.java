@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Options of a running Sentinel. One that watches over nobody gets them when it is set up. */
+/**
+ * Changes the options of a running Sentinel. One that monitors no source yet gets them when the
+ * topology configures it.
+ */
 public final class LiveOptions implements LiveParameters {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
@@ -54,7 +57,7 @@ public final class LiveOptions implements LiveParameters {
         wanted.forEach((name, value) -> {
           if (!master.getOrDefault(name, value).equals(value)) {
             drift.add(
-                "%s is \"%s\" instead of \"%s\": the RedisReplication takes it back"
+                "%s is \"%s\" instead of \"%s\": the RedisReplication will revert it"
                     .formatted(name, master.get(name), value));
           }
         });

@@ -11,15 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A Sentinel's parameters. Its own file is made of them and of what it has learned. Pure. */
+/**
+ * Renders a Sentinel's parameters. Its own configuration file combines them with its saved state.
+ */
 public final class SentinelConfig implements ConfigRenderer {
-  /** What it reads at a start; options for a source are refused while it knows none. */
+  /**
+   * The file that a Sentinel includes at its start. It has no per-source options, which a Sentinel
+   * rejects while it monitors no source.
+   */
   public static final String START = "start.conf";
 
-  /** What Sentinels can tell each other, as they split their messages at commas and blanks. */
+  /** The valid master names. Sentinels split their messages at commas and spaces. */
   public static final String NAME = "[A-Za-z0-9._-]{1,63}";
 
-  public static final String NAME_WORDS = "up to 63 letters, digits, dots, dashes and _";
+  public static final String NAME_WORDS = "up to 63 letters, digits, dots, dashes and underscores";
 
   @Override
   public List<Problem> check(ConfigInput input) {
@@ -30,7 +35,7 @@ public final class SentinelConfig implements ConfigRenderer {
             !SentinelEngine.replication(settings).isEmpty(),
             "spec.env." + SentinelEngine.REPLICATION,
             "",
-            "the name of the RedisReplication whose spec.sentinel names these units")
+            "the name of the RedisReplication whose spec.sentinel lists these units")
         .require(name.matches(NAME), "spec.env." + SentinelEngine.MASTER, name, NAME_WORDS)
         .problems();
   }
@@ -47,7 +52,10 @@ public final class SentinelConfig implements ConfigRenderer {
         new ConfigFile(START, "%s %s\n".formatted(level, values.get(level)), false));
   }
 
-  /** One that has lost what it knew is set up anew, and learns the rest from the others. */
+  /**
+   * A Sentinel that lost its state is configured again, and learns the rest from the other
+   * Sentinels.
+   */
   @Override
   public boolean keepsData(ConfigInput input) {
     return false;

@@ -6,14 +6,14 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.engine.Volume;
 import java.util.Map;
 
-/** What a Sentinel is to UPM, as data. It runs in Redis' image, with Redis' accounts. */
+/** Describes the Sentinel engine. It uses the Redis image and the same accounts as Redis. */
 public final class SentinelEngine {
   public static final String NAME = "redis-sentinel";
 
-  /** Variable of the UnitSet: the RedisReplication whose servers are watched over. */
+  /** The UnitSet variable that names the RedisReplication to monitor. */
   public static final String REPLICATION = "REDIS_REPLICATION_NAME";
 
-  /** Variable of the UnitSet: what clients ask for. */
+  /** The UnitSet variable with the master name that clients ask for. */
   static final String MASTER = "REDIS_MASTER_NAME";
 
   public static final EngineDescriptor DESCRIPTOR = descriptor();
@@ -34,7 +34,7 @@ public final class SentinelEngine {
         .build();
   }
 
-  /** Empty when the variable isn't set. */
+  /** The name of the RedisReplication; empty if the variable isn't set. */
   public static String replication(Map<String, String> settings) {
     return settings.getOrDefault(REPLICATION, "").strip();
   }

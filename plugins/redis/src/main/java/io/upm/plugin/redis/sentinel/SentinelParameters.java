@@ -8,7 +8,7 @@ import io.upm.spi.config.ParameterCatalog;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The parameters that users may set. The dynamic ones are options for the source. */
+/** The parameters that users may set. The dynamic ones are per-source options. */
 public final class SentinelParameters {
   public static final String DOWN_AFTER = "down-after-milliseconds";
 
@@ -17,7 +17,7 @@ public final class SentinelParameters {
 
   private SentinelParameters() {}
 
-  /** All options of {@code SENTINEL SET}, as a Sentinel writes them itself. */
+  /** All options for {@code SENTINEL SET}, in the form that a Sentinel reports them. */
   public static Map<String, String> options(Map<String, String> given) {
     Map<String, String> values = NormalValues.normalize(ALL, given);
     return ALL.all().stream()

@@ -1,4 +1,7 @@
-/** The engine {@code redis-sentinel}: Sentinels as units of their own, in a zip of their own. */
+/**
+ * The engine {@code redis-sentinel}, which runs Sentinels as their own Units and is packaged as a
+ * separate plugin zip.
+ */
 @NullMarked
 package io.upm.plugin.redis.sentinel;
 

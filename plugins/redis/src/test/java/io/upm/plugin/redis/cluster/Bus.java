@@ -321,7 +321,7 @@ class Bus {
 
   Reading<ClusterMemberState> read(Server server, Instant now) {
     if (!server.up) {
-      return Reading.unknown(now, "nobody listens there");
+      return Reading.unknown(now, "connection refused");
     }
     var others = new ArrayList<ClusterPeer>();
     server.peers.forEach((id, view) -> others.add(peer(server, id, view, false)));

@@ -44,7 +44,7 @@ class ClusterDecideTest {
     List.copyOf(model.servers.values()).forEach(model::loseVolume);
 
     model.turn(1);
-    assertThat(waiting()).contains("there was a cluster");
+    assertThat(waiting()).contains("The cluster existed before");
     assertThat(model.slotCounts()).isEmpty();
   }
 
@@ -71,7 +71,7 @@ class ClusterDecideTest {
     model.spec = model.rebalancing("memory", Optional.empty());
 
     assertThat(waiting())
-        .matches("proposal [0-9a-f]{8} is approved: shard-0 has 546\\d slots .*, and gets .*");
+        .matches("proposal [0-9a-f]{8} is approved: shard-0 has 546\\d slots .* and would have .*");
     assertThat(model.slotCounts()).containsExactlyInAnyOrder(5461, 5461, 5462);
 
     String proposal = waiting().split(" ", -1)[1];
@@ -96,7 +96,7 @@ class ClusterDecideTest {
     server(4).keys.put(7, new java.util.TreeSet<>(List.of("mine")));
 
     model.turn(1);
-    assertThat(waiting()).contains("db-4 has no data of its own");
+    assertThat(waiting()).contains("db-4 is empty and can join");
     assertThat(server(4).count()).isEqualTo(1);
   }
 
@@ -104,7 +104,7 @@ class ClusterDecideTest {
   void followsWhoTookOver() {
     model.settle();
     server(0).up = false;
-    assertThat(waiting()).contains("db-0, which has slots");
+    assertThat(waiting()).contains("db-0, which owns slots");
     assertThat(model.elect()).isTrue();
     model.gossip();
 
@@ -185,7 +185,7 @@ class ClusterDecideTest {
 
     assertThat(next).isInstanceOf(Decision.Perform.class);
     Step step = ((Decision.Perform) next).step();
-    assertThat(step.reason()).contains("unfinished");
+    assertThat(step.reason()).contains("was interrupted");
     model.settle();
     assertThat(model.found()).containsExactlyElementsOf(model.written);
   }
@@ -199,7 +199,7 @@ class ClusterDecideTest {
     model.scale(8);
     model.settle();
 
-    assertThat(waiting()).isEqualTo("slot 16383 can be moved with its key \"heavy\"");
+    assertThat(waiting()).isEqualTo("slot 16383 can be migrated with its key \"heavy\"");
     assertThat(model.slotCounts()).containsOnly(4096).hasSize(4);
     assertThat(model.found()).contains("16383:heavy");
   }
@@ -214,7 +214,7 @@ class ClusterDecideTest {
 
     model.scale(6);
     model.settle();
-    assertThat(waiting()).startsWith("slot 16383 can be moved");
+    assertThat(waiting()).startsWith("slot 16383 can be migrated");
     assertThat(model.servers).containsKey("db-6");
 
     model.relieve();

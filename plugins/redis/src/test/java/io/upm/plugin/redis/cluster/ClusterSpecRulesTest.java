@@ -21,8 +21,8 @@ class ClusterSpecRulesTest {
                 + " IPv4 address");
     assertThat(problems(Optional.of("192.0.2.7"), Optional.of(31000), Optional.empty()))
         .containsExactly(
-            "spec.members.shard-0[0].announcePort: \"31000\" is not allowed: 6379, or another one"
-                + " with the relay at which other servers find it there");
+            "spec.members.shard-0[0].announcePort: \"31000\" is not allowed: 6379, or another port"
+                + " together with a relay at which the other servers reach that port");
     assertThat(problems(Optional.of("192.0.2.7"), Optional.of(31000), Optional.of("relay.svc")))
         .containsExactly(
             "spec.members.shard-0[0].relay: \"relay.svc\" is not allowed: an IP address");
@@ -30,7 +30,7 @@ class ClusterSpecRulesTest {
         .hasSize(1)
         .first()
         .asString()
-        .contains("the host at which clients find it");
+        .contains("the host that clients connect to");
   }
 
   private List<String> problems(

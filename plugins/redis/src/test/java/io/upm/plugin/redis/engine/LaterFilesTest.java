@@ -139,8 +139,8 @@ class LaterFilesTest {
 
     assertThatThrownBy(() -> unable().giveWay(instance, found))
         .hasMessage(
-            "db-0: Redis 8.6.2 can't read its data, which 8.8.0 wrote, and no other unit can give"
-                + " them: set spec.version to 8.8.0 again");
+            "db-0: Redis 8.6.2 can't read its data, which 8.8.0 wrote, and no other unit can"
+                + " provide the data: set spec.version to 8.8.0 again");
     assertThat(layout.server().resolve(RedisDataLayout.SNAPSHOT)).exists();
   }
 
@@ -151,12 +151,12 @@ class LaterFilesTest {
     assertThat(obstacle(source("7.2.1"))).isEmpty();
     assertThat(obstacle(source("8.6.2"), source("8.8.0")))
         .as("one of them is the source of before")
-        .hasValueSatisfying(why -> assertThat(why).contains("the source, db-1, has Redis 8.8.0"));
+        .hasValueSatisfying(why -> assertThat(why).contains("the source, db-1, runs Redis 8.8.0"));
     assertThat(obstacle(source("8.8.0"), replica("8.6.2")))
         .hasValueSatisfying(why ->
             assertThat(why)
                 .endsWith(
-                    ": set spec.version to 8.8.0 again, or have db-2 take over, which has Redis"
+                    ": set spec.version to 8.8.0 again, or switch over to db-2, which runs Redis"
                         + " 8.6.2"));
   }
 

@@ -45,10 +45,10 @@ final class DeclaredUserIT {
   }
 
   private void isMadeAndMayDoWhatIsDeclared(RedisUnit unit) throws RedisFailure {
-    assertThat(apply(unit, RULES, null).message()).isEqualTo("user shop is made");
+    assertThat(apply(unit, RULES, null).message()).isEqualTo("user shop was created");
     ActionResult again = apply(unit, RULES, null);
 
-    assertThat(again.message()).isEqualTo("user shop is as it is declared");
+    assertThat(again.message()).isEqualTo("user shop is unchanged");
     assertThat(again.values()).containsOnlyKeys("rules");
     assertThat(again.values().get("rules")).contains("~orders:*", "&news", "(%R~stock:*");
     try (RedisSession shop = unit.session("shop", password())) {
@@ -100,7 +100,7 @@ final class DeclaredUserIT {
     assertThatThrownBy(() -> apply(unit, "+nosuchcommand", null))
         .isInstanceOf(PluginException.class)
         .hasMessageContaining("nosuchcommand");
-    assertThat(apply(unit, RULES, null).message()).isEqualTo("user shop is as it is declared");
+    assertThat(apply(unit, RULES, null).message()).isEqualTo("user shop is unchanged");
   }
 
   private void isDropped(RedisUnit unit) {

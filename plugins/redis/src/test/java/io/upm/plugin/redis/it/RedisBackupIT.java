@@ -122,7 +122,7 @@ final class RedisBackupIT {
       Files.createDirectories(taken.resolve("by something else"));
 
       assertThatThrownBy(() -> new RedisSnapshot().run(new RedisSnapshot.Wanted(), context))
-          .hasMessageContaining("It refuses writes until one succeeds");
+          .hasMessageContaining("It rejects writes until a snapshot succeeds");
       assertThatThrownBy(() -> unit.call("SET", "k", "v")).hasMessageContaining("MISCONF");
 
       Files.delete(taken.resolve("by something else"));

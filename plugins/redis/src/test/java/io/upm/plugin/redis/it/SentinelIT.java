@@ -86,7 +86,7 @@ final class SentinelIT {
       changePassword(units, sentinels);
       loop.attend(List.of(), Map.of());
       loop.settle();
-      assertThat(sentinels).allMatch(one -> one.probe().reason().contains("watches over nobody"));
+      assertThat(sentinels).allMatch(one -> one.probe().reason().contains("monitors no source"));
     } finally {
       Stream.concat(sentinels.stream(), units.stream()).forEach(RedisUnit::close);
     }

@@ -161,7 +161,7 @@ final class ServerIT {
     bad.add(new ParameterChange("maxmemory-policy", "", "nonsense", Impact.DYNAMIC));
     assertThatThrownBy(() -> live.apply(unit.instance(), bad))
         .isInstanceOf(PluginException.class)
-        .hasMessageContaining("former values");
+        .hasMessageContaining("no setting was changed");
     assertThat(unit.call("CONFIG", "GET", "hz")).contains("20");
 
     bad.removeLast();
@@ -229,7 +229,7 @@ final class ServerIT {
         .untilAsserted(() ->
             assertThat(unit.probe().reason())
                 .isEqualTo(
-                    "BUSY with a script: SCRIPT KILL ends it, unless it has written something"));
+                    "BUSY with a script: SCRIPT KILL ends it, unless it has already written data"));
     assertThat(unit.probe().ready()).isTrue();
     unit.call("SCRIPT", "KILL");
     script.join();

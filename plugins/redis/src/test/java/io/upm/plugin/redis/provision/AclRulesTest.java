@@ -35,7 +35,7 @@ class AclRulesTest {
   @ValueSource(
       strings = {"+@admin", "+config", "+CONFIG|SET", "+acl|setuser", "+replicaof", "+shutdown"})
   void whatSteersAServerIsLeftToUpm(String text) {
-    assertThatThrownBy(() -> AclRules.parse("~* " + text)).hasMessageContaining("left to UPM");
+    assertThatThrownBy(() -> AclRules.parse("~* " + text)).hasMessageContaining("reserved for UPM");
   }
 
   /** As people are used to write them. */
@@ -47,7 +47,7 @@ class AclRulesTest {
     assertThat(AclRules.holdPassword("~a>b &c#d (%R~e +get)")).isFalse();
     assertThatThrownBy(wanted::rules)
         .isInstanceOf(PluginException.class)
-        .hasMessageContaining("belongs into the Secret")
+        .hasMessageContaining("put it in the Secret")
         .hasMessageNotContaining("secret ");
   }
 

@@ -139,7 +139,7 @@ class AttendedTest {
 
     announced.put("db-1", at(1));
     server(1, Optional.of(at(0)), RedisServerState.APART);
-    assertThat(next()).startsWith("db-1 gets the data of db-0");
+    assertThat(next()).startsWith("db-1 replicates from db-0");
 
     server(1, Optional.of(at(0)), 0);
     assertThat(next()).isEqualTo("announce db-2");
@@ -181,14 +181,14 @@ class AttendedTest {
     named = List.of();
     all(new SentinelState(Optional.of(at(0)), 0, 2, true, 2, 2, true, Set.of(), List.of()));
 
-    assertThat(next()).startsWith("the Sentinel s-0 ends the failover");
+    assertThat(next()).startsWith("Sentinel s-0 has finished its failover");
   }
 
   @Test
   void aSentinelWithAnAddressOfNoServerIsNamedAndLeftAsItIs() {
     sentinels.put("s-2", Reading.of(watching(at(9), 0), NOW));
 
-    assertThat(next()).contains("s-2 watches over 192.0.2.7 port 30009", "take spec.sentinel out");
+    assertThat(next()).contains("s-2 monitors 192.0.2.7 port 30009", "remove spec.sentinel");
     assertThat(manager.report(spec(), seen(), memory).ready()).isFalse();
   }
 
@@ -197,7 +197,7 @@ class AttendedTest {
     all(IDLE);
     servers.put("db-0", Reading.unknown(NOW, "no answer in time"));
 
-    assertThat(next()).contains("take spec.sentinel out");
+    assertThat(next()).contains("remove spec.sentinel");
   }
 
   @Test
@@ -216,7 +216,7 @@ class AttendedTest {
     servers.put("db-1", Reading.unknown(NOW, "no answer in time"));
     server(2, Optional.of(at(1)), 0);
     all(watching(at(1), 1));
-    assertThat(next()).startsWith("db-1, which the Sentinels made the source, can be reached");
+    assertThat(next()).startsWith("db-1, which the Sentinels promoted, is reachable");
 
     server(1, Optional.empty(), 0);
 
@@ -257,11 +257,12 @@ class AttendedTest {
   @Test
   void sentinelsThatWereDeletedAreMissedAndNotDecidedFor() {
     sentinels.clear();
-    assertThat(manager.report(spec(), seen(), memory).message()).contains("s-0", "no such Unit");
+    assertThat(manager.report(spec(), seen(), memory).message())
+        .contains("s-0", "the Unit doesn't exist");
 
     restartSource();
 
-    assertThat(next()).contains("take spec.sentinel out");
+    assertThat(next()).contains("remove spec.sentinel");
     assertThat(memory.source()).contains("db-0");
   }
 

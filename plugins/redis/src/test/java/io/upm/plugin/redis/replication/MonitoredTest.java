@@ -190,7 +190,9 @@ class MonitoredTest {
     assertThat(settle())
         .isInstanceOfSatisfying(
             Decision.WaitFor.class,
-            wait -> assertThat(wait.predicate()).startsWith("the Sentinels know that db-1"));
+            wait ->
+                assertThat(wait.predicate())
+                    .startsWith("the Sentinels see db-1 as the preferred replica"));
 
     SentinelState told = watching("db-0", 0);
     sentinels.put(

@@ -120,7 +120,10 @@ class RedisDecideTest {
 
     assertThat(model.settle())
         .asString()
-        .contains("c shows what it had of a", "set isolated and lost on them");
+        .contains(
+            "replica c is available and in sync",
+            "writes from a",
+            "set isolated: true and lost: true");
 
     assertThat(model.writable()).isEmpty();
     model.spec = model.preferring("a");
@@ -177,7 +180,9 @@ class RedisDecideTest {
     model.turn();
     model.server("a").up = false;
 
-    assertThat(model.settle()).asString().contains("b shows what it had of a");
+    assertThat(model.settle())
+        .asString()
+        .contains("replica b is available and in sync", "writes from a");
     assertThat(model.writable()).isEmpty();
   }
 
@@ -196,7 +201,10 @@ class RedisDecideTest {
 
     Decision end = model.settle();
 
-    assertThat(end).isInstanceOf(Decision.WaitFor.class).asString().contains("b hears it");
+    assertThat(end)
+        .isInstanceOf(Decision.WaitFor.class)
+        .asString()
+        .contains("replica b is still connected to it");
     assertThat(model.journal).isEmpty();
   }
 
@@ -261,7 +269,7 @@ class RedisDecideTest {
     model.server("b").beginsToRead();
     stale.restart();
 
-    assertThat(model.settle()).asString().contains("a has read its files");
+    assertThat(model.settle()).asString().contains("a has loaded its data");
     assertThat(model.writable()).isEmpty();
 
     model.server("a").hasRead();
@@ -316,7 +324,7 @@ class RedisDecideTest {
     old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.UNTOLD);
     assertThat(model.settle())
         .asString()
-        .contains("latest data on its volume", "port 2214 of a, or restart its Pod");
+        .contains("its volume has the latest data", "port 2214 of a, or restart its Pod");
 
     old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.OLD);
     model.settle();
@@ -369,7 +377,7 @@ class RedisDecideTest {
     RedisModel.Server old = model.server("a");
     old.data.clear();
     old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.UNTOLD);
-    assertThat(model.settle()).asString().contains("latest data on its volume");
+    assertThat(model.settle()).asString().contains("its volume has the latest data");
 
     old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.NEW);
     model.settle();

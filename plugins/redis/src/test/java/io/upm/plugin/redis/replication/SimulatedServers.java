@@ -320,7 +320,7 @@ final class SimulatedServers
       wish = best.name;
       isolated.remove(best.name);
     }
-    if (awaited.unblock().startsWith("FLUSHALL")) {
+    if (awaited.unblock().startsWith("run FLUSHALL")) {
       servers.values().stream()
           .filter(one -> one != best && awaited.predicate().startsWith(one.name + " "))
           .forEach(SimulatedServer::flush);

@@ -12,23 +12,25 @@ import jakarta.validation.constraints.Pattern;
 import java.time.Duration;
 import java.util.Map;
 
-/** Sends the server one of its commands of four letters, and tells the answer. */
+/** Sends a four-letter-word command to the server, and returns the reply. */
 public final class AdminCommand implements AgentAction<AdminCommand.Word> {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  /** It is kept in the call's status. */
+  /** The reply is truncated, because it is stored in the call's status. */
   private static final int LONGEST = 16_000;
 
   /** Parameters of the action. */
   public record Word(
-      @JsonPropertyDescription("conf, mntr, srvr, or one of the parameter four_letter_words.")
+      @JsonPropertyDescription(
+              "conf, mntr, srvr, or a command that the parameter four_letter_words lists.")
           @NotNull
           @Pattern(regexp = "[a-z]{4}", message = "four letters, such as mntr")
           String command) {}
 
   @Override
   public String description() {
-    return "Sends the server a command of four letters, such as mntr, and tells its answer.";
+    return "Sends a four-letter-word command, such as mntr, to the server and returns"
+        + " the reply.";
   }
 
   @Override
@@ -40,18 +42,18 @@ public final class AdminCommand implements AgentAction<AdminCommand.Word> {
   @Override
   public ActionResult run(Word wanted, ActionContext context) {
     String answer = FourLetters.beside(context.instance(), LIMIT).tell(wanted.command()).strip();
-    // It hangs up at a word that it doesn't know.
+    // The server closes the connection for an unknown command.
     if ((answer.isEmpty() && !wanted.command().startsWith("wch"))
         || answer.contains("not in the whitelist")) {
       throw Place.wrong(
           "command",
           wanted.command(),
-          "conf, mntr, srvr, or one of the parameter four_letter_words");
+          "conf, mntr, srvr, or a command that the parameter four_letter_words lists");
     }
     return answer.length() > LONGEST
         ? new ActionResult(
-            "the beginning of the answer to " + wanted.command(),
+            "the truncated reply to " + wanted.command(),
             Map.of("answer", answer.substring(0, LONGEST)))
-        : new ActionResult("the answer to " + wanted.command(), Map.of("answer", answer));
+        : new ActionResult("the reply to " + wanted.command(), Map.of("answer", answer));
   }
 }

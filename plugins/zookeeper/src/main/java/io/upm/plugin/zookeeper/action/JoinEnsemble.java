@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes a volume a member's, as the topology has decided. The founder keeps its data. Any other
- * moves them aside, as they are of another history, and gets the ensemble's from its leader.
+ * Assigns a volume to an ensemble, as the topology has decided. The seed Unit keeps its data. Any
+ * other Unit moves its data aside, because it has a different history, and syncs from the leader.
  */
 public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsemble.Admission> {
   public static final String NAME = "join";
@@ -28,26 +28,29 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
   /** Parameters of the action. */
   public record Admission(
       @JsonPropertyDescription(
-              "State of the volume that this was decided for; the topology gives it.")
+              "Token of the volume state that this call was decided for. The topology sets it.")
           @NotNull
           @Pattern(regexp = "[0-9a-f]{12}")
           String token,
-      @JsonPropertyDescription("Name of the ensemble; the same as token for its founder.")
+      @JsonPropertyDescription(
+              "Ensemble id. It equals token for the unit that bootstraps the ensemble.")
           @NotNull
           @Pattern(regexp = "[0-9a-f]{12}")
           String ensemble,
-      @JsonPropertyDescription("Its servers as ZooKeeper writes them, with commas between.")
+      @JsonPropertyDescription(
+              "Servers in the syntax of ZooKeeper's dynamic configuration, separated by commas.")
           @NotNull
           @Pattern(regexp = "server\\.[0-9]{1,3}=[^,\\s]+(,server\\.[0-9]{1,3}=[^,\\s]+)*")
           String members,
-      @JsonPropertyDescription("Version of that list, in hexadecimal digits.")
+      @JsonPropertyDescription("Version of that configuration, in hexadecimal.")
           @NotNull
           @Pattern(regexp = "[0-7]?[0-9a-f]{1,15}")
           String version) {}
 
   @Override
   public String description() {
-    return "Makes the unit a member, and moves other data aside. The topology does this by itself.";
+    return "Adds the unit to an ensemble, and moves conflicting data aside. The"
+        + " topology runs this automatically.";
   }
 
   @Override
@@ -62,13 +65,16 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
     folder.exchange().finish();
     Optional<VolumeNote> note = folder.note().filter(one -> one.token().equals(wanted.token()));
     if (note.isEmpty()) {
-      return new ActionResult("the volume has changed since, and is left as it is", Map.of());
+      return new ActionResult(
+          "the volume has changed since this call was decided, so nothing was done", Map.of());
     }
     Membership members = Membership.parse(wanted.members(), Long.parseLong(wanted.version(), 16));
     boolean founds = wanted.token().equals(wanted.ensemble());
     var result =
         new ActionResult(
-            (founds ? "it founds ensemble " : "it joins ensemble ") + wanted.ensemble(), Map.of());
+            (founds ? "the unit bootstraps ensemble " : "the unit joins ensemble ")
+                + wanted.ensemble(),
+            Map.of());
     if (founds) {
       FileWork.run(UNWRITABLE, () -> folder.found(note.get(), members, clock.instant()));
       return result;

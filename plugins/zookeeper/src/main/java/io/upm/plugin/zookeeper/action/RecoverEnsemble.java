@@ -25,8 +25,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks this unit's data as those that a new ensemble starts from. All other members then move
- * their data aside, so these are checked first.
+ * Selects this Unit's data as the start of a new ensemble. All other members then move their data
+ * aside, so this data is checked first.
  */
 public record RecoverEnsemble(InstantSource clock) implements AgentAction<RecoverEnsemble.Consent> {
   private static final String UNREADABLE = "the data volume can't be read";
@@ -34,19 +34,24 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
   /** Parameters of the action. */
   public record Consent(
       @JsonPropertyDescription(
-              "true: what only other units have is given up. Their data are moved aside on their volumes.")
+              "Must be true. Accepts the loss of writes that only other units have. Their"
+                  + " data is moved aside on their volumes.")
           @NotNull
-          @Pattern(regexp = "true", message = "\"true\", as what only other units have is given up")
+          @Pattern(
+              regexp = "true",
+              message = "\"true\", because writes that only other units have are lost")
           String acceptDataLoss,
-      @JsonPropertyDescription("true: if this unit has no data, an empty ensemble is meant.")
+      @JsonPropertyDescription("If true and this unit has no data, starts an empty ensemble.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String allowEmpty,
       @JsonPropertyDescription(
-              "true: if this unit's files are damaged, the transactions before the damage are used.")
+              "If true and this unit's files are damaged, uses the transactions before"
+                  + " the damage.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String discardDamaged,
       @JsonPropertyDescription(
-              "A folder replaced-TIME on this unit's volume, whose data are used instead of the current ones.")
+              "A folder replaced-TIME on this unit's volume, whose data is used instead"
+                  + " of the current data.")
           @Pattern(
               regexp = DataExchange.REPLACED + "[0-9TZ]+",
               message = "the name of a folder such as replaced-20260131T120000Z")
@@ -54,7 +59,8 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
 
   @Override
   public String description() {
-    return "Checks this unit's data and starts a new ensemble from them, when a majority has lost theirs.";
+    return "Checks this unit's data and starts a new ensemble from it, after a"
+        + " majority has lost its data.";
   }
 
   @Override
@@ -76,13 +82,13 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
   public ActionResult run(Consent wanted, ActionContext context) {
     MemberFolder folder = MemberFolder.of(context.instance());
     folder.exchange().finish();
-    context.progress(new ActionContext.Progress(0, 0, "checks the data"));
+    context.progress(new ActionContext.Progress(0, 0, "checking the data"));
     HistoryCheck data = checkFiles(wanted, folder);
     checkLoadable(data, context);
     ActionResult result =
         data.snapshot().isEmpty()
             ? new ActionResult(
-                "a new ensemble starts without data, as this unit has none", Map.of())
+                "a new ensemble starts without data, because this unit has none", Map.of())
             : new ActionResult(
                 "a new ensemble starts with this unit's data, up to zxid " + data.position(),
                 Map.of("zxid", data.position()));
@@ -111,7 +117,7 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
     if (from != null && !replaced.contains(from)) {
       String allowed =
           replaced.isEmpty()
-              ? "none, as no data were moved aside on this unit"
+              ? "none, because no data was moved aside on this unit"
               : String.join(", ", replaced);
       throw PluginException.user(new Problem("spec.parameters.from", from, allowed).sentence());
     }
@@ -122,7 +128,8 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
       throw PluginException.user(
           replaced.isEmpty() || from != null
               ? refusal.get()
-              : "%s. Earlier data of this unit were moved aside: to use them, set the parameter from to %s"
+              : ("%s. Earlier data of this unit was moved aside: to use it, set the"
+                      + " parameter from to %s")
                   .formatted(refusal.get(), String.join(" or ", replaced.reversed())));
     }
     return data;
@@ -135,13 +142,15 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
               ? "keep the transactions up to zxid " + data.position()
               : "discard all of this unit's data";
       return Optional.of(
-          ("this unit's data can't be loaded, as %s: run recover on another unit, or restore a"
-                  + " backup. If neither is possible, set the parameter discardDamaged to \"true\" to %s")
+          ("this unit's data can't be loaded, because %s: run recover on another unit,"
+                  + " or restore a backup. If neither is possible, set the parameter"
+                  + " discardDamaged to \"true\" to %s")
               .formatted(data.damage().get(), lastResort));
     }
     if (data.snapshot().isEmpty() && !"true".equals(wanted.allowEmpty())) {
       return Optional.of(
-          "this unit has no data: run recover on one that has, or set the parameter allowEmpty to \"true\" for an empty ensemble");
+          "this unit has no data: run recover on a unit that has data, or set the"
+              + " parameter allowEmpty to \"true\" for an empty ensemble");
     }
     return Optional.empty();
   }

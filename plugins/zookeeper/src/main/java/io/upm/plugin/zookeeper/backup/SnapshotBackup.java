@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A server's latest snapshot and the transactions since. A snapshot is written while the data
- * change, so only both together are a state that there has been. Nothing is asked of the server,
- * which in 3.8 can't be told to write one.
+ * Backs up a server's latest snapshot and the transactions after it. Snapshots are fuzzy, so only
+ * both together are a consistent state. The server is not asked for a new snapshot, which 3.8
+ * doesn't support.
  */
 public final class SnapshotBackup extends BackupAction<BackupParameters> {
   static final String SNAPSHOT = "snapshot";
@@ -39,7 +39,7 @@ public final class SnapshotBackup extends BackupAction<BackupParameters> {
 
   @Override
   public String description() {
-    return "Stores the latest snapshot and the transactions since in an object store.";
+    return "Uploads the latest snapshot and the transactions after it to an object store.";
   }
 
   @Override
@@ -64,12 +64,12 @@ public final class SnapshotBackup extends BackupAction<BackupParameters> {
     var history = new HistoryFiles(MemberFolder.of(instance).history());
     ServingMember before = serving(instance);
     long from = history.linkSnapshot(staging.resolve(SNAPSHOT));
-    // Later than all that is in the snapshot, and committed; the log's end may not be.
+    // This zxid is committed and covers the whole snapshot. The end of the log may be uncommitted.
     ServingMember at = serving(instance);
     int largest = history.copyLog(from, at.zxid(), staging.resolve(LOG));
-    // Another leader may have had it cut its log, or begin with another snapshot.
+    // A new leader may have made the server truncate its log or load another snapshot.
     if (before.zxid() >> 32 != serving(instance).zxid() >> 32) {
-      throw PluginException.retryable("another leader was elected meanwhile", null);
+      throw PluginException.retryable("a new leader was elected during the backup", null);
     }
     return Map.of(
         "zxid",
@@ -84,6 +84,6 @@ public final class SnapshotBackup extends BackupAction<BackupParameters> {
     return FourLetters.beside(instance, Duration.ofSeconds(10))
         .read()
         .orElseThrow(() ->
-            PluginException.retryable("the server has no leader, so its data may be old", null));
+            PluginException.retryable("the server has no leader, so its data may be stale", null));
   }
 }

@@ -22,15 +22,15 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Puts a backup on a unit's volume, as data that an ensemble is founded with. The server doesn't
- * start on them before the topology has taken all other members out of their history.
+ * Restores a backup to a Unit's volume, as the data that a new ensemble starts from. The server
+ * doesn't start until the topology has made all other members set their data aside.
  */
 public record SnapshotRestore(InstantSource clock) implements AgentAction<RestoreParameters> {
   private static final String NAME = "restore";
 
   @Override
   public String description() {
-    return "Restores a backup, which all members then get in place of their data.";
+    return "Restores a backup, which then replaces the data of all members.";
   }
 
   @Override
@@ -51,7 +51,10 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
     exchange.checkRoom(readable(wanted, context).bytes());
   }
 
-  /** The snapshot is tried when it is loaded; of the log, the manifest says enough. */
+  /**
+   * Checks the log's largest transaction from the manifest. The snapshot is test-loaded after the
+   * download.
+   */
   private static FoundBackup readable(RestoreParameters wanted, ActionContext context) {
     FoundBackup backup = FoundBackup.find(wanted.from(), ZookeeperEngine.DESCRIPTOR, context);
     long largest =
@@ -67,8 +70,8 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
         .resume(NAME, wanted.overwrite())
         .orElseGet(() -> {
           FoundBackup backup = readable(wanted, context);
-          // restoreFrom also fills each unit that is added later, or has lost its volume. That is
-          // nobody's wish to go back.
+          // restoreFrom also restores to every Unit that is added later or has lost its volume.
+          // That must not roll back the ensemble.
           Standing standing = exchange.hasData() ? Standing.CHOSEN : Standing.RESTORED;
           return exchange.replace(
               DataExchange.REPLACED,
@@ -93,14 +96,15 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
     backup.getFile(
         SnapshotBackup.SNAPSHOT,
         snapshot,
-        bytes -> context.progress(new ActionContext.Progress(bytes, backup.bytes(), "loads")));
+        bytes ->
+            context.progress(new ActionContext.Progress(bytes, backup.bytes(), "downloading")));
     backup.getFile(
         SnapshotBackup.LOG, history.resolve("log." + Long.toHexString(zxid + 1)), _ -> {});
-    context.progress(new ActionContext.Progress(0, 0, "checks"));
+    context.progress(new ActionContext.Progress(0, 0, "checking"));
     Optional<String> damage = HistoryCheck.of(history).damage();
     if (damage.isPresent()) {
       throw PluginException.user(
-          "the backup can't be loaded, as %s: restore another one".formatted(damage.get()));
+          "the backup can't be loaded, because %s: restore another one".formatted(damage.get()));
     }
     Optional<String> error = SnapshotLoader.errorOf(snapshot, context);
     if (error.isPresent()) {

@@ -21,8 +21,9 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 
 /**
- * A session that can change an ensemble's members. ZooKeeper's own client starts threads and has
- * classes that end the process, which a plugin may not; these are the four requests that it takes.
+ * A session that can reconfigure an ensemble. It implements the four requests that this needs,
+ * because ZooKeeper's own client starts threads and can exit the process, which a plugin must not
+ * do.
  */
 public final class AdminSession implements AutoCloseable {
   private static final int RECONFIG = 16;
@@ -31,13 +32,14 @@ public final class AdminSession implements AutoCloseable {
   private static final int SESSION_MILLIS = 10_000;
   private static final int LONGEST_ANSWER = 1 << 20;
   public static final String WRONG_PASSWORD =
-      "it refuses user or password: it takes those of the Secret when it is restarted";
+      "the server rejects the user or password: it loads the Secret's credentials"
+          + " at its next restart";
   private static final Map<Integer, String> ERRORS =
       Map.of(
-          -13, "too few of the members that would vote follow the leader",
-          -14, "another change of the members is under way",
-          -102, "the user is not its administrator",
-          -103, "the members have changed meanwhile",
+          -13, "the new configuration would have no quorum connected to the leader",
+          -14, "another reconfiguration is in progress",
+          -102, "the user is not the ensemble's administrator",
+          -103, "the configuration version has changed",
           -115, WRONG_PASSWORD,
           -124, WRONG_PASSWORD);
 
@@ -48,7 +50,7 @@ public final class AdminSession implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** Logs in by SASL's digest, with the first of the passwords that the server takes. */
+  /** Logs in with SASL DIGEST-MD5, using the first password that the server accepts. */
   public static AdminSession open(FourLetters server, Credential credential) throws IOException {
     return new FirstPassword<>(IOException.class, e -> WRONG_PASSWORD.equals(e.getMessage()))
         .open(
@@ -67,10 +69,11 @@ public final class AdminSession implements AutoCloseable {
   }
 
   /**
-   * Changes the members, if they are still those of a version. A leader that gives up its vote may
-   * hang up without an answer, so only a look tells what came of it.
+   * Reconfigures the ensemble if its configuration still has the given version. A leader that
+   * demotes itself may close the connection without a reply, so only the next observation shows the
+   * result.
    *
-   * @param joining a server's line; empty for none
+   * @param joining a server's configuration line; empty for none
    * @param leaving a server's id; empty for none
    */
   public void reconfigure(String joining, String leaving, long version) throws IOException {
@@ -83,12 +86,13 @@ public final class AdminSession implements AutoCloseable {
     try {
       request(RECONFIG, body);
     } catch (EOFException ignored) {
-      // See above.
+      // A leader that demotes itself may close the connection.
     }
   }
 
   private void logIn(String user, Password password) throws IOException {
-    // Protocol, last zxid, time-out, session, its password, whether read-only.
+    // The connect request: protocol version, last zxid, timeout, session id, session password,
+    // read-only flag.
     exchange(
         ByteBuffer.allocate(45)
             .putInt(0)
@@ -126,10 +130,10 @@ public final class AdminSession implements AutoCloseable {
   private ByteBuffer request(int type, byte[] body) throws IOException {
     ByteBuffer reply =
         exchange(join(ByteBuffer.allocate(8).putInt(++requests).putInt(type).array(), body));
-    // After the request's number and a zxid.
+    // The error code follows the request id and a zxid.
     int error = reply.position(12).getInt();
     if (error != 0) {
-      throw new IOException(ERRORS.getOrDefault(error, "it answers with error " + error));
+      throw new IOException(ERRORS.getOrDefault(error, "the server returned error " + error));
     }
     return reply;
   }
@@ -139,14 +143,14 @@ public final class AdminSession implements AutoCloseable {
     var in = new DataInputStream(socket.getInputStream());
     byte[] length = in.readNBytes(4);
     if (length.length < 4) {
-      throw new EOFException("it has hung up");
+      throw new EOFException("the server closed the connection");
     }
     byte[] reply = new byte[Math.clamp(ByteBuffer.wrap(length).getInt(), 0, LONGEST_ANSWER)];
     in.readFully(reply);
     return ByteBuffer.wrap(reply);
   }
 
-  /** The empty one is sent as none. */
+  /** Encodes a string. An empty string is sent as null. */
   private static byte[] text(String text) {
     return text.isEmpty() ? ByteBuffer.allocate(4).putInt(-1).array() : sized(text.getBytes(UTF_8));
   }
@@ -166,7 +170,7 @@ public final class AdminSession implements AutoCloseable {
     try (socket) {
       request(CLOSE, new byte[0]);
     } catch (IOException ignored) {
-      // The session ends by itself then.
+      // The session will expire by itself.
     }
   }
 }

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A server's commands of four letters, which need no login. */
+/** Sends four-letter-word commands, which need no authentication, to a server. */
 public record FourLetters(String host, int port, Duration limit) {
-  /** An answer may list every session or watch. */
+  /** A reply may list every session or watch. */
   private static final int MOST_BYTES = 1 << 20;
 
-  /** The server beside an agent. */
+  /** The server in the agent's Pod. */
   public static FourLetters beside(Instance instance, Duration limit) {
     return new FourLetters(
         "127.0.0.1", ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT), limit);
   }
 
-  /** For users: why there is no answer. */
+  /** Describes a connection failure for users. */
   public static String why(IOException failure) {
     return NetworkFailure.sentence(failure).orElse(String.valueOf(failure.getMessage()));
   }
@@ -37,21 +37,23 @@ public record FourLetters(String host, int port, Duration limit) {
     }
   }
 
-  /** The same for an action or a scrape. */
+  /** Sends a command for an action or a metrics scrape, and makes a failure retryable. */
   public String tell(String word) {
     try {
       return ask(word);
     } catch (IOException e) {
-      throw PluginException.retryable("the server can't be asked: " + why(e), e);
+      throw PluginException.retryable("the server can't be queried: " + why(e), e);
     }
   }
 
-  /** Empty when it doesn't serve: it has no leader, or is getting the data. */
+  /**
+   * Returns empty if the server is not serving requests, because it has no leader or is syncing.
+   */
   public Optional<ServingMember> read() throws IOException {
     return ServingMember.parse(ask("srvr"), ask("conf"));
   }
 
-  /** The lines of an answer that have a name and a value. */
+  /** Parses the lines of a reply that have a name and a value. */
   public static Map<String, String> pairs(String answer, String between) {
     return answer
         .lines()

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /**
  * An ensemble's dynamic configuration.
  *
- * @param servers what follows {@code server.ID=}, by id
- * @param version zxid of the change that made it; 0 before there was a leader
+ * @param servers the text after {@code server.ID=}, by id
+ * @param version the zxid of the reconfiguration that created it; 0 before the first leader
  */
 public record Membership(SortedMap<Integer, String> servers, long version) {
   private static final String SERVER = "server.";
@@ -21,7 +21,7 @@ public record Membership(SortedMap<Integer, String> servers, long version) {
     servers = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(servers));
   }
 
-  /** Of the servers in a text with lines as {@link #text} has them, or with commas between. */
+  /** Parses server lines as {@link #text} writes them, separated by line breaks or commas. */
   public static Membership parse(String text, long version) {
     var servers = new TreeMap<Integer, String>();
     for (String line : text.split("[,\n]", -1)) {
@@ -33,20 +33,21 @@ public record Membership(SortedMap<Integer, String> servers, long version) {
     return new Membership(servers, version);
   }
 
-  /** Of one voter. */
+  /** A configuration with one voter. */
   public static Membership of(int id, String host, int port) {
     return new Membership(new TreeMap<>(Map.of(id, address(host, VOTER, port))), 0);
   }
 
-  /** Of one that has no vote. */
+  /** A configuration with one observer. */
   public static Membership observer(int id, String host, int port) {
     return new Membership(new TreeMap<>(Map.of(id, address(host, "observer", port))), 0);
   }
 
   /**
-   * What a server starts with that isn't listed here: it has to find itself in its configuration.
-   * The version is one less, so that it takes the ensemble's own from the first member that it
-   * meets. No version from before, in which it may have had a vote, is greater.
+   * The configuration to start a server with that is not yet a member, because a server must find
+   * itself in its configuration. The version is one lower, so that the server adopts the ensemble's
+   * configuration from the first member it contacts. No earlier version, in which it may have been
+   * a voter, is higher.
    */
   public Membership withObserver(int id, String host, int port) {
     var more = new TreeMap<>(servers);
@@ -62,7 +63,7 @@ public record Membership(SortedMap<Integer, String> servers, long version) {
     return servers.getOrDefault(id, "").contains(":" + VOTER);
   }
 
-  /** Ids of the members that vote. */
+  /** The ids of the voters. */
   public List<Integer> voters() {
     return servers.keySet().stream().filter(this::votes).toList();
   }

@@ -7,27 +7,29 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a server says of itself while it leads, or has a leader and its data.
+ * The state that a server reports while it is serving requests.
  *
  * @param id its {@code myid}
- * @param ensemble name of the one that it was started for
- * @param mode {@code leader}, {@code follower} or {@code observer}; a follower may have no vote
+ * @param ensemble the id of the ensemble that it was started for
+ * @param mode {@code leader}, {@code follower} or {@code observer}; a follower may be non-voting
  * @param zxid the last transaction that it has applied
- * @param members as it knows them
- * @param largestWrite bytes of the largest transaction since it was elected; 0 unless it leads
+ * @param members its current configuration
+ * @param largestWrite the size in bytes of the largest proposal since its election; 0 unless it is
+ *     the leader
  */
 public record ServingMember(
     int id, String ensemble, String mode, long zxid, Membership members, long largestWrite) {
-  /** How the name of the link to a server's folder begins; the ensemble's follows. */
+  /** The name prefix of the link to a server's data directory. The ensemble's id follows it. */
   public static final String LINK = "ensemble-";
 
-  /** One that has proposed no transaction. */
+  /** Creates the state of a server that has proposed no transaction. */
   public ServingMember(int id, String ensemble, String mode, long zxid, Membership members) {
     this(id, ensemble, mode, zxid, members, 0);
   }
 
   /**
-   * From the answers to {@code srvr} and {@code conf}; empty unless both are of one that serves.
+   * Parses the replies to {@code srvr} and {@code conf}. Returns empty unless the server was
+   * serving for both.
    */
   static Optional<ServingMember> parse(String srvr, String conf) {
     Map<String, String> said = new HashMap<>(FourLetters.pairs(srvr, ": "));
@@ -63,7 +65,7 @@ public record ServingMember(
     return members.votes(id);
   }
 
-  /** As ZooKeeper writes a zxid. */
+  /** The zxid in ZooKeeper's notation. */
   public String position() {
     return "0x" + Long.toHexString(zxid);
   }

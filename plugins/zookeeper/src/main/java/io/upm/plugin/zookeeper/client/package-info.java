@@ -1,3 +1,3 @@
-/** Speaking to a server. */
+/** A small ZooKeeper client. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.zookeeper.client;

@@ -19,16 +19,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The next change of an ensemble that has a leader. Pure. */
+/**
+ * Decides the next membership change of an ensemble that has a leader. Has no side effects.
+ *
+ * <p>A new member joins as an observer, and is promoted once it has the data. A voter that lost its
+ * data is removed before it rejoins. Every reconfiguration is conditional on the configuration
+ * version that it was decided for.
+ */
 record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
   static final String OBSERVE = "list-as-observer";
   static final String PROMOTE = "give-vote";
   static final String STRIKE = "strike";
 
-  /** Argument with the name of a unit that goes on following when it is struck. */
+  /**
+   * The argument that names a Unit that keeps following the leader after it is removed from the
+   * configuration.
+   */
   static final String FOLLOWER = "follower";
 
-  private static final String UNBLOCK = "see to the units that are not ready";
+  private static final String UNBLOCK = "check the units that are not ready";
 
   Decision next() {
     EnsembleMemory known = scene.known();
@@ -38,13 +47,13 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
             .map(ListedServer::name)
             .toList();
     if (listed().version() == known.version() && !kept.containsAll(known.kept())) {
-      // Each step is for one version: with another, none that is still on its way can give it a
-      // vote.
+      // Each step is conditional on one configuration version. Raising the version ensures that no
+      // delayed step can still make the Unit a voter.
       int id = idOf(lead.server());
       return step(
           PROMOTE,
           "server." + id + "=" + listed().servers().get(id),
-          "a unit that has no vote is about to go");
+          "a unit that is not a voter is about to be removed");
     }
     Map<String, String> facts =
         new EnsembleMemory(lead.state().ensemble(), listed().version(), kept, known.passed())
@@ -54,24 +63,27 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
     if (!memory.source().equals(leader)) {
       return new Decision.Remember(
           memory.withEpoch(memory.epoch() + 1).withSource(leader.get()).withFacts(facts),
-          leader.get() + " leads");
+          leader.get() + " is the leader");
     }
     if (!memory.facts().equals(facts)) {
       return new Decision.Remember(
-          memory.withFacts(facts), "members are " + String.join(", ", kept));
+          memory.withFacts(facts), "the members are " + String.join(", ", kept));
     }
     return change().map(this::decision).orElseGet(Decision.Nothing::new);
   }
 
-  /** Not before it is known what it brings along: see {@link EnsembleFounding}. */
+  /**
+   * A Unit counts as added only once the state of its volume is known. See {@link
+   * EnsembleBootstrap}.
+   */
   private boolean isAdded(ListedServer server) {
     return scene.spec().members().contains(server)
         && (!scene.known().releases(server.name()) || scene.serving(server).isPresent());
   }
 
-  /** Empty when all is as wished. */
+  /** Returns empty when the membership matches the spec. */
   Optional<MemberChange> change() {
-    // One whose Pod doesn't run would keep the others from joining.
+    // Members whose Pods don't run go last, so that they don't block the others from joining.
     List<String> wished =
         scene.spec().members().stream()
             .sorted(Comparator.comparing(server -> scene.look().volume(server).isEmpty()))
@@ -91,7 +103,8 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
       case MemberChange.Add(String name) ->
           server(name)
               .filter(server -> scene.look().volume(server).isPresent())
-              .map(server -> step(OBSERVE, observer(server), name + " may get the data"))
+              .map(server ->
+                  step(OBSERVE, observer(server), name + " joins as an observer to get the data"))
               .orElseGet(() -> joinOr("the agent of " + name + " answers"));
       case MemberChange.Promote(String name) -> promote(server(name).orElseThrow());
       case MemberChange.Remove(String name) ->
@@ -101,17 +114,19 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
               name
                   + (scene.spec().members().stream().anyMatch(one -> one.name().equals(name))
                       ? " has lost its data"
-                      : " is to go"));
-      // ZooKeeper has no other way to have another lead. Which one, it decides itself.
+                      : " is being removed"));
+      // ZooKeeper can't transfer leadership, so the leader is demoted to an observer. ZooKeeper
+      // elects the next one.
       case MemberChange.HandOver(String from, _) ->
-          step(OBSERVE, observer(lead.server()), from + " is not to lead");
+          step(OBSERVE, observer(lead.server()), from + " must give up leadership");
       case MemberChange.Await(String what) -> joinOr(what);
     };
   }
 
   /**
-   * ZooKeeper wants a majority of the new voters to follow before the change, and counts no
-   * observer. One that is needed for that, as the second of two, is struck first: then it follows.
+   * ZooKeeper requires a quorum of the new voters to be connected as followers before a change, and
+   * observers don't count. An observer that is needed for that quorum, such as the second of two
+   * members, is first removed from the configuration, which makes it a non-voting follower.
    */
   private Decision promote(ListedServer server) {
     List<Seat> voters = seats().filter(Seat::votes).toList();
@@ -120,12 +135,15 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
       return step(
           STRIKE,
           Map.of("server", id(server.name()), FOLLOWER, server.name()),
-          server.name() + " has the data, and has to follow before it votes");
+          server.name() + " has the data, and must become a follower before it can vote");
     }
     return step(PROMOTE, EnsembleSpec.alone(server).text(""), server.name() + " has the data");
   }
 
-  /** Never while it has a vote: it would count as one that remembers what it has acknowledged. */
+  /**
+   * Lets an observer with empty or foreign data join. A voter never joins like this, because the
+   * quorum would count on writes that it acknowledged and has lost.
+   */
   private Decision joinOr(String awaited) {
     return scene.spec().members().stream()
         .filter(server ->
@@ -134,7 +152,7 @@ record EnsembleChanges(EnsembleScene scene, EnsembleScene.Lead lead) {
                 && !listed().votes(idOf(server)))
         .findFirst()
         .map(server ->
-            scene.join(server, listed(), server.name() + " gets the data, without a vote"))
+            scene.join(server, listed(), server.name() + " syncs from the leader as an observer"))
         .orElseGet(() -> Decision.WaitFor.forUser(awaited, UNBLOCK));
   }
 

@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An ensemble is founded when there has never been one, or by a user's word. Its name is remembered
- * first, then all other units leave their history, and only then does the founder start. Pure.
+ * Bootstraps an ensemble if there has never been one, or after a user's restore or recover action.
+ * The ensemble's id is recorded first. Then all other Units set their data aside, and only then
+ * does the seed Unit start. Has no side effects.
  */
 record EnsembleFounding(EnsembleScene scene) {
-  private static final String FOUNDED = "an ensemble is founded";
+  private static final String FOUNDED = "an ensemble is bootstrapped";
 
-  /** Empty when none is to be founded. */
+  /** Returns empty if no bootstrap is needed. */
   Optional<Decision> next() {
     EnsembleMemory known = scene.known();
     String ensemble = known.ensemble();
@@ -31,13 +32,13 @@ record EnsembleFounding(EnsembleScene scene) {
                 .first(note ->
                     note.standing() == Standing.CHOSEN && !known.passed().contains(note.token()))
                 .filter(one -> !known.releases(one.name()))
-                .map(one -> name(one, "with the data that a user has chosen")))
+                .map(one -> name(one, "with the data that a user chose")))
         .or(() -> ensemble.isEmpty() ? firstOfAll() : Optional.empty());
   }
 
   /**
-   * A user's word that a unit brings along was given when it was about to go, however long ago. The
-   * ensemble has gone on without it since.
+   * Ignores a restore or recover that is pending on a re-added Unit's volume. It was requested
+   * while the Unit was being removed, and the ensemble has continued without it since.
    */
   private Optional<Decision> newcomer() {
     EnsembleMemory known = scene.known();
@@ -51,7 +52,7 @@ record EnsembleFounding(EnsembleScene scene) {
                 scene.memory().withFacts(next.facts()),
                 server.name()
                     + (late
-                        ? " is added, and its restore or recover from before is passed over"
+                        ? " is added, and its earlier restore or recover is ignored"
                         : " is added")));
       }
     }
@@ -62,8 +63,8 @@ record EnsembleFounding(EnsembleScene scene) {
     if (scene.isDivided()) {
       return Optional.of(
           Decision.WaitFor.forUser(
-              "you choose the data to keep, as units have data of different ensembles",
-              "run the action recover on the unit whose data count"));
+              "you choose the data to keep, because the units have data of different ensembles",
+              "run the action recover on the unit whose data you want to keep"));
     }
     ListedServer lowest = scene.spec().members().getFirst();
     boolean any =
@@ -76,25 +77,28 @@ record EnsembleFounding(EnsembleScene scene) {
                         .filter(note -> note.standing() == Standing.MEMBER)
                         .isPresent());
     if (any) {
-      return silent(lowest, "one that is there is taken over");
+      return silent(lowest, "the existing ensemble is adopted");
     }
     return Optional.of(
         silent(lowest, FOUNDED)
             .orElseGet(() ->
                 scene
                     .first(note -> note.standing() == Standing.RESTORED)
-                    .map(one -> name(one, "with the data that it was given"))
-                    .orElseGet(() -> name(lowest, "as no unit has data"))));
+                    .map(one -> name(one, "with its restored data"))
+                    .orElseGet(() -> name(lowest, "because no unit has data"))));
   }
 
   private Decision name(ListedServer founder, String why) {
     Map<String, String> facts =
         new EnsembleMemory(scene.token(founder), -1, List.of(), List.of()).facts();
     var next = Memory.EMPTY.withEpoch(scene.memory().epoch() + 1).withFacts(facts);
-    return new Decision.Remember(next, founder.name() + " founds the ensemble, " + why);
+    return new Decision.Remember(next, founder.name() + " bootstraps the ensemble, " + why);
   }
 
-  /** Nobody leaves its history for a founding that can't go on. */
+  /**
+   * Waits for all agents first, so that no Unit sets its data aside for a bootstrap that can't
+   * finish.
+   */
   private Decision found(ListedServer founder) {
     return silent(founder, FOUNDED).orElseGet(() -> gather(founder));
   }
@@ -102,19 +106,21 @@ record EnsembleFounding(EnsembleScene scene) {
   private Decision gather(ListedServer founder) {
     return scene.spec().all().stream()
         .filter(other -> !other.equals(founder) && scene.isStranger(other))
-        // An empty one has no history, and joins when there is a leader.
+        // An empty Unit has no history, and joins once there is a leader.
         .filter(other -> scene.look().volume(other).orElseThrow().standing() != Standing.EMPTY)
         .findFirst()
         .map(other ->
             scene.join(
                 other,
                 EnsembleSpec.alone(founder),
-                other.name() + " leaves its history for that of " + founder.name()))
+                other.name() + " replaces its data with that of " + founder.name()))
         .orElseGet(() ->
-            scene.join(founder, EnsembleSpec.alone(founder), "no other unit has another history"));
+            scene.join(founder, EnsembleSpec.alone(founder), "no other unit has conflicting data"));
   }
 
-  /** Fewer units help only if that takes all the silent ones away, and not the one to keep. */
+  /**
+   * Suggests scaling in only if that removes all Units that don't answer, and keeps the given one.
+   */
   private Optional<Decision> silent(ListedServer kept, String before) {
     List<ListedServer> silent = scene.silent();
     if (silent.isEmpty()) {
@@ -126,6 +132,6 @@ record EnsembleFounding(EnsembleScene scene) {
             "there is an answer from %s, which may have data, before %s"
                 .formatted(
                     String.join(", ", silent.stream().map(ListedServer::name).toList()), before),
-            "see to it that the Pods run" + (above ? ", or have fewer units" : "")));
+            "check that the Pods are running" + (above ? ", or scale in" : "")));
   }
 }

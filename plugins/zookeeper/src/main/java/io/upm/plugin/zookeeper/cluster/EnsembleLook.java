@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What one look saw, by the names of units.
+ * The state that was read from an ensemble, by Unit name.
  *
- * @param volumes what agents said before the servers were asked
- * @param servers empty for one that answers and doesn't serve
- * @param storedData what agents said about the data of servers that don't serve
+ * @param volumes the agents' reports, taken before the servers were queried
+ * @param servers each server's state; empty if it answers but is not serving requests
+ * @param storedData the agents' reports on the data of servers that are not serving
  */
 public record EnsembleLook(
     Map<String, VolumeNote> volumes,
@@ -28,7 +28,7 @@ public record EnsembleLook(
     storedData = Map.copyOf(storedData);
   }
 
-  /** One in which no agent reports stored data. */
+  /** Creates an observation without stored data. */
   public EnsembleLook(
       Map<String, VolumeNote> volumes, Map<String, Reading<Optional<ServingMember>>> servers) {
     this(volumes, servers, Map.of());
@@ -42,7 +42,10 @@ public record EnsembleLook(
     return Optional.ofNullable(volumes.get(server.name()));
   }
 
-  /** Not if another one answers there: an address may have passed on to it. */
+  /**
+   * Returns empty if a server with another id answers, because the address may have been
+   * reassigned.
+   */
   Optional<ServingMember> serving(ListedServer server) {
     return Optional.ofNullable(servers.get(server.name()))
         .flatMap(Reading::value)

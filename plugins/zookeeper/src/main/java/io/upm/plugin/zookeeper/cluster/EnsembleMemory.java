@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What is remembered of an ensemble.
+ * The persisted state of an ensemble.
  *
- * @param ensemble name of the one that counts; empty before there was any
- * @param version of its members, the latest that was seen; -1 before it had a leader
- * @param kept units that had a vote then, or may have been given one since
- * @param passed tokens of a user's words that came too late, as their units were let go already
+ * @param ensemble the id of the authoritative ensemble; empty before the first bootstrap
+ * @param version the latest configuration version observed; -1 before the first leader
+ * @param kept the Units that were voters at that version, or may have become voters since
+ * @param ignoredTokens the tokens of restore or recover requests that came after their Units were
+ *     released
  */
 record EnsembleMemory(String ensemble, long version, List<String> kept, List<String> passed) {
   static EnsembleMemory of(Memory memory) {
@@ -45,7 +46,7 @@ record EnsembleMemory(String ensemble, long version, List<String> kept, List<Str
         Stream.concat(passed.stream(), late.stream()).toList());
   }
 
-  /** Whether a unit's Pod may go. */
+  /** Whether a Unit's Pod may be deleted. */
   boolean releases(String unit) {
     return version >= 0 && !kept.contains(unit);
   }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What users are told of an ensemble. Every voter takes writes, which it passes to the leader.
- * Pure.
+ * Builds the status of an ensemble. Every voter accepts writes and forwards them to the leader. Has
+ * no side effects.
  */
 record EnsembleReport(EnsembleScene scene) {
   static final List<String> ROLES = List.of("Leader", "Follower", "Observer", "None");
@@ -35,7 +35,7 @@ record EnsembleReport(EnsembleScene scene) {
         .filter(node -> !node.ready())
         .forEach(node -> missing.add(node.name() + ": " + node.problem()));
     if (missing.isEmpty() && new EnsembleChanges(scene, lead.orElseThrow()).change().isPresent()) {
-      missing.add("the members are being changed");
+      missing.add("a membership change is in progress");
     }
     return new TopologyReport(
         nodes,
@@ -45,14 +45,14 @@ record EnsembleReport(EnsembleScene scene) {
 
   private static String well(int voters) {
     if (voters == 1) {
-      return "one member, which has the only copy of the data";
+      return "the ensemble has one member, which has the only copy of the data";
     }
     String sentence =
-        "%s members vote, and %s of them may fail"
+        "the ensemble has %s voters and tolerates the failure of %s"
             .formatted(voters, voters == 2 ? "none" : (voters - 1) / 2);
     return voters % 2 == 1
         ? sentence
-        : sentence + ", as with %s: take an odd number".formatted(voters - 1);
+        : (sentence + ", the same as with %s: use an odd number").formatted(voters - 1);
   }
 
   private NodeReport node(ListedServer server) {
@@ -61,7 +61,9 @@ record EnsembleReport(EnsembleScene scene) {
     String role =
         state.map(one -> one.leads() ? "Leader" : votes ? "Follower" : "Observer").orElse("None");
     String problem =
-        scene.spec().leaving().contains(server) ? "it leaves" : votes ? "" : problem(server);
+        scene.spec().leaving().contains(server)
+            ? "it is being removed"
+            : votes ? "" : problem(server);
     return new NodeReport(
         server.name(),
         role,
@@ -75,14 +77,14 @@ record EnsembleReport(EnsembleScene scene) {
 
   private String problem(ListedServer server) {
     if (scene.serving(server).isPresent()) {
-      return "it has the data, and no vote yet";
+      return "it has the data, but is not a voter yet";
     }
     Optional<VolumeNote> volume = scene.look().volume(server);
     if (volume.filter(note -> note.standing() == VolumeNote.Standing.EMPTY).isPresent()) {
       return "its volume is empty";
     }
     if (scene.isStranger(server) && !scene.known().ensemble().isEmpty()) {
-      return "its data are not this ensemble's";
+      return "its data belongs to another ensemble";
     }
     StoredData stored = scene.look().stored(server);
     if (stored.startFailure().isPresent()) {
@@ -91,6 +93,6 @@ record EnsembleReport(EnsembleScene scene) {
     return Optional.ofNullable(scene.look().servers().get(server.name()))
         .filter(reading -> !reading.known())
         .map(reading -> "unknown: " + reading.why())
-        .orElse("it looks for a leader, or gets the data from it");
+        .orElse("it is looking for a leader, or syncing with it");
   }
 }

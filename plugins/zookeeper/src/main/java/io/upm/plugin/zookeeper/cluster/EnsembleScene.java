@@ -14,9 +14,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A look at an ensemble, with what is wished and remembered. Pure. */
+/**
+ * The input of a decision: the spec, the observation and the persisted state, with queries on them.
+ * Has no side effects.
+ */
 record EnsembleScene(EnsembleSpec spec, EnsembleLook look, Memory memory) {
-  /** The leader, and what it says. */
+  /** The leader and its state. */
   record Lead(ListedServer server, ServingMember state) {}
 
   EnsembleMemory known() {
@@ -24,14 +27,15 @@ record EnsembleScene(EnsembleSpec spec, EnsembleLook look, Memory memory) {
   }
 
   /**
-   * The leader to go by. When nothing is remembered, its ensemble becomes the one that counts, and
-   * other data are moved aside: so not before every member has said that it has no other.
+   * The leader that decisions rely on. If no ensemble is recorded, this leader's ensemble becomes
+   * authoritative and other data is moved aside. In that case, every member must first have
+   * reported its volume.
    */
   Optional<Lead> lead() {
     return seen().filter(_ -> !known().ensemble().isEmpty() || silent().isEmpty());
   }
 
-  /** Whether only a user can say which ensemble counts. */
+  /** Whether the Units belong to different ensembles, so that only the user can choose one. */
   boolean isDivided() {
     Stream<String> noted =
         spec.all().stream()
@@ -45,12 +49,15 @@ record EnsembleScene(EnsembleSpec spec, EnsembleLook look, Memory memory) {
     return known().ensemble().isEmpty() && Stream.concat(noted, served).distinct().count() > 1;
   }
 
-  /** Members whose agents haven't said what their volumes hold. */
+  /** The members whose agents have not reported the state of their volumes. */
   List<ListedServer> silent() {
     return spec.members().stream().filter(server -> look.volume(server).isEmpty()).toList();
   }
 
-  /** A deposed leader takes itself for one a little longer; the later one counts. */
+  /**
+   * A deposed leader briefly still reports itself as leader, so the one with the highest zxid is
+   * taken.
+   */
   Optional<Lead> seen() {
     EnsembleMemory known = known();
     List<Lead> leads =
@@ -70,19 +77,19 @@ record EnsembleScene(EnsembleSpec spec, EnsembleLook look, Memory memory) {
         : leads.stream().max(Comparator.comparingLong(lead -> lead.state().zxid()));
   }
 
-  /** What a server says, if it serves the ensemble that counts. */
+  /** A server's state, if it serves the authoritative ensemble. */
   Optional<ServingMember> serving(ListedServer server) {
     String ensemble = seen().map(lead -> lead.state().ensemble()).orElse(known().ensemble());
     return look.serving(server).filter(state -> state.ensemble().equals(ensemble));
   }
 
-  /** Whether its volume is known to hold nothing of the ensemble's. */
+  /** Whether its volume is known to have no data of this ensemble. */
   boolean isStranger(ListedServer server) {
     return serving(server).isEmpty()
         && look.volume(server).filter(note -> !note.isOf(known().ensemble())).isPresent();
   }
 
-  /** Also of those that leave: a scale-in may hang for lack of the majority. */
+  /** Includes Units that are being removed, because a scale-in may be stuck without a quorum. */
   Optional<ListedServer> first(Predicate<VolumeNote> volume) {
     return spec.all().stream()
         .filter(server -> look.volume(server).filter(volume).isPresent())
@@ -93,7 +100,7 @@ record EnsembleScene(EnsembleSpec spec, EnsembleLook look, Memory memory) {
     return look.volume(server).orElseThrow().token();
   }
 
-  /** Done once for the state that the volume is in. */
+  /** Calls the join action. The volume's token makes it run once for each state of the volume. */
   Decision join(ListedServer server, Membership members, String reason) {
     return new Decision.Call(
         server.name(),

@@ -18,17 +18,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code spec} of a {@code ZookeeperEnsemble}. */
+/** The {@code spec} of a {@code ZookeeperEnsemble}. */
 public record EnsembleSpec(
     @JsonPropertyDescription("Secret with the administrator's password.") @NotNull Login secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the password is in the old encrypted format.")
+            "Location of the AES key, if the password is in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
-    @JsonPropertyDescription("Who is to vote: Units in mode ensemble.") @NotEmpty
+    @JsonPropertyDescription("Voting members. Each is a Unit in mode ensemble.") @NotEmpty
         List<ListedServer> members,
-    @JsonPropertyDescription("Who is to go, and is kept until it has no vote any more.")
+    @JsonPropertyDescription(
+            "Members that are being removed. Each is kept until it is no longer a voter.")
         List<ListedServer> leaving,
-    @JsonPropertyDescription("Member that is not to lead, as it is about to be restarted.")
+    @JsonPropertyDescription(
+            "Member that must not be the leader, because it is about to be restarted.")
         Optional<String> yielding,
     @JsonPropertyDescription("The Services.") @JsonProperty(defaultValue = "{}") @NotNull
         ClientServices service)
@@ -38,10 +40,11 @@ public record EnsembleSpec(
     leaving = List.copyOf(leaving);
   }
 
-  /** Whom the topology logs in as. */
+  /** The credentials that the topology logs in with. */
   public record Login(
       @JsonPropertyDescription("Name of the Secret.") @NotBlank String name,
-      @JsonPropertyDescription("The administrator's name, which is the key of its password.")
+      @JsonPropertyDescription(
+              "Name of the administrator, which is also the key of its password in the Secret.")
           @NotBlank
           String admin) {}
 
@@ -66,7 +69,7 @@ public record EnsembleSpec(
     return Stream.concat(members.stream(), leaving.stream()).toList();
   }
 
-  /** As its agent has it: the unit's number, plus one. */
+  /** The server id: the Unit's ordinal plus one, as the agent computes it. */
   static int idOf(ListedServer server) {
     return Integer.parseInt(server.name().substring(server.name().lastIndexOf('-') + 1)) + 1;
   }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says what to do about an ensemble without a leader. It advises giving up data only when the
- * voters that may still have theirs are no majority. Pure.
+ * Advises the user on an ensemble without a leader. It suggests accepting data loss only if the
+ * voters that may still have their data are not a majority. Has no side effects.
  */
 record MissingLeader(EnsembleScene scene) {
   Decision advise() {
@@ -30,16 +30,18 @@ record MissingLeader(EnsembleScene scene) {
             ? !lost.isEmpty() && scene.silent().isEmpty()
             : remaining.size() <= voters.size() / 2;
     if (majorityLost) {
-      return "a majority of the members has lost its data or can't load them. " + recovery();
+      return "a majority of the members has lost its data or can't load it. " + recovery();
     }
     if (!voters.isEmpty() && remaining.stream().filter(this::isUnit).count() <= voters.size() / 2) {
-      return "set spec.units to %d: the data belong to an ensemble of %d members, and a majority of them must run. You can scale in once there is a leader"
+      return ("set spec.units to %d: the data belongs to an ensemble of %d members, and a"
+              + " majority of them must run. You can scale in once there is a leader")
           .formatted(Collections.max(voters), voters.size());
     }
-    return "see to the units that are not ready: the members elect a leader as soon as a majority of them runs and can reach each other";
+    return "check the units that are not ready: the members elect a leader as soon as"
+        + " a majority of them runs and can reach each other";
   }
 
-  /** According to the latest configuration on any volume; empty if no agent reports one. */
+  /** The voters of the latest configuration on any volume; empty if no agent reports one. */
   private List<Integer> voters() {
     return scene.spec().all().stream()
         .filter(server -> !hasOtherData(server))

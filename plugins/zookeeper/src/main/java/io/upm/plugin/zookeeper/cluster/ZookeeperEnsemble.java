@@ -29,7 +29,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes units one ensemble, and changes its members one at a time. ZooKeeper elects by itself. */
+/**
+ * Forms an ensemble from Units, and changes its members one at a time. ZooKeeper performs leader
+ * elections itself.
+ */
 public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, EnsembleLook> {
   private static final Duration READ = Duration.ofSeconds(4);
   private static final Duration SOON = Duration.ofMillis(100);
@@ -100,8 +103,8 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
   }
 
   /**
-   * The leader is restarted last, so it may be the only one with a password that is no longer
-   * known. Another member passes the change on to it, with its own login.
+   * The leader is restarted last, so it may be the only member with a password that UPM no longer
+   * knows. Another member then accepts the login and forwards the change to the leader.
    */
   private static void passOn(Step step, Credential admin, Nodes nodes) {
     String others = "";
@@ -111,23 +114,28 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
           return;
         }
       } catch (PluginException e) {
-        // The version keeps the change from being made twice.
+        // The configuration version prevents the change from being applied twice.
         others = " (%s)".formatted(e.getMessage());
       }
     }
     throw PluginException.retryable(
-        "%s refuses user or password, and no other member passes the change on%s: delete its Pod, so that it takes those of the Secret"
+        ("%s rejects the user or password, and no other member can forward the"
+                + " change%s: delete its Pod, so that it restarts with the Secret's"
+                + " credentials")
             .formatted(step.node(), others),
         null);
   }
 
-  /** Not if the server refuses the password; any other failure is thrown. */
+  /** Returns false if the server rejects the password, and throws on any other failure. */
   private static boolean isTakenAt(String name, Step step, Credential admin, Nodes nodes) {
     return nodes.on(
         name, STEP, node -> ask(node, STEP, server -> reconfigure(server, step, admin)));
   }
 
-  /** A look before that would find it neither listed nor serving, and have it listed again. */
+  /**
+   * Without this wait, the next observation would find the server neither configured nor serving,
+   * and add it as an observer again.
+   */
   private static boolean awaitFollowing(Node node) throws InterruptedException {
     for (int left = 100; left > 0; left--) {
       if (ask(node, READ, FourLetters::read).filter(ServingMember::follows).isPresent()) {
@@ -135,10 +143,12 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
       }
       Thread.sleep(SOON);
     }
-    throw PluginException.retryable("it doesn't follow", null);
+    throw PluginException.retryable("the server did not become a follower", null);
   }
 
-  /** The server itself compares the version, and looks whether the new members have a majority. */
+  /**
+   * ZooKeeper itself checks the configuration version, and that the new configuration has a quorum.
+   */
   private static boolean reconfigure(FourLetters server, Step step, Credential admin)
       throws IOException {
     try (AdminSession session = AdminSession.open(server, admin)) {
@@ -146,7 +156,7 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
           .read()
           .filter(state -> state.ensemble().equals(step.argument("ensemble")))
           .isEmpty()) {
-        throw new IOException("it doesn't serve the ensemble any more");
+        throw new IOException("the server no longer serves this ensemble");
       }
       boolean joins = !step.kind().equals(EnsembleChanges.STRIKE);
       String which = step.argument("server");
@@ -183,7 +193,7 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
     return specFor(set, current, Memory.EMPTY);
   }
 
-  /** The host removes no unit that the spec names. */
+  /** The runtime removes no Unit that the spec still lists. */
   @Override
   public Optional<EnsembleSpec> specFor(
       SetView set, Optional<EnsembleSpec> current, Memory memory) {

@@ -1,3 +1,3 @@
-/** The ensemble: who founds it, joins, votes and leaves. */
+/** Manages a ZooKeeper ensemble: bootstrap, and adding, promoting and removing members. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.zookeeper.cluster;

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * ZooKeeper's files. Who belongs to the ensemble is in none of them: that changes without a
- * restart.
+ * Renders ZooKeeper's configuration files. They don't list the ensemble's members, which change
+ * without a restart.
  */
 public final class ZookeeperConfig implements ConfigRenderer {
   public static final String MAIN = "zoo.cfg";
@@ -42,12 +42,12 @@ public final class ZookeeperConfig implements ConfigRenderer {
       "(server\\..*|data(Log)?Dir|(secureC|c)lientPort.*|reconfigEnabled|standaloneEnabled|dynamicConfigFile|admin\\..*|metricsProvider\\..*)";
   private static final long HEAP_WITHOUT_LIMIT_MIB = 1024;
 
-  /** A session's id has its server's in one byte, and the two highest are taken. */
+  /** A session id contains the server id in one byte, and the two highest values are reserved. */
   private static final int MOST_UNITS = 254;
 
   private final ConfigTemplates templates = new ConfigTemplates(ZookeeperConfig.class);
 
-  /** What to write for a name as {@code zoo.cfg} has it. */
+  /** Advises what to write instead of a name from {@code zoo.cfg}. */
   public static Optional<String> insteadOf(String name) {
     return PARAMETERS.all().stream()
         .filter(parameter -> parameter.description().contains("(" + name + ")"))
@@ -56,7 +56,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
         .or(() -> Optional.of("leave it out, as UPM sets it").filter(_ -> name.matches(OWN)));
   }
 
-  /** A program of ZooKeeper's with the server's heap and settings. */
+  /** The command for a ZooKeeper program with the server's heap size and settings. */
   public static ProcessSpec java(Instance instance, String... arguments) {
     Layout layout = instance.layout();
     var command =
@@ -79,10 +79,11 @@ public final class ZookeeperConfig implements ConfigRenderer {
    */
   public static void requireBuffer(Instance instance, long transactionBytes, String holder) {
     long buffer = maxBuffer(instance);
-    // A server reads twice as much as it takes from clients (jute.maxbuffer.extrasize).
+    // A server reads up to twice the size that it accepts from clients (jute.maxbuffer.extrasize).
     if (transactionBytes > 2 * buffer) {
       throw PluginException.user(
-          "the set's parameter jute_maxbuffer is %s, and %s has a larger transaction: raise it to at least %s"
+          ("the UnitSet's parameter jute_maxbuffer is %s, and %s has a larger"
+                  + " transaction: raise it to at least %s")
               .formatted(buffer, holder, transactionBytes));
     }
   }
@@ -100,9 +101,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
         .orElseThrow();
   }
 
-  /**
-   * An image that takes the place of the official one may have another version, or another place.
-   */
+  /** Finds the installation. A custom image may have another version or another path. */
   private static String home(Instance instance) {
     String[] found =
         new java.io.File("/").list((_, name) -> name.matches("apache-zookeeper-.*-bin"));
@@ -167,7 +166,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
     long heap = heapMiB(instance);
     Map<String, Object> values = values(input);
     values.put("heap", String.valueOf(heap));
-    // A snapshot is as large as the data, so a larger heap gets more log between two of them.
+    // A snapshot is as large as the data, so a larger heap allows more log between two snapshots.
     values.put("log_kib", String.valueOf(Math.clamp(heap / 4, 256, 4096) * 1024L));
     values.put("given", new TreeMap<>(NormalValues.normalize(PARAMETERS, input.parameters())));
     values.put("admin", instance.user(ZookeeperEngine.ADMIN));

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How much of a member's snapshots and transaction logs can be loaded. It is stricter than a
+ * How much of a member's snapshots and transaction logs can be loaded. The check is stricter than a
  * server, which silently skips missing transactions.
  *
  * @param snapshot the latest one with a correct checksum
  * @param logs for each log that the snapshot needs, the number of bytes that are intact
- * @param lastZxid of the last transaction that follows the snapshot without a gap
+ * @param lastZxid the last transaction that follows the snapshot without a gap
  * @param largestTransaction in bytes
- * @param damage the first fault that was found; a write that a crash interrupted is none
+ * @param damage the first fault that was found; a write that a crash interrupted doesn't count
  */
 public record HistoryCheck(
     Optional<Path> snapshot,
@@ -61,7 +61,7 @@ public record HistoryCheck(
     return new HistoryCheck(Optional.empty(), Map.of(), 0, 0, damage);
   }
 
-  /** The last zxid as ZooKeeper writes one. */
+  /** The last zxid in ZooKeeper's notation. */
   public String position() {
     return "0x" + Long.toHexString(lastZxid);
   }

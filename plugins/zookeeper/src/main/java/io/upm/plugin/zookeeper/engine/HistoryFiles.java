@@ -32,43 +32,48 @@ import java.util.stream.Stream;
 import java.util.zip.Adler32;
 
 /**
- * The snapshots and logs of a server, each named after a zxid: a snapshot after the last that it
- * surely has, a log after its first. A zxid is a leader's epoch and a count, 32 bits each.
+ * A server's snapshots and transaction logs. A snapshot is named after the last zxid that it
+ * certainly contains, and a log after its first zxid. A zxid consists of a leader epoch and a
+ * counter, 32 bits each.
  */
 public record HistoryFiles(Path folder) {
-  /** What a whole snapshot ends with. */
+  /** The last bytes of a complete snapshot. */
   private static final String SEAL = "\0\0\0\1/";
 
   /**
-   * A log's mark, the version of its format and an id that is always the same; a snapshot's is as
-   * long.
+   * A log's header: the magic, the format version and a constant id. A snapshot's header has the
+   * same length.
    */
   private static final String HEADER = "ZKLG\0\0\0\2" + "\0".repeat(8);
 
-  /** In a transaction, after session and request. */
+  /** The offset of the zxid in a transaction, after the session id and the request id. */
   static final int ZXID_AT = 12;
 
-  /** After zxid and time; the end of what all transactions have. */
+  /**
+   * The offset of the type, after the zxid and the time. It is the last field of the transaction
+   * header.
+   */
   private static final int TYPE_AT = 28;
 
-  /** As many as ZooKeeper's own purge keeps at least. */
+  /** The minimum that ZooKeeper's own purge keeps. */
   private static final int MINIMUM_SNAPSHOTS = 3;
 
   private static final int OPEN_SESSION = -10;
   private static final int CLOSE_SESSION = -11;
   private static final Instant FIRST_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
-  /** A follower applies what a majority has logged, which may be before it has itself. */
+  /**
+   * A follower may apply a committed transaction before it has written it to its own log, so
+   * copying is retried.
+   */
   private static final int ATTEMPTS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /**
-   * Gives the latest whole snapshot another name, under which no purge takes it; tells its zxid.
-   */
+  /** Hard-links the latest complete snapshot, so that a purge can't delete it. Returns its zxid. */
   public long linkSnapshot(Path link) throws IOException {
     Map.Entry<Long, Path> snapshot =
-        wholeSnapshot().orElseThrow(() -> new IOException("there is no whole snapshot"));
+        wholeSnapshot().orElseThrow(() -> new IOException("there is no complete snapshot"));
     Files.createLink(link, snapshot.getValue());
     if (!hasCorrectChecksum(link)) {
       throw new IOException(wrongChecksum(snapshot.getValue()));
@@ -97,7 +102,7 @@ public record HistoryFiles(Path folder) {
     return complete;
   }
 
-  /** A complete snapshot has the checksum of all its content just before the seal. */
+  /** A complete snapshot has the checksum of its content just before the trailer. */
   static boolean hasCorrectChecksum(Path snapshot) throws IOException {
     long content = Files.size(snapshot) - Long.BYTES - SEAL.length();
     try (DataInputStream in = open(snapshot)) {
@@ -133,13 +138,14 @@ public record HistoryFiles(Path folder) {
   }
 
   /**
-   * For a founder, whose server is stopped. Its epoch is the time in seconds, which runs faster
-   * than leaders are elected: no zxid of a history that was given up is used again. That lets the
-   * former clients in, so their sessions are closed: they may count on locks that are no longer
-   * there.
+   * Starts a new epoch on the seed Unit, whose server must be stopped. The epoch is the time in
+   * seconds, which advances faster than leader elections do, so no zxid of an abandoned history is
+   * reused. Old clients can then connect, so their sessions are closed: they may rely on locks that
+   * no longer exist.
    */
   void beginEpoch(Instant now) throws IOException {
-    // A crash or a full volume leaves an empty log. A server starts with none before another.
+    // A crash or a full volume leaves an empty log, and a server doesn't start if one precedes
+    // another log.
     for (Path log : named("log.").values()) {
       if (Files.size(log) == 0) {
         Files.delete(log);
@@ -167,7 +173,7 @@ public record HistoryFiles(Path folder) {
     Directories.flush(folder);
   }
 
-  /** Collects the ids of those that are open; tells the last zxid. */
+  /** Collects the ids of the open sessions, and returns the last zxid. */
   private long readSessions(Set<Long> sessions) throws IOException {
     Optional<Map.Entry<Long, Path>> snapshot = wholeSnapshot();
     long last = snapshot.map(Map.Entry::getKey).orElse(0L);
@@ -193,15 +199,15 @@ public record HistoryFiles(Path folder) {
           }
         }
       } catch (EOFException | StreamCorruptedException ignored) {
-        // What is damaged is for the server to refuse.
+        // The server reports a damaged log when it starts.
       }
     }
     return last;
   }
 
   /**
-   * Writes one log with every transaction after one zxid, up to another; fails if one is missing.
-   * Tells the bytes of the largest.
+   * Writes one log with every transaction after one zxid, up to another, and fails if one is
+   * missing. Returns the size of the largest in bytes.
    */
   public int copyLog(long after, long upTo, Path target) throws IOException {
     for (int attempt = 1; ; attempt++) {
@@ -212,7 +218,7 @@ public record HistoryFiles(Path folder) {
           copied = copy(log, log.equals(logs.getLast()), copied, upTo, out);
         }
       }
-      // The beginning of an epoch is no transaction.
+      // The first zxid of an epoch has no transaction.
       if (copied.last() >= upTo || (int) upTo == 0) {
         return copied.largest();
       }
@@ -223,7 +229,7 @@ public record HistoryFiles(Path folder) {
     }
   }
 
-  /** The zxid of the last transaction, and the bytes of the largest. */
+  /** The zxid of the last copied transaction, and the size of the largest in bytes. */
   private record Copied(long last, int largest) {}
 
   private static Copied copy(
@@ -238,7 +244,7 @@ public record HistoryFiles(Path folder) {
         if (zxid > last && zxid <= upTo) {
           if (zxid != last + 1 && (int) zxid != 1) {
             throw new IOException(
-                "the logs lack what is between 0x%x and 0x%x".formatted(last, zxid));
+                "the logs lack the transactions between 0x%x and 0x%x".formatted(last, zxid));
           }
           write(transaction, out);
           last = zxid;
@@ -246,9 +252,9 @@ public record HistoryFiles(Path folder) {
         }
       }
     } catch (EOFException ignored) {
-      // It has no more.
+      // The log has no more transactions.
     } catch (StreamCorruptedException e) {
-      // The newest is being written.
+      // The newest log is still being written.
       if (!newest) {
         throw new IOException("%s is damaged after 0x%x".formatted(log.getFileName(), last), e);
       }
@@ -256,7 +262,10 @@ public record HistoryFiles(Path folder) {
     return new Copied(last, largest);
   }
 
-  /** A log ends with the zeros that it was filled with, or with what was written at a crash. */
+  /**
+   * Reads one transaction. A log ends with its zero padding, or with a write that a crash
+   * interrupted.
+   */
   private static byte[] next(DataInputStream in) throws IOException {
     long checksum = in.readLong();
     byte[] transaction = in.readNBytes(Math.max(0, in.readInt()));

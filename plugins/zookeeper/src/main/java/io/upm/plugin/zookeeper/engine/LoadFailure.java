@@ -12,19 +12,22 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The error with which the server last failed to load its data. {@code logback.xml} has it written
- * to a file, as the last lines of the server's log don't have it.
+ * The error with which the server last failed to load its data. {@code logback.xml} writes it to a
+ * file, because the last lines of the server's log don't contain it.
  *
  * @param error ZooKeeper's exception
  * @param at when it was logged
  */
 record LoadFailure(String error, Instant at) {
-  /** An agent reports nothing between two starts, unless the plugin has it wait. */
+  /**
+   * The delay before the next start. An agent reports nothing between two starts unless the plugin
+   * makes it wait.
+   */
   static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
   private static final String PREFIX = "Unable to load database on disk: ";
 
-  /** Empty also if the failure was with data that a restore, recover or join has replaced since. */
+  /** Also returns empty if a restore, recover or join has replaced the data since the failure. */
   static Optional<LoadFailure> read(Instance instance) {
     Path file = file(instance);
     try {
@@ -41,7 +44,7 @@ record LoadFailure(String error, Instant at) {
           .reduce((_, later) -> later)
           .map(line -> new LoadFailure(line.substring(PREFIX.length()), at));
     } catch (IOException e) {
-      // It only explains a failure, and must not cause one.
+      // The file only explains a failure, and must not cause one.
       return Optional.empty();
     }
   }
@@ -52,7 +55,10 @@ record LoadFailure(String error, Instant at) {
         file(instance), read(instance).map(last -> PREFIX + last.error() + "\n").orElse(""));
   }
 
-  /** The server has loaded its data. It keeps the file open, so that is emptied and not deleted. */
+  /**
+   * Called when the server has loaded its data. The server keeps the file open, so it is truncated
+   * and not deleted.
+   */
   static void clear(Instance instance) throws IOException {
     Path file = file(instance);
     if (Files.exists(file) && Files.size(file) > 0) {

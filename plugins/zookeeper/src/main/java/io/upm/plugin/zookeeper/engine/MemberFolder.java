@@ -17,17 +17,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * All that a server keeps, in one folder: it is there as a whole or not at all.
+ * The directory with all of a server's persistent state, so that it can be replaced atomically.
  *
- * @param path ZooKeeper's {@code dataDir}, with the configuration that it rewrites
+ * @param path ZooKeeper's {@code dataDir}, which also has the configuration that the server
+ *     rewrites
  */
 public record MemberFolder(Path path) {
-  /** ZooKeeper writes one for each version that is committed, with that in its name. */
+  /** The prefix of the file that ZooKeeper writes for each committed configuration version. */
   private static final String DYNAMIC = "zoo.cfg.dynamic.";
 
   private static final String NOTE = "standing";
 
-  /** Has the name of the host whose server was started on it last. */
+  /** The file with the host name of the server that last started on this directory. */
   private static final String HOST = "host";
 
   private static final long NEARLY_FULL_BYTES = 256L << 20;
@@ -40,25 +41,25 @@ public record MemberFolder(Path path) {
     return new DataExchange(path);
   }
 
-  /** Snapshots and logs of transactions. */
+  /** The directory of snapshots and transaction logs. */
   public Path history() {
     return path.resolve("version-2");
   }
 
-  /** A server that was started and never got the data has a history, but none of these. */
+  /** A server that started but never synced has that directory, but no snapshot. */
   public boolean hasSnapshot() throws IOException {
     if (!Files.isDirectory(history())) {
       return false;
     }
     try (Stream<Path> files = Files.list(history())) {
-      // What a leader sends has that ending until it is written.
+      // A snapshot from the leader has this suffix until it is complete.
       return files
           .map(file -> file.getFileName().toString())
           .anyMatch(name -> name.startsWith("snapshot.") && !name.endsWith(".tmp"));
     }
   }
 
-  /** Empty before the volume is initialised. */
+  /** Returns empty before the volume is initialized. */
   public Optional<VolumeNote> note() {
     return read(path.resolve(NOTE)).map(VolumeNote::parse);
   }
@@ -72,12 +73,12 @@ public record MemberFolder(Path path) {
     return Files.getLastModifiedTime(path.resolve(NOTE)).toInstant();
   }
 
-  /** The data that were moved aside into the folder with this name. */
+  /** The data that was moved aside into the directory with this name. */
   public MemberFolder replaced(String name) {
     return new MemberFolder(path.resolveSibling(name).resolve(path.getFileName()));
   }
 
-  /** Names of the folders with data that were moved aside, the oldest first. */
+  /** The names of the directories with data that was moved aside, the oldest first. */
   public List<String> replacedWithData() throws IOException {
     var names = new TreeSet<String>();
     try (DirectoryStream<Path> folders =
@@ -103,16 +104,19 @@ public record MemberFolder(Path path) {
   }
 
   /**
-   * Makes it the first member's of an ensemble that is named after its token. An empty one begins a
-   * new epoch too: a server refuses clients that have seen a later zxid, as those of a deleted set
-   * have.
+   * Makes it the first member of an ensemble whose id is its token. An empty member starts a new
+   * epoch too, because a server rejects clients that have seen a higher zxid, as those of a deleted
+   * UnitSet have.
    */
   public void found(VolumeNote note, Membership alone, Instant now) throws IOException {
     new HistoryFiles(Files.createDirectories(history())).beginEpoch(now);
     enter(note.token(), alone);
   }
 
-  /** Makes it a member's, with whatever history it has. The note is last: until then it is none. */
+  /**
+   * Makes it a member of the ensemble, with whatever data it has. The state file is written last,
+   * so it is not a member until then.
+   */
   public void enter(String ensemble, Membership members) throws IOException {
     Directories.deleteAll(Files.createDirectories(path), DYNAMIC);
     Files.deleteIfExists(path.resolve(HOST));
@@ -120,7 +124,10 @@ public record MemberFolder(Path path) {
     write(VolumeNote.member(ensemble));
   }
 
-  /** The host whose it is, if that is another: it has been copied, or moved. */
+  /**
+   * The host that owns the directory, if that is another host because the volume was copied or
+   * moved.
+   */
   Optional<String> ownerOtherThan(String host) {
     return read(path.resolve(HOST)).filter(owner -> !owner.equals(host));
   }
@@ -135,7 +142,7 @@ public record MemberFolder(Path path) {
         : Optional.empty();
   }
 
-  /** The latest that the server has learnt. */
+  /** The latest configuration that the server has stored. */
   public Membership membership() throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       long version =

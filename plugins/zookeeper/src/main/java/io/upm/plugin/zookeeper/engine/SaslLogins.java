@@ -17,29 +17,35 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The server's JAAS file. It reads that only when it starts, so the passwords of a changed Secret
- * are kept on the volume for the next start.
+ * Writes the server's JAAS file. ZooKeeper reads it only at its start, so the passwords of a
+ * changed Secret are saved on the volume for the next start.
  */
 final class SaslLogins implements LiveAccounts {
   private static final String FILE = "logins.conf";
   private static final String MEMBERS = "Quorum";
 
-  /** Stands for the ensemble's name in the file on the volume; no password has it. */
+  /**
+   * The placeholder for the ensemble's id in the file on the volume. No password can contain it.
+   */
   private static final String ENSEMBLE = "\0";
 
   private final Accounts accounts;
   private final BooleanSupplier isLeftOut;
 
-  /** The second tells whether the server runs and has no leader. */
+  /**
+   * Creates the writer.
+   *
+   * @param hasNoLeader whether the server is running without a leader
+   */
   SaslLogins(Accounts accounts, BooleanSupplier isLeftOut) {
     this.isLeftOut = isLeftOut;
     this.accounts = accounts;
   }
 
   /**
-   * Writes the file. Members log in at each other under the name of their ensemble, so servers with
-   * different histories never meet, whatever addresses they know. The name is in the password too:
-   * 3.8 checks a name that it doesn't know against the password of the login before.
+   * Writes the file. Members authenticate with their ensemble's id as the user name, so servers
+   * with different histories never connect, whatever addresses they know. The id is in the password
+   * too, because 3.8 checks an unknown name against the password of the previous login.
    */
   Path forStart(Instance instance, String ensemble) throws IOException {
     Path next = instance.layout().data().resolve(FILE);
@@ -54,7 +60,7 @@ final class SaslLogins implements LiveAccounts {
     String ensemble = MemberFolder.of(instance).note().map(VolumeNote::ensemble).orElse("");
     Path next = instance.layout().data().resolve(FILE);
     return FileWork.get(
-        "the passwords can't be kept",
+        "the passwords can't be saved",
         () -> {
           String read = Files.readString(instance.layout().run().resolve(FILE));
           String due = text.replace(ENSEMBLE, ensemble);
@@ -67,17 +73,18 @@ final class SaslLogins implements LiveAccounts {
 
   private String restart(String set, String read, String due) {
     if (read.endsWith(due.substring(due.indexOf("\n" + MEMBERS)))) {
-      return "a restart, as ZooKeeper reads passwords when it starts: upm restart " + set;
+      return "a restart, because ZooKeeper reads passwords only at its start: upm restart " + set;
     }
     String all = "upm stop %s, then upm start %s".formatted(set, set);
-    // A volume that was kept has the password of its time, which the others may have left behind.
+    // A retained volume has an old password, which the other members may have rotated since.
     return isLeftOut.getAsBoolean()
-        ? "a restart of this unit, which has no leader and a former password: delete its Pod. If it still finds none: "
+        ? "a restart of this unit, which has no leader and an old password: delete"
+            + " its Pod. If it still finds no leader: "
             + all
-        : "a restart of all units at once, as members need the same password: " + all;
+        : "a restart of all units at once, because members need the same password: " + all;
   }
 
-  /** The server never takes two. */
+  /** There is nothing to remove, because the server never accepts two passwords. */
   @Override
   public Optional<String> settle(Instance instance, Accounts former) {
     return Optional.empty();
@@ -107,7 +114,7 @@ final class SaslLogins implements LiveAccounts {
             .filter(text -> !text.isEmpty() && !text.contains(ENSEMBLE))
             .orElseThrow(() ->
                 PluginException.user(
-                    "the Secret needs a key %s with a password that isn't empty, and has no zero byte"
+                    "the Secret needs a key %s with a password that isn't empty and has no zero byte"
                         .formatted(user)));
     return '"'
         + prefix

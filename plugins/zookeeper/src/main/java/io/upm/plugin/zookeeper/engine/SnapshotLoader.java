@@ -14,7 +14,9 @@ public final class SnapshotLoader {
 
   private SnapshotLoader() {}
 
-  /** Returns ZooKeeper's error, if any. The server must be stopped, as this takes its memory. */
+  /**
+   * Returns ZooKeeper's error, if any. The server must be stopped, because this needs its memory.
+   */
   public static Optional<String> errorOf(Path snapshot, ActionContext context) {
     ProcessSpec reader =
         ZookeeperConfig.java(
@@ -25,7 +27,7 @@ public final class SnapshotLoader {
     if (result.succeeded()) {
       return Optional.empty();
     }
-    // The other lines name znodes.
+    // The other lines contain znode names.
     return result
         .output()
         .lines()

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the agent reports about the data of a member that doesn't serve, and so can't be asked.
+ * What the agent reports about the data of a member that is not serving, and so can't be queried.
  *
- * @param lastZxid of the last transaction that can be loaded; empty without data, and until the
- *     files have been read
+ * @param lastZxid the last transaction that can be loaded; empty without data, and until the files
+ *     have been read
  * @param damage what is wrong with the snapshots and logs
- * @param startFailure why the server can't start with these data
- * @param voters ids of the voting members, as this member knows them
- * @param membersVersion version of that list
+ * @param startFailure why the server can't start with this data
+ * @param voters the ids of the voters in this member's configuration
+ * @param membersVersion the version of that configuration
  */
 public record StoredData(
     Optional<Long> lastZxid,
@@ -22,7 +22,9 @@ public record StoredData(
     Optional<String> startFailure,
     List<Integer> voters,
     long membersVersion) {
-  /** Of a member that serves, or whose agent has an older plugin or doesn't answer. */
+  /**
+   * The value for a member that is serving, or whose agent has an older plugin or doesn't answer.
+   */
   public static final StoredData UNKNOWN =
       new StoredData(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0);
 
@@ -46,7 +48,7 @@ public record StoredData(
         Long.parseLong(facts.getOrDefault(VERSION, "0"), 16));
   }
 
-  /** The last zxid as ZooKeeper writes one. */
+  /** The last zxid in ZooKeeper's notation. */
   public Optional<String> position() {
     return lastZxid.map(zxid -> "0x" + Long.toHexString(zxid));
   }

@@ -9,12 +9,18 @@ import io.upm.spi.instance.Instance;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** TLS in {@code zoo.cfg}. The server watches the files, and loads other ones by itself. */
+/**
+ * The TLS settings in {@code zoo.cfg}. The server watches the certificate files, and reloads them
+ * itself.
+ */
 final class TlsSettings {
 
   private TlsSettings() {}
 
-  /** Writes the files for a start, and tells what {@code zoo.cfg} needs beside what is rendered. */
+  /**
+   * Writes the certificate files for a start, and returns the lines to append to the rendered
+   * {@code zoo.cfg}.
+   */
   static String settings(Instance instance, String rendered) {
     Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isEmpty()) {
@@ -29,7 +35,7 @@ final class TlsSettings {
           throw PluginException.retryable(why, null);
         });
     Path run = instance.layout().run();
-    // Members prove who they are by their password, so the certificate needs none of their names.
+    // Members authenticate with their password, so the certificate doesn't need their host names.
     return """
     secureClientPort=%1$s
     serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory

@@ -44,7 +44,8 @@ final class TransactionScan {
   private record Entry(long zxid, int length) {}
 
   /**
-   * Names the zxid of a later snapshot. A follower that got it from its leader has no log of it.
+   * Registers the zxid of a later snapshot that the logs must reach. A follower that got that
+   * snapshot from its leader has no log for it.
    */
   void mustReach(long zxid) {
     required.add(zxid);

@@ -3,31 +3,34 @@ package io.upm.plugin.zookeeper.engine;
 import java.util.UUID;
 
 /**
- * What a data volume is to an ensemble. It lies on the volume, and the agent tells it to the
- * topology.
+ * The state of a data volume. It is stored on the volume, and the agent reports it to the topology.
  *
- * @param standing what the volume holds
- * @param token another one with each change: what was decided for one state is done in no other
- * @param ensemble name of the one that it belongs to, which is the token that its founder had;
- *     ZooKeeper itself has no name for a history
+ * @param status what the volume contains
+ * @param token changes with every update, so that a decision for one state is never applied to
+ *     another
+ * @param ensemble the id of its ensemble, which is the seed Unit's token; ZooKeeper itself has no
+ *     cluster id
  */
 public record VolumeNote(Standing standing, String token, String ensemble) {
-  /** Name of the fact in a {@link Health}. */
+  /** The name of the fact in a {@link Health}. */
   public static final String FACT = "volume";
 
   private static final String NONE = "-";
 
-  /** What a volume holds. Only a member's server is started. */
+  /** What a volume contains. Only a member's server is started. */
   public enum Standing {
     EMPTY,
-    /** A backup, which a new ensemble begins with. One that is there already doesn't want it. */
+    /**
+     * A restored backup that can seed a new ensemble. It doesn't replace an existing ensemble's
+     * data.
+     */
     RESTORED,
-    /** What a user wants in the place of the ensemble's data. */
+    /** Data that a user has chosen to replace the ensemble's data. */
     CHOSEN,
     MEMBER
   }
 
-  /** Of a volume that belongs to no ensemble. */
+  /** The state of a volume that belongs to no ensemble. */
   public static VolumeNote fresh(Standing standing) {
     return new VolumeNote(standing, newToken(), NONE);
   }

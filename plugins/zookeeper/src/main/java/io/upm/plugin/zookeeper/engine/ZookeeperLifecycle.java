@@ -33,11 +33,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Beside each server. A member starts with what its volume has, and asks nobody: so all come back
- * at once. Any other volume waits until the topology has it found an ensemble, or join one.
+ * Initializes, starts, stops and probes a ZooKeeper server. A member starts from its volume without
+ * consulting any other, so a whole ensemble can restart at once. Any other volume waits until the
+ * topology makes it bootstrap or join an ensemble.
  */
 public final class ZookeeperLifecycle implements EngineLifecycle {
-  /** For each of two connections and two answers. */
+  /** The timeout for each of the probe's two connections and two replies. */
   private static final Duration PROBE = Duration.ofMillis(700);
 
   private static final String UNWRITABLE = "the data volume can't be used";
@@ -65,7 +66,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   public void initialize(Instance instance) {
     MemberFolder folder = MemberFolder.of(instance);
     if (!isInitialized(instance)) {
-      // Files that somebody has put there are data to begin with.
+      // Files that a user has put there are treated as restored data.
       Standing standing = Files.exists(folder.history()) ? Standing.RESTORED : Standing.EMPTY;
       FileWork.run(UNWRITABLE, () -> folder.write(VolumeNote.fresh(standing)));
     }
@@ -73,7 +74,8 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<Health> awaits(Instance instance) {
-    // It is asked before the volume is initialised, too, and the topology needs the note.
+    // This is also called before the volume is initialized, and the topology needs the volume's
+    // state.
     return obstacle(instance)
         .filter(_ -> isAlone(instance) || MemberFolder.of(instance).note().isPresent())
         .or(() ->
@@ -83,7 +85,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
         .map(why -> withNote(withStoredData(Health.down(why), instance), instance));
   }
 
-  /** In an ensemble the remedy depends on the other members, so the topology gives it. */
+  /** In an ensemble, the right fix depends on the other members, so the topology gives the hint. */
   private static String withRemedy(LoadFailure failure, Instance instance) {
     return isAlone(instance)
         ? failure.message()
@@ -93,25 +95,27 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
 
   private static Optional<String> obstacle(Instance instance) {
     MemberFolder folder = MemberFolder.of(instance);
-    // Also without a topology: the others may need its vote. A copy would vote in its name.
+    // A member starts even without a topology, because the others may need its vote. A copied
+    // volume must not, because it would vote as the original.
     if (folder.note().filter(note -> note.standing() == Standing.MEMBER).isPresent()) {
       return folder
           .ownerOtherThan(instance.identity().host())
           .map(
-              "its volume is that of %s: run the action recover to begin with these data, or give it an empty one"
+              ("its volume belongs to %s: run the action recover to start from this data,"
+                      + " or give it an empty volume")
                   ::formatted);
     }
     if (!isAlone(instance)) {
-      return Optional.of("it waits to found the ensemble, or to join it");
+      return Optional.of("waiting to bootstrap or join the ensemble");
     }
     return instance.identity().ordinal() > 0 && instance.peers().size() > 1
-        ? Optional.of("several units have to be one ensemble: set spec.topology.mode to ensemble")
+        ? Optional.of("multiple units must form one ensemble: set spec.topology.mode to ensemble")
         : Optional.empty();
   }
 
   @Override
   public ProcessSpec start(Instance instance) {
-    // The agent starts an engine whose plugin fails to say what it waits for.
+    // Check again, because the agent starts the engine if the call to awaits() fails.
     obstacle(instance)
         .ifPresent(why -> {
           throw PluginException.retryable(why, null);
@@ -141,15 +145,16 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     return ZookeeperConfig.java(
         instance,
         "-Djava.security.auth.login.config=" + logins.forStart(instance, ensemble),
-        // Any other that has no data then takes no part in an election, whatever it is listed as.
+        // Without autocreate, a server without data doesn't vote in an election, even if it is
+        // configured as a voter.
         "-Dzookeeper.db.autocreate=" + (known.version() == 0 && known.votes(id)),
         "org.apache.zookeeper.server.quorum.QuorumPeerMain",
         copy.toString());
   }
 
   /**
-   * Writes the server's own copy of zoo.cfg, which it rewrites, and beside which it keeps the
-   * members.
+   * Writes the server's own copy of {@code zoo.cfg}. The server rewrites it, and stores its dynamic
+   * configuration in the same directory.
    */
   private static Path configure(Instance instance, String ensemble, Membership members)
       throws IOException {
@@ -159,7 +164,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     Path dynamic =
         Files.writeString(
             run.resolve("members." + Long.toHexString(members.version())), members.text("\n"));
-    // The server tells this path, and so which ensemble it serves.
+    // The server reports this path, which shows the ensemble that it serves.
     Path link = run.resolve(ServingMember.LINK + ensemble);
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, data);
@@ -196,7 +201,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     return note.isEmpty() ? health : health.withFact(VolumeNote.FACT, note.get().text());
   }
 
-  /** Adds what only the volume can tell while the server doesn't serve. */
+  /** Adds what only the volume can show while the server is not serving. */
   private Health withStoredData(Health health, Instance instance) {
     MemberFolder folder = MemberFolder.of(instance);
     Optional<HistoryCheck> check = files.resultFor(folder.history());
@@ -218,7 +223,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   private static Optional<String> startFailure(Instance instance) {
     return MemberFolder.of(instance)
         .ownerOtherThan(instance.identity().host())
-        .map("its volume is that of %s"::formatted)
+        .map("its volume belongs to %s"::formatted)
         .or(() -> LoadFailure.read(instance).map(LoadFailure::message));
   }
 
@@ -249,14 +254,14 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
         .orElseGet(() -> withStoredData(Health.notReady(withoutLeader(instance)), instance));
   }
 
-  /** Ready only with a vote: drains and restarts count on those that are ready for the majority. */
+  /** Only a voter is ready, because drains and restarts count ready members towards the quorum. */
   private static Health serving(ServingMember server, Instance instance) {
     var health =
         new Health(
             true,
             server.votes(),
             server.mode(),
-            server.votes() ? "" : "it has the data, and no vote",
+            server.votes() ? "" : "it has the data, but is not a voter",
             Map.of("members", Long.toHexString(server.members().version())),
             Map.of("zxid", server.position()));
     return HeapAdvice.forLargestWrite(server.largestWrite(), ZookeeperConfig.heapMiB(instance))
@@ -264,16 +269,18 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
         .orElse(health);
   }
 
-  /** Without a topology nobody takes the vote from members whose units are gone. */
+  /** Without a topology, members whose Units are gone are never removed from the configuration. */
   static String withoutLeader(Instance instance) {
     if (isAlone(instance)) {
       Membership members = FileWork.get(UNWRITABLE, () -> MemberFolder.of(instance).membership());
       if (members.voters().size() > 1) {
-        return "it looks for the other members of its ensemble: set spec.topology.mode to ensemble and spec.units to %d. Run the action recover only if their volumes are lost"
+        return ("it is looking for the other members of its ensemble: set"
+                + " spec.topology.mode to ensemble and spec.units to %d. Run the action"
+                + " recover only if their volumes are lost")
             .formatted(members.voters().getLast());
       }
     }
-    return "it looks for a leader, or gets the data from it";
+    return "it is looking for a leader, or syncing with it";
   }
 
   @Override

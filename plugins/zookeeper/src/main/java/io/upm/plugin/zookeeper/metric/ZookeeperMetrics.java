@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** What {@code mntr} says; the table beside this class has the names. */
+/** Collects the values of {@code mntr} that {@code metrics.table} lists. */
 public final class ZookeeperMetrics implements EngineMetrics {
   private static final MetricTable TABLE = MetricTable.read(ZookeeperMetrics.class);
 

@@ -1,3 +1,3 @@
-/** What monitoring reads. */
+/** Collects metrics from ZooKeeper servers. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.zookeeper.metric;

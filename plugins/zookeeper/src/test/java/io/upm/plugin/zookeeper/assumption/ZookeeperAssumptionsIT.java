@@ -86,7 +86,7 @@ class ZookeeperAssumptionsIT {
   void refusesAChangeOfMembersThatAreNoLongerThese() throws IOException {
     try (AdminSession session = AdminSession.open(bench.leader().letters(), EnsembleBench.ADMIN)) {
       assertThatThrownBy(() -> session.reconfigure("", "2", version() - 1))
-          .hasMessageContaining("changed meanwhile");
+          .hasMessageContaining("version has changed");
     }
   }
 
@@ -105,7 +105,7 @@ class ZookeeperAssumptionsIT {
       assertThatThrownBy(() ->
               session.reconfigure(
                   Membership.of(2, second.host(), second.port()).text(""), "", version()))
-          .hasMessageContaining("too few");
+          .hasMessageContaining("no quorum");
     }
     bench.settle();
   }
@@ -116,7 +116,7 @@ class ZookeeperAssumptionsIT {
     FourLetters server = bench.leader().letters();
     var wrong = Password.of("wrong");
     assertThatThrownBy(() -> AdminSession.open(server, new Credential("admin", wrong)))
-        .hasMessageContaining("refuses user or password");
+        .hasMessageContaining("rejects the user or password");
     AdminSession.open(
             server, new Credential("admin", wrong, List.of(EnsembleBench.ADMIN.password())))
         .close();
@@ -124,7 +124,7 @@ class ZookeeperAssumptionsIT {
             AdminSession.open(server, new Credential("client", Password.of("for-clients")));
         var stranger = new ZnodeClient(bench.leader())) {
       assertThatThrownBy(() -> session.reconfigure("", "2", version()))
-          .hasMessageContaining("not its administrator");
+          .hasMessageContaining("not the ensemble's administrator");
       assertThat(stranger.create("anything")).isFalse();
     }
   }

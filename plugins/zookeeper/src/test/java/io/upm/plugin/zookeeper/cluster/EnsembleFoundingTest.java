@@ -81,7 +81,7 @@ class EnsembleFoundingTest {
     assertThat(awaited().predicate()).contains("the agent of zk-2");
 
     volumes.put("zk-2", late);
-    assertThat(((Decision.Remember) decide()).reason()).contains("zk-2", "passed over");
+    assertThat(((Decision.Remember) decide()).reason()).contains("zk-2", "is ignored");
     memory = remembered();
     assertThat(((Decision.Perform) decide()).step().kind()).isEqualTo(EnsembleChanges.OBSERVE);
     servers.clear();
@@ -99,9 +99,9 @@ class EnsembleFoundingTest {
 
     volumes.remove("zk-2");
     assertThat(awaited().predicate()).contains("an answer from zk-2");
-    assertThat(awaited().unblock()).contains("fewer units");
+    assertThat(awaited().unblock()).contains("scale in");
     volumes.remove("zk-0");
-    assertThat(awaited().unblock()).doesNotContain("fewer units");
+    assertThat(awaited().unblock()).doesNotContain("scale in");
   }
 
   @Test

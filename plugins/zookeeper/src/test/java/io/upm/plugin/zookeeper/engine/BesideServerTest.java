@@ -93,7 +93,8 @@ class BesideServerTest {
 
     assertThat(lifecycle.awaits(instance).orElseThrow().facts().get(VolumeNote.FACT))
         .startsWith("EMPTY");
-    assertThatThrownBy(() -> lifecycle.start(instance)).hasMessageContaining("it waits");
+    assertThatThrownBy(() -> lifecycle.start(instance))
+        .hasMessageContaining("waiting to bootstrap");
   }
 
   @Test
@@ -156,8 +157,9 @@ class BesideServerTest {
     lifecycle.start(instance("", 0));
     Instance clone = instance("", 0, "elsewhere");
 
-    assertThat(lifecycle.awaits(clone).orElseThrow().reason()).contains("that of host", "recover");
-    assertThatThrownBy(() -> lifecycle.start(clone)).hasMessageContaining("that of host");
+    assertThat(lifecycle.awaits(clone).orElseThrow().reason())
+        .contains("belongs to host", "recover");
+    assertThatThrownBy(() -> lifecycle.start(clone)).hasMessageContaining("belongs to host");
 
     new RecoverEnsemble(Clock.systemUTC())
         .run(

@@ -49,7 +49,8 @@ class EnsembleStoryIT {
 
     bench.away().clear();
     bench.settle();
-    assertThat(bench.lastReport().message()).isEqualTo("3 members vote, and 1 of them may fail");
+    assertThat(bench.lastReport().message())
+        .isEqualTo("the ensemble has 3 voters and tolerates the failure of 1");
   }
 
   @BeforeEach
@@ -77,7 +78,7 @@ class EnsembleStoryIT {
     assertAllHave(5, writer.acknowledged(5));
     bench.scale(2);
     assertThat(bench.lastReport().message())
-        .contains("none of them may fail", "take an odd number");
+        .contains("tolerates the failure of none", "use an odd number");
     bench.scale(1);
     assertAllHave(1, writer.acknowledged(5));
 

@@ -103,7 +103,7 @@ class UnevenMembersIT {
             "only the version changes");
 
     assertThatThrownBy(() -> new ZookeeperEnsemble().act(step, bench.spec(), knowing("neither")))
-        .hasMessageContainingAll("zk-0 refuses user or password", "delete its Pod");
+        .hasMessageContainingAll("zk-0 rejects the user or password", "delete its Pod");
     new ZookeeperEnsemble().act(step, bench.spec(), knowing("changed"));
 
     await()
