@@ -40,7 +40,7 @@ spec:
                   properties:
                     key:
                       default: AES_SECRET_KEY
-                      description: Key in it.
+                      description: Key in the Secret.
                       minLength: 1
                       type: string
                     name:

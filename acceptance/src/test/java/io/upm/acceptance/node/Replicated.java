@@ -63,7 +63,12 @@ enum Replicated {
       return "standby";
     }
   },
-  REDIS("RedisReplication", "redis", "redis-server", "hears it", "shows what it had of") {
+  REDIS(
+      "RedisReplication",
+      "redis",
+      "redis-server",
+      "is still connected to it",
+      "that no other replica has") {
     @Override
     String manifest(String name, int units) {
       return example("redis-replication", "sessions", name, units);

@@ -125,7 +125,7 @@ class RunningAdviceIT {
 
       set.kubectl("patch secret volume --patch '{\"stringData\": {\"admin\": \"\"}}'");
       showSecretSoon(set, "empty");
-      upm.await(set.name(), remedy("PASSWORDS", "no password of \"admin\""))
+      upm.await(set.name(), remedy("PASSWORDS", "no password for user \"admin\""))
           .edit("s/^  admin: .*/  admin: YS0x/");
       showSecretSoon(set, "reverted");
       upm.awaitWell(set.name());

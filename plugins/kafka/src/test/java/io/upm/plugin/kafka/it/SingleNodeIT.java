@@ -258,7 +258,7 @@ class SingleNodeIT {
     eventually(() -> assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).isEmpty());
     assertThat(admin.describeUserScramCredentials().users().get()).containsExactly("admin");
     assertThatThrownBy(() -> unit.run(new DropKafkaUser(), new DropKafkaUser.FormerClient("admin")))
-        .hasMessageContaining("UnitSet's own");
+        .hasMessageContaining("a system account of the UnitSet");
   }
 
   @Test

@@ -225,7 +225,9 @@ final class SimulatedServers
 
   private static PluginException changed(Step step, String how) {
     return PluginException.retryable(
-        "%s on %s was skipped because the state changed: %s".formatted(step.kind(), step.node(), how), null);
+        "%s on %s was skipped because the state changed: %s"
+            .formatted(step.kind(), step.node(), how),
+        null);
   }
 
   @Override
