@@ -44,7 +44,7 @@ spec:
                         minLength: 1
                         type: string
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. For a Unit, the Unit's name."
                         minLength: 1
                         type: string
                       port:

@@ -314,8 +314,10 @@ class PostgresProvisionIT {
   void refusesInOneSentenceAndLeavesNothingHalfMade() {
     assertThatThrownBy(() -> database("maps", null, null, "postgis"))
         .hasMessageStartingWith("spec.options.extensions: \"postgis\" is not allowed");
-    assertThatThrownBy(() -> user("replication")).hasMessageContaining("the UnitSet's own");
-    assertThatThrownBy(() -> dropUser("postgres")).hasMessageContaining("the UnitSet's own");
+    assertThatThrownBy(() -> user("replication"))
+        .hasMessageContaining("a system account of the UnitSet");
+    assertThatThrownBy(() -> dropUser("postgres"))
+        .hasMessageContaining("a system account of the UnitSet");
     unit.sql("CREATE ROLE admins IN ROLE pg_read_server_files");
     assertThatThrownBy(
             () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null, null)))
