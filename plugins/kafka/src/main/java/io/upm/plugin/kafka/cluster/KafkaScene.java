@@ -161,7 +161,7 @@ record KafkaScene(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
     return isSeen() && !votes(member) && partitions(member).findAny().isEmpty();
   }
 
-  /** The placement that its {@link NodeNote} should have; empty while that is unknown. */
+  /** The placement that its volume state should have; empty while that is unknown. */
   Optional<String> place(KafkaMember member) {
     if (!spec.hasBrokers()) {
       return Optional.of(NodePlace.NOWHERE.text());
