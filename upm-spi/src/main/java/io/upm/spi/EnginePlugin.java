@@ -18,49 +18,54 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One database type. The only extension point; found through {@link java.util.ServiceLoader}.
+ * The plugin for one database engine. It is the only extension point, and is found through {@link
+ * java.util.ServiceLoader}.
  *
- * <p>An implementation has a public constructor without arguments, is stateless and safe for
- * concurrent calls. Methods are pure unless they say otherwise, and cheap: the host may call them
- * for every reconciliation. A {@link Throwable} that leaves a method is contained by the host and
- * reported against the plugin. New abilities arrive as default methods, so an older plugin keeps
- * working.
+ * <p>An implementation has a public constructor without arguments, and is stateless and
+ * thread-safe. Methods are pure unless they say otherwise, and must be cheap, because the host may
+ * call them for every reconciliation. The host catches any {@link Throwable} that a method throws,
+ * and reports it against the plugin. New features are added as default methods, so an older plugin
+ * keeps working.
  */
 public interface EnginePlugin {
-  /** Version of this contract; a plugin states the range it needs as {@code plugin.requires}. */
+  /**
+   * The version of this SPI. A plugin states the range that it needs as {@code plugin.requires}.
+   */
   String SPI_VERSION = "0.1.2";
 
-  /** What this engine is. The same for every call. */
+  /** Describes the engine. Every call must return the same value. */
   EngineDescriptor descriptor();
 
   /**
-   * The parameters that a user may set for one engine version.
+   * Returns the parameters that a user may set for one engine version.
    *
    * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
    */
   ParameterCatalog parameters(EngineVersion version);
 
   /**
-   * What to do instead of setting a parameter that isn't in the {@linkplain #parameters catalogue},
-   * such as one that users have in a configuration file of their own.
+   * Returns a hint for a parameter that isn't in the {@linkplain #parameters catalog}, such as one
+   * that users know from their own configuration files.
    *
-   * @param name as the user wrote it
+   * @param name the name as the user wrote it
    * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
-   * @return part of a sentence, such as "leave it out, as UPM sets it"; empty for any other name
+   * @return part of a sentence, such as "leave it out, because UPM sets it"; empty for any other
+   *     name
    */
   default Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return Optional.empty();
   }
 
   /**
-   * Other units of a set that hold the same data as one of them: they had better run on other
-   * nodes, so that the loss of one takes no data away. By default these are all others of a set
-   * whose mode has a topology; an engine with shards names those of the unit's own.
+   * Returns the replicas of a unit: the other units of its set that hold the same data. They should
+   * run on other nodes, so that the loss of one node loses no data. By default these are all other
+   * units of a set whose mode has a topology. An engine with shards returns the units of the same
+   * shard.
    *
    * @param mode {@code spec.topology.mode}
-   * @param ordinal number of the unit, from 0 on
-   * @param units how many the set has
-   * @return their numbers
+   * @param ordinal the unit's ordinal, starting at 0
+   * @param units the number of units in the set
+   * @return the ordinals of the replicas
    */
   default Set<Integer> copies(String mode, int ordinal, int units) {
     return descriptor().mode(mode).filter(one -> !one.topologyKind().isEmpty()).isPresent()
@@ -72,9 +77,9 @@ public interface EnginePlugin {
   }
 
   /**
-   * Whether an instance of a mode tells clients and the others of its set one port number, the same
-   * to all. Where clients come by node ports, which have numbers of their own, each unit then gets
-   * a Service inside Kubernetes, too, that leads to it at those numbers ({@link
+   * Whether an instance in this mode advertises a single port number to both clients and its peers.
+   * If clients connect through node ports, which have their own numbers, each unit then also gets a
+   * Service inside Kubernetes that exposes it at those numbers ({@link
    * io.upm.spi.topology.Outside#relay}).
    *
    * @param mode {@code spec.topology.mode}
@@ -84,8 +89,8 @@ public interface EnginePlugin {
   }
 
   /**
-   * Whether the instances of a mode count on each other's votes, which only their topology can take
-   * from them. The host doesn't let a set leave that mode while it has more than one unit.
+   * Whether the instances in this mode form a voting quorum, from which only their topology can
+   * remove a member. The host doesn't let a set leave that mode while it has more than one unit.
    *
    * @param mode {@code spec.topology.mode}
    */
@@ -94,29 +99,31 @@ public interface EnginePlugin {
   }
 
   /**
-   * Whether two {@linkplain EngineDescriptor#accounts() accounts} may be one user, who then may do
-   * what both may. The host refuses a UnitSet that gives others the same name.
+   * Whether two {@linkplain EngineDescriptor#accounts() accounts} may share one user, which then
+   * has the privileges of both. The host refuses a UnitSet that gives any other two accounts the
+   * same name.
    *
-   * @param purposes of the two
+   * @param purposes the purposes of the two accounts
    */
   default boolean sharesUser(Set<String> purposes) {
     return false;
   }
 
   /**
-   * Why data that one version served can't be served by another: a version has to come between, or
-   * there is no way back. The host doesn't change the version of a set then.
+   * Checks an upgrade or downgrade path. It is unsupported if an intermediate version is required,
+   * or if the data can't be downgraded. The host then doesn't change the version of the set.
    *
-   * @param from a version that {@link EngineDescriptor#serves(EngineVersion)}, as is the other
-   * @return what is allowed instead, as part of a sentence; empty when it can be tried
+   * @param from a version that {@link EngineDescriptor#serves(EngineVersion)}, as is {@code to}
+   * @return what is allowed instead, as part of a sentence; empty if the change can be attempted
    */
   default Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return Optional.empty();
   }
 
   /**
-   * The {@code spec.edition} that a version belongs to, for an edition with versions and images of
-   * its own. The host then requires that edition, and doesn't add it to the image's tag.
+   * Returns the {@code spec.edition} that a version belongs to, for an edition with its own
+   * versions and images. The host then requires that edition, and doesn't add it to the image's
+   * tag.
    *
    * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
    */
@@ -125,8 +132,8 @@ public interface EnginePlugin {
   }
 
   /**
-   * The cluster that a UnitSet is part of, for an engine that needs certificates from the host or
-   * spans several sets. It must be present for all sets of the engine, or for none.
+   * Returns the cluster that a UnitSet is part of, for an engine that needs certificates from the
+   * host or spans several sets. It must be present for all sets of the engine, or for none.
    *
    * @param set the name of the UnitSet
    * @param mode {@code spec.topology.mode}; empty for none
@@ -141,18 +148,18 @@ public interface EnginePlugin {
     return Optional.empty();
   }
 
-  /** Renders configuration files; pure. */
+  /** Returns the renderer of the configuration files, which must be pure. */
   ConfigRenderer config();
 
-  /** Agent side: how an instance is initialised, started, stopped and probed. */
+  /** Agent side: returns how an instance is initialized, started, stopped and probed. */
   EngineLifecycle lifecycle(AgentContext context);
 
-  /** Agent side: what can be done beside the database. */
+  /** Agent side: returns the actions that can run in the database's Pod. */
   default List<AgentAction<?>> actions(AgentContext context) {
     return List.of();
   }
 
-  /** Runtime side: managers of replication or clusters, one for each resource kind. */
+  /** Runtime side: returns the managers of replication or clusters, one for each CRD. */
   default List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
     return List.of();
   }

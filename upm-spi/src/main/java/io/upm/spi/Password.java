@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A password or other secret. Never prints itself, and is not a {@link String} so that it does not
- * slip into a message by concatenation.
+ * A password or other secret. Its {@code toString} hides the value, and it is not a {@link String},
+ * so that it can't leak into a message by concatenation.
  */
 public final class Password {
   private final char[] value;
@@ -18,12 +18,14 @@ public final class Password {
     return new Password(value.toString().toCharArray());
   }
 
-  /** Copies, so that the caller may wipe its own array. */
+  /** Copies the array, so that the caller may wipe its own. */
   public static Password of(char[] value) {
     return new Password(value.clone());
   }
 
-  /** The secret itself, for a driver or a file with mode 0600. Never log or concatenate it. */
+  /**
+   * Returns the secret itself, for a driver or a file with mode 0600. Never log or concatenate it.
+   */
   public String reveal() {
     return new String(value);
   }

@@ -3,17 +3,23 @@ package io.upm.spi;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A failure that a plugin wants the user to read. The kind decides about retry and log level. */
+/** A failure whose message is meant for the user. Its kind determines retries and the log level. */
 public final class PluginException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Who can do something about it. */
+  /** The cause of a failure, which determines who can fix it. */
   public enum Kind {
-    /** The user: a value, a Secret, a spec. Not retried until something changes. */
+    /**
+     * A user error, such as a wrong value, Secret or spec. It is not retried until something
+     * changes.
+     */
     USER,
-    /** Time: a peer that is away, a lock, a time-out. Retried with backoff. */
+    /**
+     * A temporary failure, such as an unavailable peer, a lock or a timeout. It is retried with
+     * backoff.
+     */
     TRANSIENT,
-    /** The author of the plugin. Retried with backoff and counted against the plugin. */
+    /** A bug in the plugin. It is retried with backoff, and counted against the plugin. */
     INTERNAL
   }
 
@@ -28,7 +34,9 @@ public final class PluginException extends RuntimeException {
     return new PluginException(Kind.USER, message, null);
   }
 
-  /** For user errors found by a library: its exception travels along. */
+  /**
+   * Creates a user error that a library has detected, with the library's exception as the cause.
+   */
   public static PluginException user(String message, Throwable cause) {
     return new PluginException(Kind.USER, message, cause);
   }

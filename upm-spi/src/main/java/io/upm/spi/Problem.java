@@ -3,10 +3,10 @@ package io.upm.spi;
 import java.util.Objects;
 
 /**
- * One thing that is wrong with what a user asked for, as one sentence.
+ * A validation error in a user's input.
  *
- * @param field path of the field, such as {@code spec.parameters.max_connections}
- * @param value what was given; empty if nothing was
+ * @param field the path of the field, such as {@code spec.parameters.max_connections}
+ * @param value the given value; empty if none was given
  * @param allowed what is allowed instead
  */
 public record Problem(String field, String value, String allowed) {
@@ -16,7 +16,7 @@ public record Problem(String field, String value, String allowed) {
     Objects.requireNonNull(allowed, "allowed");
   }
 
-  /** The sentence that users read. */
+  /** Returns the message for users. */
   public String sentence() {
     return value.isEmpty()
         ? "%s is missing: %s".formatted(field, allowed)

@@ -3,10 +3,13 @@ package io.upm.spi;
 import java.time.Clock;
 
 /**
- * What the runtime lends to a plugin. Valid until the plugin is drained; everything in it is closed
- * by the host.
+ * The services that the runtime provides to a plugin. It is valid until the plugin is drained, and
+ * the host closes everything in it.
  */
 public interface RuntimeContext {
-  /** Time for observations. Decisions take time from what was observed, never from here. */
+  /**
+   * Returns the clock for observations. Decisions must take the time from the observation, never
+   * from this clock.
+   */
   Clock clock();
 }

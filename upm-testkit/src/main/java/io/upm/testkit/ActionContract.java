@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Actions beside the engine, as far as they can be asked about without it. */
+/** Checks the plugin's actions, as far as that is possible without the engine. */
 public interface ActionContract extends PluginUnderTest {
   @Test
   default void actionsHaveNamesAndParametersWithASchema() {
@@ -25,7 +25,7 @@ public interface ActionContract extends PluginUnderTest {
     for (AgentAction<?> action : actions) {
       ActionDescriptor<?> descriptor = action.descriptor();
       assertThat(action.description().lines())
-          .as("description of %s: one line, which goes into tables", descriptor.name())
+          .as("description of %s, which must be one line to fit in tables", descriptor.name())
           .hasSizeLessThan(2);
       JsonNode schema = RecordSchema.of(descriptor.parameters());
       assertThat(schema.path("type").asText()).as(descriptor.name()).isEqualTo("object");
@@ -72,7 +72,7 @@ public interface ActionContract extends PluginUnderTest {
             .containsAnyOf(ProvisionDescriptor.GRANTS, ProvisionDescriptor.OPTIONS);
       }
       assertThat(actions)
-          .as("%s, which removes what %s gives", provision.drop(), descriptor.name())
+          .as("%s, which deletes what %s provisions", provision.drop(), descriptor.name())
           .anyMatch(other ->
               other.descriptor().name().equals(provision.drop())
                   && parameters(other).contains(ProvisionDescriptor.NAME)
@@ -107,7 +107,7 @@ public interface ActionContract extends PluginUnderTest {
                 .isEqualTo(ActionDescriptor.Engine.RUNNING);
             assertThat(descriptor.destructive()).as(descriptor.name()).isFalse();
             assertThat(RecordSchema.of(descriptor.parameters()).path("required"))
-                .as("parameters that %s needs", descriptor.name())
+                .as("required parameters of %s", descriptor.name())
                 .isEmpty();
             assertThat(check.backups()).as(descriptor.name()).isSubsetOf(makers);
           });

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Parameters are consistent, and rendering is pure and takes whatever the catalogue allows. */
+/**
+ * Checks that parameters are consistent, and that rendering is pure and accepts every value that
+ * the catalog allows.
+ */
 public interface ConfigContract extends PluginUnderTest {
   @TestFactory
   default Stream<DynamicTest> parametersAreConsistent() {
@@ -87,7 +90,7 @@ public interface ConfigContract extends PluginUnderTest {
         if (renderer.check(input).isEmpty()) {
           List<ConfigFile> files = renderer.render(input);
           assertThat(FileDifference.first(files, plugin().config().render(input)))
-              .as("what differs when it is rendered again, with %s=%s", parameter.name(), value)
+              .as("difference between two renderings with %s=%s", parameter.name(), value)
               .isEmpty();
           assertThat(files)
               .as("rendered with %s=%s", parameter.name(), value)
@@ -108,12 +111,15 @@ public interface ConfigContract extends PluginUnderTest {
     assertThat(files).allSatisfy(file -> assertThat(file.content()).isNotBlank());
     assertThat(FileDifference.first(files, elsewhere(input)))
         .as(
-            "what differs when it is rendered again where numbers and days are written otherwise:"
-                + " format with Locale.ROOT, keep no state, ask no clock")
+            "difference when rendered again in another locale and time zone: format"
+                + " with Locale.ROOT, keep no state, and don't read a clock")
         .isEmpty();
   }
 
-  /** What another instance renders where numbers, letters and days are written differently. */
+  /**
+   * Renders with a new plugin instance, in a locale and time zone that format numbers, letters and
+   * dates differently.
+   */
   private List<ConfigFile> elsewhere(ConfigInput input) {
     Locale locale = Locale.getDefault();
     TimeZone zone = TimeZone.getDefault();
@@ -148,7 +154,7 @@ public interface ConfigContract extends PluginUnderTest {
     return Stream.concat(modes.stream(), Stream.of(Samples.standalone())).toList();
   }
 
-  /** What a configuration is rendered for. */
+  /** The version, mode and limits that a configuration is rendered for. */
   record Situation(EngineVersion version, Mode mode, Limits limits) {
     ConfigInput input(PluginUnderTest subject, int ordinal, Map<String, String> parameters) {
       EngineDescriptor descriptor = subject.plugin().descriptor();

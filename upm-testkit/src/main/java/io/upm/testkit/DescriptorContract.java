@@ -15,7 +15,7 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The plugin says what it is, completely and always the same. */
+/** Checks that the plugin's descriptor is complete and stable. */
 public interface DescriptorContract extends PluginUnderTest {
   @Test
   default void isMadeByAPublicConstructorWithoutArguments() throws NoSuchMethodException {
@@ -47,13 +47,13 @@ public interface DescriptorContract extends PluginUnderTest {
           .contains(series.since().toString());
       if (before != null) {
         assertThat(series.since())
-            .as("series %s begins where the one before it ended, or later", series.name())
+            .as("series %s starts where the previous one ends, or later", series.name())
             .isGreaterThanOrEqualTo(before);
       }
       before = series.until();
     }
     assertThat(versions())
-        .as("versions to try")
+        .as("versions to test")
         .isNotEmpty()
         .allMatch(plugin().descriptor()::serves);
   }
@@ -63,11 +63,11 @@ public interface DescriptorContract extends PluginUnderTest {
     EngineDescriptor descriptor = plugin().descriptor();
 
     assertThat(descriptor.clientPort()).isNotNull();
-    assertThat(descriptor.dataVolume().required()).as("the volume for data is required").isTrue();
+    assertThat(descriptor.dataVolume().required()).as("the data volume is required").isTrue();
     assertThat(descriptor.ports().stream().map(Port::name)).doesNotHaveDuplicates();
     assertThat(descriptor.ports().stream().map(Port::number)).doesNotHaveDuplicates();
     assertThat(descriptor.volumes().stream().map(Volume::name)).doesNotHaveDuplicates();
-    assertThat(descriptor.userId()).as("user that is not root").isPositive();
+    assertThat(descriptor.userId()).as("user id, which must not be root").isPositive();
     assertThat(descriptor.displayName()).isNotBlank();
   }
 
@@ -99,7 +99,7 @@ public interface DescriptorContract extends PluginUnderTest {
         .allSatisfy(mode -> {
           assertThat(mode.description()).isNotBlank();
           if (!mode.topologyKind().isEmpty()) {
-            assertThat(kinds).as("kinds of the plugin").contains(mode.topologyKind());
+            assertThat(kinds).as("topology kinds of the plugin").contains(mode.topologyKind());
           }
         });
   }

@@ -30,17 +30,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The reference page of an engine, in Markdown: versions, ports, volumes, accounts, modes, kinds,
- * actions, metrics and every parameter. The same plugin gives the same text, so that a test can
- * tell when a checked-in page is out of date.
+ * Generates the reference page of an engine in Markdown: versions, ports, volumes, accounts, modes,
+ * kinds, actions, metrics and every parameter. The output is deterministic, so that a test can
+ * detect when a checked-in page is out of date.
  */
 public final class EnginePage {
   /**
-   * Set to true, this system property makes {@link #assertUpToDate} write what it would compare.
+   * If this system property is true, {@link #assertUpToDate} writes the page instead of comparing
+   * it.
    */
   public static final String UPDATE = "upm.docs.update";
 
-  /** Higher than any number that makers of engines give to a patch. */
+  /** Higher than any patch number that a vendor uses. */
   private static final int LAST = 999_999;
 
   private final EnginePlugin plugin;
@@ -52,15 +53,15 @@ public final class EnginePage {
     this.engine = plugin.descriptor();
   }
 
-  /** The page's text. */
+  /** Returns the page's text. */
   public static String of(EnginePlugin plugin) {
     return new EnginePage(plugin).write();
   }
 
   /**
-   * Compares a checked-in page with what the plugin says now.
+   * Compares a checked-in page with the one generated from the plugin.
    *
-   * @throws AssertionError when it differs, with what to do
+   * @throws AssertionError if they differ, with instructions
    */
   public static void assertUpToDate(Path file, EnginePlugin plugin) {
     String wanted = of(plugin);
@@ -70,7 +71,7 @@ public final class EnginePage {
         Files.writeString(file, wanted);
       } else if (!Files.exists(file) || !Files.readString(file).equals(wanted)) {
         throw new AssertionError(
-            "%s: not what the plugin says; run with -D%s=true and commit the difference"
+            "%s is out of date; run with -D%s=true and commit the difference"
                 .formatted(file, UPDATE));
       }
     } catch (IOException e) {
@@ -79,30 +80,30 @@ public final class EnginePage {
   }
 
   private String write() {
-    page.append("<!-- Generated from what the plugin says of itself; edit that. -->\n");
+    page.append("<!-- Generated from the plugin's descriptors. Edit those, not this file. -->\n");
     page.append("# %s%n%n".formatted(engine.displayName()));
     page.append(
-        "`spec.type: %s`. The engine runs as user %d; its least limits are %s.%n%n"
+        "`spec.type: %s`. The engine runs as user %d. Its minimum limits are %s.%n%n"
             .formatted(engine.engine(), engine.userId(), engine.minimum()));
     table(
         "Versions",
-        "series | from | up to, without it | image",
+        "series | from | below | image",
         engine.series().stream()
             .map(one -> row(code(one.name()), one.since(), one.until(), code(one.image()))));
     table(
         "Ports",
-        "name | number | for",
+        "name | number | used by",
         engine.ports().stream()
             .map(one ->
                 row(code(one.name()), one.number(), one.client() ? "clients" : "the units")));
     table(
         "Volumes",
-        "name | holds | required",
+        "name | purpose | required",
         engine.volumes().stream()
             .map(one -> row(code(one.name()), word(one.purpose()), yes(one.required()))));
     table(
         "Accounts",
-        "for | variable in `spec.env` | user when it isn't set | password required | what",
+        "purpose | variable in `spec.env` | default user | password required |" + " description",
         engine.accounts().stream()
             .map(one ->
                 row(
@@ -113,7 +114,7 @@ public final class EnginePage {
                     one.description())));
     table(
         "Modes",
-        "`spec.topology.mode` | units at least | kind | what",
+        "`spec.topology.mode` | minimum units | kind | description",
         engine.modes().stream()
             .map(one ->
                 row(
@@ -129,8 +130,8 @@ public final class EnginePage {
 
   private void capabilities() {
     table(
-        "Kinds of topology",
-        "kind | `kubectl get` | roles | label of Pods",
+        "Topology kinds",
+        "kind | `kubectl get` | roles | Pod label",
         plugin.topologies(Samples.runtimeContext()).stream()
             .<TopologyDescriptor<?>>map(TopologyManager::descriptor)
             .map(one ->
@@ -141,12 +142,13 @@ public final class EnginePage {
                     code(one.labelPrefix() + ".name"))));
     table(
         "Actions",
-        "name | what it does | parameters | engine | may lose data | can be cancelled |"
-            + " what it makes is removed by | in `spec.restoreFrom` | proves backups of",
+        "name | description | parameters | engine state | may lose data |"
+            + " cancellable | result is deleted by | in `spec.restoreFrom` | verifies"
+            + " backups of",
         plugin.actions(Samples.agentContext()).stream().map(EnginePage::action));
     table(
         "Parameters of actions",
-        "action | parameter | type | needed | what",
+        "action | parameter | type | required | description",
         plugin.actions(Samples.agentContext()).stream()
             .<ActionDescriptor<?>>map(AgentAction::descriptor)
             .flatMap(EnginePage::parameters));
@@ -195,7 +197,7 @@ public final class EnginePage {
     try (EngineLifecycle lifecycle = plugin.lifecycle(Samples.agentContext())) {
       table(
           "Metrics",
-          "name | type | unit | labels | what",
+          "name | type | unit | labels | description",
           lifecycle.metrics().stream()
               .flatMap(metrics -> metrics.families().stream())
               .map(one ->
@@ -214,7 +216,7 @@ public final class EnginePage {
     versions.forEach(version -> all.addAll(plugin.parameters(version).all()));
     table(
         "Parameters",
-        "name | value | default | a change is in force | versions | what",
+        "name | value | default | a change takes effect | versions | description",
         all.stream()
             .sorted(Comparator.comparing(Parameter::name))
             .map(one ->
@@ -231,7 +233,10 @@ public final class EnginePage {
                     one.description())));
   }
 
-  /** First and last version of a series: what comes or goes within it is known at one of them. */
+  /**
+   * Returns the first and last version of a series. A parameter that is added or removed within the
+   * series exists in one of them.
+   */
   private Stream<EngineVersion> ends(EngineSeries series) {
     List<Integer> numbers = series.since().numbers();
     List<EngineVersion> ends = new ArrayList<>(List.of(series.since()));
@@ -251,7 +256,7 @@ public final class EnginePage {
         .collect(Collectors.joining(", "));
   }
 
-  /** What there is nothing of has no table. */
+  /** A table without rows is omitted. */
   private void table(String title, String heading, Stream<String> rows) {
     List<String> lines = rows.toList();
     if (lines.isEmpty()) {

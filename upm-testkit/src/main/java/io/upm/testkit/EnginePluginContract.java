@@ -4,8 +4,8 @@ import io.upm.spi.EnginePlugin;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What every plugin has to keep to. A plugin's tests extend this class, once, and say which plugin
- * it is about:
+ * The TCK: the contract that every plugin must meet. One test class of a plugin extends this class
+ * and supplies the plugin:
  *
  * <pre>{@code
  * class MyEngineContractTest extends EnginePluginContract {
@@ -16,12 +16,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>With the system property {@value PackageContract#ZIP} the packaged plugin is tried too; as the
- * zip is there only after {@code package}, let the failsafe plugin run a test of its own that
+ * <p>With the system property {@value PackageContract#ZIP}, the packaged plugin is tested too. The
+ * zip exists only after {@code package}, so let the failsafe plugin run a separate test that
  * implements {@link PackageContract}, or this class a second time.
  *
- * <p>With {@value #REPORT} what was found is written to that file, which belongs into the zip, as
- * {@code tck/report.json}: a runtime may ask for it. With {@value #KEY} it is signed.
+ * <p>With {@value #REPORT}, the results are written to that file. It belongs in the zip as {@code
+ * tck/report.json}, because a runtime may require it. With {@value #KEY}, it is signed.
  */
 @ExtendWith(TckRecorder.class)
 public abstract class EnginePluginContract
@@ -34,10 +34,10 @@ public abstract class EnginePluginContract
         TopologyContract,
         StateContract,
         PackageContract {
-  /** System property with the path of the report; without it none is written. */
+  /** The system property with the path of the report. Without it, no report is written. */
   public static final String REPORT = "upm.tck.report";
 
-  /** System property with the path of a private key in PEM; with it the report is signed. */
+  /** The system property with the path of a private key in PEM that signs the report. */
   public static final String KEY = "upm.tck.key";
 
   @Override

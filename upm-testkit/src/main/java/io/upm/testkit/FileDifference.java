@@ -4,11 +4,13 @@ import io.upm.spi.config.ConfigFile;
 import java.util.List;
 import java.util.Optional;
 
-/** Where two renderings of one configuration differ. Pure. */
+/** Finds where two renderings of one configuration differ. Pure. */
 final class FileDifference {
   private FileDifference() {}
 
-  /** The first line that isn't the same, in both wordings: nobody finds it in two whole files. */
+  /**
+   * Returns both versions of the first line that differs, which is hard to find in two whole files.
+   */
   static Optional<String> first(List<ConfigFile> files, List<ConfigFile> again) {
     List<String> paths = files.stream().map(ConfigFile::path).toList();
     List<String> pathsAgain = again.stream().map(ConfigFile::path).toList();
@@ -22,14 +24,14 @@ final class FileDifference {
         return Optional.of(line(file, other));
       }
       if (file.secret() != other.secret()) {
-        return Optional.of("%s is secret only once".formatted(file.path()));
+        return Optional.of("%s is secret in only one rendering".formatted(file.path()));
       }
     }
     return Optional.empty();
   }
 
   private static String line(ConfigFile file, ConfigFile other) {
-    // With the last ones, though they are empty: a missing end of line counts.
+    // Keep trailing empty lines, so that a missing final newline counts as a difference.
     String[] lines = file.content().split("\n", -1);
     String[] others = other.content().split("\n", -1);
     int at = 0;

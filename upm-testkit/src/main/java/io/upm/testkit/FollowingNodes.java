@@ -6,10 +6,10 @@ import io.upm.spi.topology.Reading;
 import java.util.Map;
 
 /**
- * Nodes of a topology that follows others, for a plugin's tests.
+ * The nodes of a topology that follows other topologies, for a plugin's tests.
  *
  * @param own its own nodes
- * @param reports what the others report, by name; any other one is unknown
+ * @param reports the reports of the other topologies, by name; any other topology is unknown
  */
 public record FollowingNodes(Nodes own, Map<String, FollowedTopology> reports)
     implements ForwardingNodes {

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Nodes that are as some others, but for what a test overrides. They keep no sessions. */
+/** Nodes that delegate to other nodes, except for what a test overrides. They cache no sessions. */
 public interface ForwardingNodes extends Nodes {
-  /** Those that are asked. */
+  /** Returns the delegate. */
   Nodes own();
 
   @Override

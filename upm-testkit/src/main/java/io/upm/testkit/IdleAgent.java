@@ -7,9 +7,9 @@ import io.upm.spi.instance.ProcessRunner;
 import java.time.Clock;
 
 /**
- * What a plugin is lent by an agent that runs no program.
+ * A stub {@link AgentContext} that can't run programs.
  *
- * @param accounts passwords that it knows
+ * @param accounts the passwords that it provides
  */
 public record IdleAgent(Accounts accounts) implements AgentContext {
   @Override

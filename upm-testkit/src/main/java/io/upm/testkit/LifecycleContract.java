@@ -12,9 +12,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the agent asks of a plugin, as far as it can be asked without the engine. */
+/** Checks the plugin's lifecycle, as far as that is possible without the engine. */
 public interface LifecycleContract extends PluginUnderTest {
-  /** A probe is bounded to 3 seconds; the rest is for machines that are busy. */
+  /** A probe is limited to 3 seconds. The rest is a margin for busy machines. */
   Duration PROBE_LIMIT = Duration.ofSeconds(10);
 
   @Test

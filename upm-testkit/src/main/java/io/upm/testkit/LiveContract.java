@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a plugin changes in a running engine, parameters and passwords, if it does, as far as it can
- * be asked without the engine.
+ * Checks online changes of parameters and passwords, if the plugin supports them, as far as that is
+ * possible without the engine.
  */
 public interface LiveContract extends PluginUnderTest {
-  /** For machines that are busy, too. */
+  /** The time within which a call must give up, including a margin for busy machines. */
   Duration GIVEN_UP = Duration.ofMinutes(1);
 
   @Test
@@ -45,7 +45,9 @@ public interface LiveContract extends PluginUnderTest {
       for (Instance instance : Samples.absentEngines(this, root)) {
         Path given = renderDefaults(instance, root);
         Path again = renderDefaults(instance, root);
-        assertThat(live.get().changes(instance, given, again)).as("of what is the same").isEmpty();
+        assertThat(live.get().changes(instance, given, again))
+            .as("changes between equal configurations")
+            .isEmpty();
 
         for (Parameter parameter : plugin().parameters(instance.version()).all()) {
           if (parameter.impact() == Impact.DYNAMIC) {
@@ -56,7 +58,9 @@ public interface LiveContract extends PluginUnderTest {
     }
   }
 
-  /** Its least value and its greatest: one of them may be what the engine has without it. */
+  /**
+   * Compares the minimum with the maximum value, because one of them may be the engine's default.
+   */
   private void assertNoticed(Parameter parameter, LiveParameters live, Instance instance, Path root)
       throws IOException {
     var values = List.copyOf(ParameterRules.bounds(parameter));
@@ -67,7 +71,7 @@ public interface LiveContract extends PluginUnderTest {
     Optional<Path> other = rendered(instance, Map.of(parameter.name(), values.getLast()), root);
     if (one.isPresent() && other.isPresent()) {
       assertThat(live.changes(instance, one.get(), other.get()))
-          .as("of %s from %s to %s", parameter.name(), values.getFirst(), values.getLast())
+          .as("changes of %s from %s to %s", parameter.name(), values.getFirst(), values.getLast())
           .isNotEmpty();
     }
   }
@@ -92,7 +96,7 @@ public interface LiveContract extends PluginUnderTest {
     }
   }
 
-  /** Either it fails, as something that may pass, or it says what it waits for. */
+  /** The call must either fail with a retryable error, or say what it waits for. */
   private static void assertUnknown(Supplier<Optional<String>> asked) {
     long began = System.nanoTime();
     PluginException away =

@@ -14,12 +14,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a plugin tells to monitoring, if it does, as far as it can be asked without the engine. */
+/** Checks the plugin's metrics, if it has any, as far as that is possible without the engine. */
 public interface MetricsContract extends PluginUnderTest {
-  /** What the agent gives. */
+  /** The timeout that the agent passes. */
   Duration LIMIT = Duration.ofSeconds(3);
 
-  /** The rest is for machines that are busy. */
+  /** The time within which a collection must end, including a margin for busy machines. */
   Duration PATIENCE = Duration.ofSeconds(10);
 
   @Test

@@ -22,9 +22,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged plugin is taken by the host, works there, and leaves nothing behind. */
+/**
+ * Checks that the host loads the packaged plugin, that it works there, and that it leaks nothing
+ * when it is unloaded.
+ */
 public interface PackageContract extends PluginUnderTest {
-  /** System property with the path of the plugin's zip; without it the package is not tried. */
+  /**
+   * The system property with the path of the plugin's zip. Without it, the package is not tested.
+   */
   String ZIP = "upm.plugin.zip";
 
   Duration PATIENCE = Duration.ofSeconds(60);
@@ -85,7 +90,7 @@ public interface PackageContract extends PluginUnderTest {
 
   private static PluginArchive zip() {
     String zip = System.getProperty(ZIP, "");
-    assumeTrue(!zip.isEmpty(), "-D" + ZIP + " names no zip");
+    assumeTrue(!zip.isEmpty(), "-D" + ZIP + " is not set");
     return PluginArchive.read(Path.of(zip));
   }
 }

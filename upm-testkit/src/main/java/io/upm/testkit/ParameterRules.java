@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What makes a parameter's declaration sound, and the values at its edges. */
+/** Checks a parameter's declaration, and provides its boundary values. */
 final class ParameterRules {
   private ParameterRules() {}
 
@@ -18,7 +18,9 @@ final class ParameterRules {
     String name = parameter.name();
     Parameter.Range range = parameter.range();
     assertThat(parameter.description()).as("description of %s", name).isNotBlank();
-    assertThat(parameter.served().by(version)).as("%s is served by %s", name, version).isTrue();
+    assertThat(parameter.served().by(version))
+        .as("%s exists in version %s", name, version)
+        .isTrue();
     if (range.minimum() != null && range.maximum() != null) {
       assertThat(range.minimum()).as("range of %s", name).isLessThanOrEqualTo(range.maximum());
     }
@@ -27,12 +29,15 @@ final class ParameterRules {
     }
     if (isLiteral(parameter)) {
       assertThat(parameter.check(parameter.defaultValue()))
-          .as("what is wrong with the default of %s", name)
+          .as("problem with the default of %s", name)
           .isEmpty();
     }
   }
 
-  /** Whether the default is a value, not an expression over the instance's limits, or none. */
+  /**
+   * Whether the default is a literal value, as opposed to empty or an expression over the
+   * instance's limits.
+   */
   private static boolean isLiteral(Parameter parameter) {
     String value = parameter.defaultValue();
     if (value.isEmpty()) {
@@ -44,7 +49,7 @@ final class ParameterRules {
     };
   }
 
-  /** Values at the edges of what is allowed. */
+  /** Returns the boundary values of what is allowed. */
   static Set<String> bounds(Parameter parameter) {
     var values = new LinkedHashSet<String>();
     switch (parameter.type()) {

@@ -7,32 +7,32 @@ import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Map;
 
-/** What the contract has to know of a plugin that the plugin does not say of itself. */
+/** Supplies the plugin, and the test inputs that the contract can't get from the plugin itself. */
 public interface PluginUnderTest {
-  /** A new instance for each call, made by the constructor that the host will call. */
+  /** Returns a new instance for each call, created with the constructor that the host will call. */
   EnginePlugin plugin();
 
-  /** Engine versions to try; the first of each series unless overridden. */
+  /** Returns the engine versions to test. The default is the first of each series. */
   default List<EngineVersion> versions() {
     return plugin().descriptor().series().stream().map(EngineSeries::since).toList();
   }
 
-  /** Environment variables of a usual UnitSet. */
+  /** Returns the environment variables of a typical UnitSet. */
   default Map<String, String> settings() {
     return Map.of();
   }
 
   /**
-   * Manifests of the plugin's topologies as its documentation shows them, in YAML; at least one for
-   * each kind.
+   * Returns the YAML manifests of the plugin's topologies as its documentation shows them, at least
+   * one for each kind.
    */
   default List<String> documentedManifests() {
     return List.of();
   }
 
   /**
-   * Observations to decide and report on, beside the one in which no node can be reached: such as
-   * each state that a node can be in.
+   * Returns observations to test {@code decide} and {@code report} with, such as one for each state
+   * of a node. The observation in which no node is reachable is always tested.
    *
    * @return observations of the manager's own type
    */

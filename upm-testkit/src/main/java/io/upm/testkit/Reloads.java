@@ -19,17 +19,17 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * A packaged plugin, loaded as the runtime does, used, and unloaded, over and over: nothing of it
- * may stay. Forty times, or as the system property {@value #ROUNDS} says.
+ * A leak test that repeatedly loads a packaged plugin as the runtime does, uses it and unloads it.
+ * It runs 40 rounds, or as many as the system property {@value #ROUNDS} says.
  */
 public final class Reloads {
-  /** System property with the number of rounds; a certificate takes 1,000. */
+  /** The system property with the number of rounds. A certification needs 1,000. */
   public static final String ROUNDS = "upm.reloads";
 
   private static final int USUAL = 40;
   private static final int LOOKS = 10;
 
-  /** Rounds that also load what is loaded once. */
+  /** The first rounds also load classes that are loaded only once. */
   private static final int FIRST = 12;
 
   private static final long MOST_METASPACE_KIB = 10 << 10;
@@ -37,7 +37,7 @@ public final class Reloads {
 
   private Reloads() {}
 
-  /** What of the virtual machine a leak would fill. */
+  /** The JVM resources that a leak would use up. */
   record Footprint(int threads, long classes, long metaspaceKiB) {
     static Footprint now() {
       return new Footprint(
@@ -53,17 +53,18 @@ public final class Reloads {
   }
 
   /**
-   * Asserts it, and prints what was seen on the way.
+   * Asserts that nothing leaks, and prints the measurements.
    *
    * @param work an empty directory
-   * @param use what is done with the plugin each time, on a virtual thread
+   * @param use what to do with the plugin in each round, on a virtual thread
    */
   public static void leaveNothing(PluginArchive archive, Path work, Consumer<LoadedPlugin> use)
       throws InterruptedException {
     int rounds = Integer.getInteger(ROUNDS, USUAL);
     if (rounds < 2 * FIRST) {
       throw new IllegalArgumentException(
-          "%s is %d; less than %d rounds show nothing".formatted(ROUNDS, rounds, 2 * FIRST));
+          "%s is %d, but at least %d rounds are needed to detect a leak"
+              .formatted(ROUNDS, rounds, 2 * FIRST));
     }
     int step = rounds / LOOKS;
     var after = new ArrayList<Footprint>();
@@ -90,9 +91,9 @@ public final class Reloads {
     assertThat(last.metaspaceKiB() - first.metaspaceKiB())
         .as("growth of the metaspace in KiB")
         .isLessThan(MOST_METASPACE_KIB);
-    // What the virtual machine itself generates for reflection and lambdas, and bounds: the more a
-    // plugin does, the longer it goes on (MySQL's: 7 for each of the first 20 rounds, 2 for each of
-    // the tenth 20). A plugin that leaves its own has hundreds for each.
+    // The JVM generates a bounded number of classes for reflection and lambdas. The more a plugin
+    // does, the longer that lasts: for MySQL's, 7 per round in the first 20 rounds, and 2 per round
+    // in the tenth 20. A plugin that leaks its own classes adds hundreds per round.
     assertThat(last.classes()).as("classes").isLessThan(first.classes() + 6L * rounds);
   }
 

@@ -23,14 +23,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Instances, contexts and sizes that a contract tries a plugin with. */
+/** The instances, contexts and sizes that the contract tests a plugin with. */
 final class Samples {
-  /** Password of every account; nothing that a plugin hands out may hold it. */
+  /** The password of every account. Nothing that a plugin returns may contain it. */
   static final String SECRET = "s3cret-that-must-not-show";
 
   static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
-  /** Reserved for a service that no machine offers any more. */
+  /** This port is reserved for an obsolete service, so nothing listens on it. */
   static final int CLOSED_PORT = 1;
 
   private static final long GIB = 1L << 30;
@@ -47,7 +47,8 @@ final class Samples {
   }
 
   /**
-   * Sizes that a plugin has to render for: its least, some usual ones, a large one, and no limit.
+   * Returns the sizes that a plugin must render for: its minimum, some typical ones, a large one,
+   * and no limit.
    */
   static List<Limits> sizes(EngineDescriptor descriptor) {
     Limits least = descriptor.minimum();
@@ -63,13 +64,13 @@ final class Samples {
         .toList();
   }
 
-  /** Fewest units of a mode, or three. */
+  /** Returns the mode's minimum number of units, but at least three. */
   static int units(Mode mode) {
     return Math.max(mode.minimumUnits(), UNITS);
   }
 
   static Mode standalone() {
-    return new Mode("", 1, "", "On its own.");
+    return new Mode("", 1, "", "A standalone instance.");
   }
 
   static Instance instance(
@@ -92,7 +93,7 @@ final class Samples {
             .toList());
   }
 
-  /** The same instance on a port that nothing listens on, whatever runs on this machine. */
+  /** Returns the same instance on a port that nothing listens on, whatever runs on this machine. */
   static Instance behindClosedPorts(Instance instance) {
     return new Instance(
         instance.identity(),
@@ -111,20 +112,20 @@ final class Samples {
   }
 
   /**
-   * Where an instance is.
+   * The location of an instance.
    *
    * @param ordinal its number in the set
-   * @param root directory under which its volumes are
-   * @param settings environment variables of its set
+   * @param root the directory that contains its volumes
+   * @param settings the environment variables of its set
    */
   record Place(int ordinal, Path root, Map<String, String> settings) {
-    /** For what is pure, and never looks at the directory. */
+    /** Returns a location for pure code, which never accesses the directory. */
     static Place nowhere(int ordinal, Map<String, String> settings) {
       return new Place(ordinal, Path.of("/upm"), settings);
     }
   }
 
-  /** An instance of each version, of an engine that doesn't run. */
+  /** Returns an instance of each version whose engine isn't running. */
   static List<Instance> absentEngines(PluginUnderTest subject, Path root) {
     EngineDescriptor descriptor = subject.plugin().descriptor();
     Mode mode = descriptor.modes().isEmpty() ? standalone() : descriptor.modes().getFirst();

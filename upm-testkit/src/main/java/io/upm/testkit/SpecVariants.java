@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Specs that differ from a good one in one place each: what users get wrong. */
+/** Generates specs that each differ from a valid one in one place, to imitate users' mistakes. */
 final class SpecVariants {
   private final JsonNode good;
   private final List<JsonNode> variants = new ArrayList<>();

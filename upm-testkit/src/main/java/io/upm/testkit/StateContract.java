@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The plugin keeps nothing and starts nothing: all that lives longer than a call is the host's. */
+/**
+ * Checks that the plugin keeps no static state and starts no threads. Everything that outlives a
+ * call must belong to the host.
+ */
 public interface StateContract extends PluginUnderTest {
   int ROUNDS = 20;
 
@@ -18,7 +21,7 @@ public interface StateContract extends PluginUnderTest {
   default void keepsNoStaticState() {
     List<String> findings = new StaticState(plugin().getClass()).findings();
 
-    assertThat(findings).as("static fields that can change").isEmpty();
+    assertThat(findings).as("mutable static fields").isEmpty();
   }
 
   @Test
@@ -37,7 +40,7 @@ public interface StateContract extends PluginUnderTest {
             .filter(thread -> !thread.getThreadGroup().getName().equals("system"))
             .map(Thread::getName)
             .collect(Collectors.toSet());
-    assertThat(started).as("threads that are left").isEmpty();
+    assertThat(started).as("leaked threads").isEmpty();
   }
 
   private void useOnce() {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** Looks through the classes of a plugin, those in its package and below, for static state. */
+/** Finds mutable static state in the classes of a plugin's package and its subpackages. */
 final class StaticState {
   private static final List<String> MUTABLE =
       List.of(
@@ -33,7 +33,7 @@ final class StaticState {
     this.plugin = plugin;
   }
 
-  /** One line for each field, with what is wrong with it. */
+  /** Returns one line for each offending field, with its problem. */
   List<String> findings() {
     var findings = new ArrayList<String>();
     for (Class<?> type : classes()) {
@@ -64,7 +64,7 @@ final class StaticState {
       Object value = field.get(null);
       return value == null ? "" : wrong(value);
     } catch (IllegalAccessException | RuntimeException | LinkageError e) {
-      return "can't be looked at: " + e;
+      return "can't be inspected: " + e;
     }
   }
 

@@ -31,13 +31,13 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Writes down what the contract found, as a report that goes into the zip. A capability is proven
- * when tests about it ran, all of them passed, and so did those about the plugin as a whole.
+ * Records the results of the TCK in a report for the plugin's zip. A capability is proven if its
+ * tests ran and all passed, and so did the tests of the plugin as a whole.
  */
 final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, AfterAllCallback {
   private static final Namespace SPACE = Namespace.create(TckRecorder.class);
 
-  /** What the tests of a contract are about. */
+  /** The capabilities that each contract's tests cover. */
   private static final Map<Class<?>, Set<Capability>> ABOUT =
       Map.of(
           DescriptorContract.class, EnumSet.allOf(Capability.class),
@@ -49,7 +49,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
           ActionContract.class, EnumSet.of(Capability.ACTIONS),
           TopologyContract.class, EnumSet.of(Capability.TOPOLOGY));
 
-  /** Of one run of the contract. */
+  /** The results of one TCK run. */
   private record Findings(
       Map<Class<?>, AtomicInteger> passed,
       Set<Class<?>> failed,
@@ -82,7 +82,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
       ExtensionContext context)
       throws Throwable {
     remember(method, context);
-    // What it makes counts, not that it made it; but making it can fail.
+    // Only the factory's dynamic tests count as passed, but the factory itself can fail.
     return watch(invocation, findings(context), contract(context));
   }
 
@@ -120,7 +120,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
     }
   }
 
-  /** The interface that declares the test, also of one that a factory made. */
+  /** Returns the interface that declares the test, or the factory of a dynamic test. */
   private static Class<?> contract(ExtensionContext context) {
     Optional<ExtensionContext> at = Optional.of(context);
     while (at.isPresent() && at.get().getTestMethod().isEmpty()) {
@@ -137,7 +137,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
   public void afterAll(ExtensionContext context) throws IOException {
     String file = System.getProperty(EnginePluginContract.REPORT, "");
     PluginUnderTest subject = findings(context).subject.get();
-    // With a zip it is too late for a report to be in it.
+    // If the zip is being tested, it is too late to put a report into it.
     if (!file.isEmpty()
         && System.getProperty(PackageContract.ZIP, "").isEmpty()
         && subject != null) {
@@ -148,7 +148,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
     }
   }
 
-  /** A signature of an earlier run must not stay. */
+  /** Signs the report, or deletes the signature of an earlier run if there is no key. */
   private static void sign(Path report) throws IOException {
     Path signature = report.resolveSibling(report.getFileName() + ".sig");
     String key = System.getProperty(EnginePluginContract.KEY, "");
@@ -171,7 +171,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
         plugin.descriptor().engine(), EnginePlugin.SPI_VERSION, digest(plugin.getClass()), passed);
   }
 
-  /** How many tests prove it; 0 when one that has to do with it failed, or none was about it. */
+  /** Returns how many tests prove the capability, or 0 if a related test failed or none ran. */
   private static int proven(Capability capability, Findings findings) {
     int own = 0;
     for (Map.Entry<Class<?>, Set<Capability>> about : ABOUT.entrySet()) {
@@ -186,7 +186,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
     return own;
   }
 
-  /** What a plugin doesn't have can't be proven. */
+  /** A capability that the plugin doesn't have can't be proven. */
   private static boolean has(EnginePlugin plugin, Capability capability) {
     return switch (capability) {
       case CONFIG, LIFECYCLE -> true;
@@ -195,13 +195,13 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
     };
   }
 
-  /** Of the folder that the plugin's class lies in, which is what becomes {@code classes/}. */
+  /** Returns the digest of the plugin's class folder, which becomes {@code classes/} in the zip. */
   private static String digest(Class<?> plugin) throws IOException {
     Path root;
     try {
       root = Path.of(plugin.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException(plugin + " lies nowhere", e);
+      throw new IllegalStateException("the location of " + plugin + " is invalid", e);
     }
     var files = new TreeMap<String, Content>();
     try (var all = Files.walk(root)) {

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One topology manager, with the types of its spec and observation bound. */
+/** Wraps one topology manager, and binds the types of its spec and observation. */
 final class Topology<S extends Record, O> {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final String NO_ROLE = "None";
@@ -46,7 +46,7 @@ final class Topology<S extends Record, O> {
     return manager.descriptor().kind();
   }
 
-  /** Specs of the documented manifests of this kind. */
+  /** Returns the specs of the documented manifests of this kind. */
   List<JsonNode> documented(PluginUnderTest subject) {
     return subject.documentedManifests().stream()
         .map(Topology::parse)
@@ -79,42 +79,44 @@ final class Topology<S extends Record, O> {
     return manager.serviceType(spec(conversion));
   }
 
-  /** Decides and reports on the plugin's own observations. */
+  /** Runs {@code decide} and {@code report} on the plugin's own observations. */
   void replay(PluginUnderTest subject, JsonNode documented) {
     S spec = read(documented).orThrow();
     for (Memory memory : memories(spec)) {
       for (Object observed : subject.observations(manager, spec)) {
-        @SuppressWarnings("unchecked") // By contract of PluginUnderTest.observations.
+        @SuppressWarnings("unchecked") // PluginUnderTest.observations guarantees the type.
         O own = (O) observed;
         decideAndReport(spec, own, memory);
       }
     }
   }
 
-  /** Observes with every node away, decides and reports. */
+  /** Observes with every node unreachable, then decides and reports. */
   void replayUnreachable(JsonNode documented) {
     S spec = read(documented).orThrow();
     O away = manager.observe(spec, new UnreachableNodes(manager.endpoints(spec)));
     for (Memory memory : memories(spec)) {
       TopologyReport report = decideAndReport(spec, away, memory);
-      assertThat(report.ready()).as("ready with no node in reach").isFalse();
+      assertThat(report.ready()).as("ready although no node is reachable").isFalse();
       assertThat(report.message()).doesNotContain(Samples.SECRET);
       assertThat(report.nodes())
-          .as("nodes that take writes, none being in reach")
+          .as("nodes with the read-write route although none is reachable")
           .noneMatch(node -> node.route().equals(Optional.of(NodeReport.Route.READWRITE)));
     }
   }
 
   private TopologyReport decideAndReport(S spec, O observed, Memory memory) {
     assertThat(manager.decide(spec, observed, memory))
-        .as("decided again")
+        .as("second decision for the same input")
         .isEqualTo(manager.decide(spec, observed, memory));
     TopologyReport report = manager.report(spec, observed, memory);
 
-    assertThat(manager.report(spec, observed, memory)).as("reported again").isEqualTo(report);
+    assertThat(manager.report(spec, observed, memory))
+        .as("second report for the same input")
+        .isEqualTo(report);
     assertThat(report.message()).isNotBlank();
     assertThat(report.nodes().stream().map(NodeReport::name))
-        .as("nodes reported on")
+        .as("nodes in the report")
         .containsExactlyInAnyOrderElementsOf(
             manager.endpoints(spec).stream().map(Endpoint::name).toList());
     List<String> roles =
@@ -147,7 +149,9 @@ final class Topology<S extends Record, O> {
 
     assertThat(codec.check(spec, "spec")).map(Problem::sentence).isEmpty();
     assertThat(manager.validate(spec)).map(Problem::sentence).isEmpty();
-    assertThat(read(codec.write(spec)).orThrow()).as("through JSON and back").isEqualTo(spec);
+    assertThat(read(codec.write(spec)).orThrow())
+        .as("spec after a JSON round trip")
+        .isEqualTo(spec);
     if (manager.hasServices()) {
       assertThat(manager.endpoints(spec)).containsExactlyInAnyOrderElementsOf(set.units());
     } else {
@@ -157,7 +161,9 @@ final class Topology<S extends Record, O> {
           .containsExactlyInAnyOrderElementsOf(set.units().stream().map(Endpoint::host).toList());
     }
     assertThat(manager.serviceType(spec)).isEqualTo(set.serviceType());
-    assertThat(manager.specFor(set, Optional.of(spec))).as("asked again").contains(spec);
+    assertThat(manager.specFor(set, Optional.of(spec)))
+        .as("spec from a second call")
+        .contains(spec);
   }
 
   private static SetView view(EngineDescriptor engine, Mode mode) {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Topologies: their kinds, their specs, and decisions that can be replayed. */
+/**
+ * Checks the plugin's topologies: their kinds, their specs, and that their decisions are
+ * deterministic.
+ */
 public interface TopologyContract extends PluginUnderTest {
   Set<String> SERVICE_TYPES = Set.of("ClusterIP", "NodePort", "LoadBalancer", "ExternalName");
 
@@ -34,7 +37,7 @@ public interface TopologyContract extends PluginUnderTest {
         .allSatisfy(one -> {
           assertThat(one.kind()).matches("[A-Z][A-Za-z0-9]{0,62}");
           assertThat(one.plural()).matches("[a-z][a-z0-9]{0,62}");
-          assertThat(one.labelPrefix()).as("prefix of labels").contains("/");
+          assertThat(one.labelPrefix()).as("label prefix").contains("/");
           assertThat(one.roles()).as("roles").isNotEmpty().doesNotHaveDuplicates();
           assertThat(one.columns()).allMatch(column -> column.jsonPath().startsWith("."));
           assertThat(TopologyCrd.yaml(one)).contains("kind: " + one.kind());
@@ -94,7 +97,7 @@ public interface TopologyContract extends PluginUnderTest {
     List<Topology<?, ?>> serving =
         topologies().filter(topology -> topology.serves(engine, mode)).toList();
 
-    assertThat(serving).as("managers that serve mode %s", mode.name()).hasSize(1);
+    assertThat(serving).as("managers that support mode %s", mode.name()).hasSize(1);
     assertThat(serving.getFirst().kind()).isEqualTo(mode.topologyKind());
     serving.getFirst().assertSpecFor(engine, mode);
   }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nodes that are all away: the plugin's own code is run against a port that is closed. */
+/** Nodes that are all unreachable. The plugin's own code runs against a closed port. */
 final class UnreachableNodes implements Nodes {
   private final List<Node> nodes;
 

@@ -1,3 +1,3 @@
-/** The contract that every plugin keeps, as tests that a plugin's own build runs. */
+/** The TCK: the contract that every plugin must meet, as tests that the plugin's own build runs. */
 @org.jspecify.annotations.NullMarked
 package io.upm.testkit;

@@ -23,7 +23,7 @@ class FileDifferenceTest {
     assertThat(FileDifference.first(files("a"), List.of(USERS)))
         .contains("files [users, server.conf], then [users]");
     assertThat(FileDifference.first(List.of(USERS), List.of(new ConfigFile("users", "a\n", false))))
-        .contains("users is secret only once");
+        .contains("users is secret in only one rendering");
   }
 
   @Test

@@ -71,8 +71,8 @@ class ForecastTest {
     assertThat(outcome.problems())
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.parameters.page: \"32K\" is not allowed: \"8K\", which the data was made with;"
-                + " for another value make a new UnitSet and fill it from a backup");
+            "spec.parameters.page: \"32K\" is not allowed: \"8K\", which the data was created with;"
+                + " for another value, create a new UnitSet and load a backup into it");
     assertThat(Forecast.of(world.edit("spec/parameters={page: 8192}").view()).problems()).isEmpty();
   }
 

@@ -8,7 +8,7 @@ import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import java.util.Optional;
 
-/** What an action works with. */
+/** The services that the agent provides to a running action. */
 public interface ActionContext {
   Instance instance();
 
@@ -17,39 +17,39 @@ public interface ActionContext {
   ProcessRunner processes();
 
   /**
-   * A value of the Secret that the user named for this action, such as the key of an object store.
-   * It is in memory only, and gone when the action ends.
+   * Returns a value of the Secret that the user named for this action, such as the access key of an
+   * object store. It is kept only in memory, and dropped when the action ends.
    *
-   * @param key key in the Secret
-   * @return empty when the user named none, or it has no such key
+   * @param key the key in the Secret
+   * @return empty if the user named no Secret, or it has no such key
    */
   default Optional<Password> secret(String key) {
     return Optional.empty();
   }
 
   /**
-   * A store to keep data in, or to get them from.
+   * Returns an object store to upload data to, or to download it from.
    *
-   * @throws UnsupportedOperationException when the agent is older than this method
+   * @throws UnsupportedOperationException if the agent is older than this method
    */
   default ObjectStore store(StoreLocation location) {
-    throw new UnsupportedOperationException("this agent has no way to an object store");
+    throw new UnsupportedOperationException("this agent does not support object stores");
   }
 
-  /** Tells how far the action is; cheap, may be called often. */
+  /** Reports the action's progress. It is cheap, and may be called often. */
   void progress(Progress progress);
 
-  /** A line for the user, of which the last ones are shown; no secrets. */
+  /** Logs a line for the user, who sees the most recent ones. It must not contain secrets. */
   default void log(String line) {}
 
-  /** Whether the user wants it to end; asked between steps. */
+  /** Whether the user has cancelled the action. Check it between steps. */
   boolean cancelled();
 
   /**
-   * How far an action is.
+   * The progress of an action.
    *
-   * @param done bytes or items done
-   * @param total how many there are, or 0 when that is not known
+   * @param done the bytes or items that are done
+   * @param total how many there are, or 0 if that is unknown
    * @param message what is being done
    */
   record Progress(long done, long total, String message) {}

@@ -3,30 +3,33 @@ package io.upm.spi.action;
 import java.util.Objects;
 
 /**
- * What an action is.
+ * Describes an action.
  *
  * @param name such as {@code logical-backup}
- * @param parameters record of its parameters; its JSON schema is what users' values are checked
- *     against
+ * @param parameters the record of its parameters; users' values are validated against its JSON
+ *     schema
  * @param destructive whether it may lose data
- * @param engine state of the engine that it needs
- * @param cancellable whether it can be cancelled half-way
+ * @param engine the engine state that it needs
+ * @param cancellable whether it can be cancelled while it runs
  */
 public record ActionDescriptor<P extends Record>(
     String name, Class<P> parameters, boolean destructive, Engine engine, boolean cancellable) {
   /**
-   * Name of the action that gives a unit the data of another one of its set, where an engine has
-   * one: users have it done by {@code upm rebuild}, with {@link #DONOR} and {@link #OVERWRITE}.
+   * The name of the action that re-clones a unit from another unit of its set, if the engine has
+   * one. Users run it with {@code upm rebuild}, which passes {@link #DONOR} and {@link #OVERWRITE}.
    */
   public static final String CLONE = "clone";
 
-  /** Parameter of {@link #CLONE}: name of the unit that is copied. */
+  /** The parameter of {@link #CLONE} with the name of the unit to copy from. */
   public static final String DONOR = "donor";
 
-  /** Parameter of {@link #CLONE}: {@code "true"} when the unit's present data may be replaced. */
+  /**
+   * The parameter of {@link #CLONE} that is {@code "true"} if the unit's current data may be
+   * replaced.
+   */
   public static final String OVERWRITE = "overwrite";
 
-  /** State of the engine that an action needs. */
+  /** The engine state that an action needs. */
   public enum Engine {
     RUNNING,
     STOPPED,

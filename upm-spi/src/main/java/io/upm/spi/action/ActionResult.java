@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How an action ended; failures are exceptions.
+ * The result of a successful action. Failures are thrown as exceptions.
  *
  * @param message one sentence for the user
- * @param values what it found or made, by name; no secrets
+ * @param values what the action found or created, by name; must not contain secrets
  */
 public record ActionResult(String message, Map<String, String> values) {
   public ActionResult {

@@ -3,32 +3,31 @@ package io.upm.spi.action;
 import java.util.Objects;
 
 /**
- * Says of an action that it makes backups, which is all that is needed to keep them, to make them
- * by schedule and to remove them. The result of such an action has the value {@value #LOCATION},
- * and those of {@value #BYTES} and {@value #STORED_BYTES} if they are known; all its other values
- * are kept with the backup.
+ * Marks an action as one that takes backups. The host needs nothing else to track, schedule and
+ * delete them. The action's result has the value {@value #LOCATION}, and {@value #BYTES} and
+ * {@value #STORED_BYTES} if they are known. All its other values are recorded with the backup.
  *
- * @param discard name of the plugin's action that removes a backup. Its parameter {@value #SOURCE}
- *     takes the location; for its other parameters it gets what those of the same name had when the
- *     backup was made. Removing what isn't there any more is no failure.
+ * @param discard the name of the plugin's action that deletes a backup. Its parameter {@value
+ *     #SOURCE} gets the location. Its other parameters get the values that the backup's parameters
+ *     of the same name had. Deleting a backup that no longer exists must succeed.
  */
 public record BackupDescriptor(String discard) {
-  /** Value with the place that a backup is at. */
+  /** The result value with the backup's location. */
   public static final String LOCATION = "backup";
 
-  /** Value with the size of what was backed up. */
+  /** The result value with the size of the data that was backed up. */
   public static final String BYTES = "bytes";
 
-  /** Value with the size of what is stored. */
+  /** The result value with the size of the stored backup. */
   public static final String STORED_BYTES = "storedBytes";
 
   /**
-   * Value with the place of the backup that one goes on from, and can't be restored without; none
-   * of one that stands by itself. What another one goes on from isn't removed before that.
+   * The result value with the location of the base backup that an incremental backup depends on. A
+   * full backup has none. A base backup isn't deleted before the backups that depend on it.
    */
   public static final String BASE = "base";
 
-  /** Parameter of the action that removes, for the location. */
+  /** The parameter of the deleting action that gets the location. */
   public static final String SOURCE = "source";
 
   public BackupDescriptor {

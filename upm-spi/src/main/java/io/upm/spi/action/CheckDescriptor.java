@@ -3,14 +3,14 @@ package io.upm.spi.action;
 import java.util.Set;
 
 /**
- * Says of an action that it checks all data of an instance that serves, which is all that is needed
- * to prove a backup by restoring it for trial. It fails when anything is damaged or missing; the
- * values of its result are kept with the backup. For its parameters it gets the values of the same
- * name that the backup's action told; it needs none.
+ * Marks an action as an integrity check of all data of a running instance. The host needs nothing
+ * else to verify a backup with a test restore. The action fails if anything is corrupt or missing,
+ * and the values of its result are recorded with the backup. Its parameters, which are all
+ * optional, get the values of the same name from the result of the backup's action.
  *
- * @param backups names of the plugin's actions whose backups it proves: each can be restored by
- *     itself into a set of its own. Where one goes on from a {@linkplain BackupDescriptor#BASE
- *     base}, the restore finds that
+ * @param backups the names of the plugin's actions whose backups it verifies. Each such backup can
+ *     be restored into a set of its own. If it depends on a {@linkplain BackupDescriptor#BASE base
+ *     backup}, the restore finds that
  */
 public record CheckDescriptor(Set<String> backups) {
   public CheckDescriptor {

@@ -3,68 +3,68 @@ package io.upm.spi.action;
 import java.util.Objects;
 
 /**
- * Says of an action that it gives the engine a database or a user as an object declares it, which
- * is all that is needed to keep it so and to remove it. The action is begun on the instance that
- * takes writes, again and again: it looks first, changes only what differs, and is not destructive.
- * On an instance that takes no writes it fails with an exception of kind TRANSIENT, unless each
- * instance has its own.
+ * Marks an action as one that provisions a declared database or user. The host needs nothing else
+ * to reconcile and delete them. The action runs repeatedly on the primary, so it must be
+ * idempotent: it reads first, changes only what differs, and is not destructive. On a read-only
+ * instance it fails with an exception of kind TRANSIENT, unless each instance is provisioned
+ * separately.
  *
- * <p>Its parameters have the names below; of those that an object may leave out an action that
- * knows none has none, and an object that gives one is refused.
+ * <p>Its parameters have the names below. An action omits the optional ones that it doesn't
+ * support, and an object that sets one of those is refused.
  *
  * <ul>
  *   <li>Both kinds: {@value #NAME}.
- *   <li>A database: {@value #OPTIONS}, a record of the plugin's own with texts.
+ *   <li>A database: {@value #OPTIONS}, a plugin-defined record of strings.
  *   <li>A user: {@value #HOST}, {@value #PASSWORD_KEY}, {@value #GRANTS}, {@value #OPTIONS},
  *       {@value #DISCARD_FORMER}.
  * </ul>
  *
- * @param subject what it gives
- * @param drop name of the plugin's action that removes it, with the parameters {@value #NAME} and,
- *     for a user, {@value #HOST}. Removing what isn't there is no failure.
- * @param everywhere whether each instance has its own, which others don't get by replication: both
- *     actions are then begun on every one, whether it takes writes or not, and once more after each
- *     start of its engine
+ * @param subject what the action provisions
+ * @param drop the name of the plugin's action that deletes it, with the parameters {@value #NAME}
+ *     and, for a user, {@value #HOST}. Deleting something that doesn't exist must succeed.
+ * @param everywhere whether each instance is provisioned separately, because the subject isn't
+ *     replicated. Both actions then run on every instance, whether it is writable or not, and again
+ *     after each start of its engine
  */
 public record ProvisionDescriptor(Subject subject, String drop, boolean everywhere) {
-  /** Parameter with the name in the engine. */
+  /** The parameter with the name in the engine. */
   public static final String NAME = "name";
 
-  /** Parameter with what is particular to the engine, by name. */
+  /** The parameter with the engine-specific options, by name. */
   public static final String OPTIONS = "options";
 
-  /** Parameter with where a user may come from, as the engine writes that. */
+  /** The parameter with the hosts that a user may connect from, in the engine's notation. */
   public static final String HOST = "host";
 
-  /** Parameter with the key of the user's password in the action's Secret. */
+  /** The parameter with the key of the user's password in the action's Secret. */
   public static final String PASSWORD_KEY = "passwordKey";
 
   /**
-   * Parameter with a list of objects, each with {@value #DATABASE} and {@value #PRIVILEGES}: all
-   * that the user may do, so that what else it may is taken away.
+   * The parameter with a list of objects, each with {@value #DATABASE} and {@value #PRIVILEGES}.
+   * The list is complete, so other privileges are revoked.
    */
   public static final String GRANTS = "grants";
 
-  /** Name of a database. */
+  /** The field of a grant with the name of a database. */
   public static final String DATABASE = "database";
 
-  /** List of what the user may do there, each as the engine calls it. */
+  /** The field of a grant with the list of privileges, by the engine's names. */
   public static final String PRIVILEGES = "privileges";
 
   /**
-   * Parameter that is true when clients had the time to learn the present password: one that the
-   * engine still takes beside it is to be taken no longer.
+   * The parameter that is true when the grace period of a password rotation is over. The engine
+   * must then stop accepting the previous password.
    */
   public static final String DISCARD_FORMER = "discardFormer";
 
   /**
-   * Value that is there when the engine takes another password beside the present one when the
-   * action ends, whenever that began: clients get the time to learn the present one, and then
-   * {@value #DISCARD_FORMER} ends it.
+   * The result value that is present if the engine still accepts a previous password when the
+   * action ends, no matter since when. Clients then get a grace period to switch to the current
+   * password, and {@value #DISCARD_FORMER} ends it.
    */
   public static final String FORMER_KEPT = "formerPasswordKept";
 
-  /** What an action gives an engine. */
+  /** What an action provisions. */
   public enum Subject {
     DATABASE,
     USER
@@ -75,7 +75,7 @@ public record ProvisionDescriptor(Subject subject, String drop, boolean everywhe
     Objects.requireNonNull(drop, "drop");
   }
 
-  /** Of what instances get from the one that takes writes. */
+  /** Creates the descriptor of a subject that is replicated from the primary. */
   public ProvisionDescriptor(Subject subject, String drop) {
     this(subject, drop, false);
   }

@@ -1,3 +1,3 @@
-/** Actions that the agent runs beside the database. */
+/** Actions that the agent runs in the database's Pod. */
 @org.jspecify.annotations.NullMarked
 package io.upm.spi.action;

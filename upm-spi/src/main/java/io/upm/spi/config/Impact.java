@@ -1,11 +1,11 @@
 package io.upm.spi.config;
 
-/** What it takes until a changed parameter is in force. */
+/** What is needed for a changed parameter to take effect. */
 public enum Impact {
-  /** Applied to the running engine. */
+  /** The change is applied to the running engine. */
   DYNAMIC,
-  /** In force after the engine was restarted. */
+  /** The change takes effect when the engine is restarted. */
   RESTART,
-  /** Fixed when the instance is initialised. */
+  /** The value is fixed when the instance is initialized. */
   IMMUTABLE
 }

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One parameter of an engine. Made with {@link #named(String, ParameterType)}.
+ * One configuration parameter of an engine. Create it with {@link #named(String, ParameterType)}.
  *
  * @param name as in the configuration file
- * @param type how a value is written
- * @param unit such as {@code seconds}; empty when it has none
- * @param range bounds or allowed values
- * @param defaultValue value, or expression over the instance's limits, when the user sets nothing;
- *     what the reference page shows
- * @param impact what it takes to change it
- * @param served engine versions that know it
+ * @param type the type of its values
+ * @param unit such as {@code seconds}; empty if it has none
+ * @param range the bounds or the allowed values
+ * @param defaultValue the default, as a value or as an expression over the instance's limits; the
+ *     reference page shows it
+ * @param impact what is needed for a change to take effect
+ * @param served the engine versions that have it
  * @param description one sentence
  */
 public record Parameter(
@@ -37,18 +37,18 @@ public record Parameter(
     String description) {
 
   /**
-   * Unit of a size whose engine tells 1k from 1kb. It is given the number of bytes, so nobody has
-   * to know that.
+   * The unit of a size whose engine distinguishes 1k from 1kb. The engine is given the number of
+   * bytes, so users don't have to know that.
    */
   public static final String THOUSANDS = "bytes; k is 1000, kb is 1024";
 
   private static final String BYTES = "bytes";
 
-  /** Also as people write it: 512 MB, 1GiB. */
+  /** Also accepts common spellings such as 512 MB and 1GiB. */
   private static final Pattern SIZE =
       Pattern.compile("\\s*(\\d{1,20})\\s*(?:([KMGTkmgt])(i?[Bb])?)?\\s*");
 
-  /** Unit of a share, whose values may have its sign behind them. */
+  /** The unit of a percentage, whose values may end with a percent sign. */
   private static final String PERCENT = "percent";
 
   private static final Pattern COUNT = Pattern.compile("-?\\d{1,20}");
@@ -70,8 +70,8 @@ public record Parameter(
   }
 
   /**
-   * Bounds of a number (both inclusive, in the parameter's unit; bytes for a size), or allowed
-   * values.
+   * The inclusive bounds of a number, in the parameter's unit or in bytes for a size, or the
+   * allowed values.
    */
   public record Range(
       @Nullable BigDecimal minimum, @Nullable BigDecimal maximum, List<String> values) {
@@ -85,7 +85,7 @@ public record Parameter(
       return new Range(BigDecimal.valueOf(minimum), BigDecimal.valueOf(maximum), List.of());
     }
 
-    /** For bounds beyond {@code long}, such as 2^64-1, and for decimals. */
+    /** Creates a range with decimal bounds, or with bounds beyond {@code long} such as 2^64-1. */
     public static Range between(String minimum, String maximum) {
       return new Range(new BigDecimal(minimum), new BigDecimal(maximum), List.of());
     }
@@ -114,7 +114,8 @@ public record Parameter(
   }
 
   /**
-   * First version with the parameter and first without it again; null where there is no such bound.
+   * The range of engine versions that have a parameter. {@code since} is inclusive, {@code until}
+   * is exclusive, and null means unbounded.
    */
   public record Served(@Nullable EngineVersion since, @Nullable EngineVersion until) {
     public static final Served ALWAYS = new Served(null, null);
@@ -137,7 +138,7 @@ public record Parameter(
     return new Builder(name, type);
   }
 
-  /** Checks a value that a user gave. */
+  /** Validates a user's value. */
   public Optional<Problem> check(String value) {
     String clean = clean(value);
     boolean fine =
@@ -159,17 +160,20 @@ public record Parameter(
         : Optional.of(new Problem("spec.parameters." + name, value, allowed() + share(value)));
   }
 
-  /** A share of what is left of the memory is what many of the defaults are. */
+  /**
+   * A user who writes a percentage for a size is shown the default, because many defaults are a
+   * share of the memory.
+   */
   private String share(String value) {
     return type == ParameterType.SIZE
             && value.strip().endsWith("%")
             && defaultValue.startsWith("(")
             && defaultValue.endsWith(")")
-        ? "; when it is left out: " + defaultValue.substring(1, defaultValue.length() - 1)
+        ? "; the default is " + defaultValue.substring(1, defaultValue.length() - 1)
         : "";
   }
 
-  /** Without blanks around, and without the sign that says again what the unit is. */
+  /** Strips surrounding whitespace, and the percent sign of a percentage. */
   private String clean(String value) {
     String clean = value.strip();
     return unit.equals(PERCENT) && clean.endsWith("%")
@@ -178,8 +182,8 @@ public record Parameter(
   }
 
   /**
-   * The value as it is written for the engine, which takes words only as they are: without the
-   * blanks around them that a user may have put there. What was checked is what is written.
+   * Returns the value as it is written for the engine, which is the form that was validated. For
+   * example, surrounding whitespace is removed, because engines match words exactly.
    */
   public String normalize(String value) {
     return switch (type) {
@@ -201,7 +205,10 @@ public record Parameter(
     };
   }
 
-  /** Engines take one letter at most, and some of them count otherwise than {@link #bytes}. */
+  /**
+   * Engines accept at most one suffix letter, and some of them use other factors than {@link
+   * #bytes}.
+   */
   private String size(String value) {
     var matcher = SIZE.matcher(value);
     if (!matcher.matches()) {
@@ -215,7 +222,7 @@ public record Parameter(
         matcher.group(3) == null
             ? new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1000).pow(power(letter)))
             : bytes(value).orElseThrow();
-    // The bounds are checked with 1024, so that what was allowed once stays so.
+    // The bounds are validated with a factor of 1024, so that previously valid values stay valid.
     return (range.minimum() == null ? bytes : bytes.max(range.minimum())).toPlainString();
   }
 
@@ -238,7 +245,7 @@ public record Parameter(
     };
   }
 
-  /** A whole number, which may be written as a size is: 10K. */
+  /** Parses an integer, which may have a size suffix such as 10K. */
   private static Optional<BigDecimal> count(String text) {
     return COUNT.matcher(text).matches()
         ? Optional.of(new BigDecimal(text))
@@ -246,8 +253,8 @@ public record Parameter(
   }
 
   /**
-   * The allowed word that is meant: a manifest's {@code true} may be yes or ON, and {@code 16k} is
-   * 16384 bytes.
+   * Returns the allowed value that is meant: a manifest's {@code true} may be yes or ON, and {@code
+   * 16k} is 16384 bytes.
    */
   private String word(String value) {
     String clean = value.strip();
@@ -275,7 +282,7 @@ public record Parameter(
     return Stream.of(value.split(",", -1)).map(String::strip);
   }
 
-  /** What values are allowed, for messages and reference pages. */
+  /** Describes the allowed values, for messages and reference pages. */
   public String allowed() {
     String kind =
         switch (type) {
@@ -284,7 +291,7 @@ public record Parameter(
           case SIZE -> "bytes, or a number with K, M, G or T";
           case BOOLEAN -> "ON or OFF";
           case ENUMERATION -> "";
-          case SET -> "any, with commas between,";
+          case SET -> "a comma-separated list, each";
           case STRING -> "text on one line";
         };
     String bounds = range.toString().equals("any") ? "" : range.toString();
@@ -298,7 +305,7 @@ public record Parameter(
     return range.values().stream().anyMatch(candidate -> candidate.equalsIgnoreCase(value.strip()));
   }
 
-  /** Bytes that a size stands for; empty when the text is not a size. */
+  /** Parses a size into bytes. Returns empty if the text is not a size. */
   public static Optional<BigDecimal> bytes(String text) {
     var matcher = SIZE.matcher(text);
     if (!matcher.matches()) {
@@ -315,8 +322,8 @@ public record Parameter(
   }
 
   /**
-   * Collects the parts of a parameter; without more it is text, needs a restart and is always
-   * served.
+   * Builds a parameter. By default it has no unit or range, needs a restart, and exists in all
+   * versions.
    */
   public static final class Builder {
     private final String name;

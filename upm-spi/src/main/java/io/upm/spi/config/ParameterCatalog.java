@@ -17,7 +17,10 @@ import java.util.stream.Stream;
  * names with that prefix.
  */
 public final class ParameterCatalog {
-  /** What is allowed in place of a name that is like none here; who shows it may say more. */
+  /**
+   * The {@link Problem#allowed} text for a name that resembles no parameter. Callers that show it
+   * may add details.
+   */
   public static final String UNKNOWN = "a parameter that can be set in this engine version";
 
   private static final String FIELD = "spec.parameters.";
@@ -30,7 +33,9 @@ public final class ParameterCatalog {
   }
 
   /**
-   * @throws IllegalArgumentException when two parameters have the same name
+   * Creates a catalog.
+   *
+   * @throws IllegalArgumentException if two parameters have the same name
    */
   public static ParameterCatalog of(Collection<Parameter> parameters) {
     var byName = new TreeMap<String, Parameter>();
@@ -89,7 +94,7 @@ public final class ParameterCatalog {
     return name.replace('-', '_').replace('.', '_');
   }
 
-  /** Everything that is wrong with a set of values; empty when they can be rendered. */
+  /** Validates a set of values. Returns an empty list if they can be rendered. */
   public List<Problem> check(Map<String, String> values) {
     var problems = new ArrayList<Problem>();
     for (var entry : new TreeMap<>(values).entrySet()) {
@@ -102,7 +107,7 @@ public final class ParameterCatalog {
             new Problem(
                 "spec.parameters",
                 name,
-                "one spelling: %s is there, too".formatted(written(parameter, values))));
+                "only one spelling; %s is set too".formatted(written(parameter, values))));
       } else {
         parameter
             .check(entry.getValue())
@@ -113,7 +118,10 @@ public final class ParameterCatalog {
     return problems;
   }
 
-  /** How a user spells a parameter: as the engine does, if both are there. */
+  /**
+   * Returns the user's spelling of a parameter. If there are several, the engine's own is
+   * preferred.
+   */
   private String written(Parameter parameter, Map<String, String> values) {
     return values.containsKey(parameter.name())
         ? parameter.name()
@@ -129,11 +137,11 @@ public final class ParameterCatalog {
   }
 
   /**
-   * What a set of values changes though it is {@linkplain Impact#IMMUTABLE fixed} by the data that
-   * an instance has; empty when the instance can be served with them.
+   * Returns a problem for each {@linkplain Impact#IMMUTABLE immutable} parameter that changes, or
+   * an empty list if the instance can run with the new values.
    *
-   * @param former values that the instance was served with, as far as they were set
-   * @param wanted values that are set now
+   * @param former the values that were set when the instance last ran
+   * @param wanted the values that are set now
    */
   public List<Problem> checkChange(Map<String, String> former, Map<String, String> wanted) {
     var problems = new ArrayList<Problem>();
@@ -147,15 +155,17 @@ public final class ParameterCatalog {
             new Problem(
                 FIELD + written(parameter, wanted),
                 after,
-                ("%s, which the data was made with; for another value make a new UnitSet and fill"
-                        + " it from a backup")
+                ("%s, which the data was created with; for another value, create a new"
+                        + " UnitSet and load a backup into it")
                     .formatted(before.isEmpty() ? "no value" : '"' + before + '"')));
       }
     }
     return problems;
   }
 
-  /** The values as they are written for the engine; of names that aren't known, as they are. */
+  /**
+   * Returns the values as they are written for the engine. Values of unknown names are unchanged.
+   */
   public Map<String, String> normalize(Map<String, String> values) {
     var normal = new TreeMap<String, String>();
     named(values)
@@ -166,7 +176,7 @@ public final class ParameterCatalog {
     return normal;
   }
 
-  /** With the names as the engine has them. */
+  /** Replaces each name with the engine's spelling. */
   private Map<String, String> named(Map<String, String> values) {
     var named = new TreeMap<String, String>();
     values.forEach((name, value) -> named.put(find(name).map(Parameter::name).orElse(name), value));

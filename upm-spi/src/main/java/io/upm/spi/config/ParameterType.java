@@ -1,20 +1,21 @@
 package io.upm.spi.config;
 
-/** How a parameter's value is written. */
+/** The type of a parameter's values. */
 public enum ParameterType {
   /**
-   * A whole number. A user may write it with K, M, G or T (powers of 1024); the engine gets digits.
+   * An integer. A user may write it with K, M, G or T (powers of 1024); the engine gets plain
+   * digits.
    */
   INTEGER,
-  /** A number of bytes; suffixes K, M, G, T (powers of 1024) are understood. */
+  /** A number of bytes, optionally with the suffix K, M, G or T (powers of 1024). */
   SIZE,
   /** A decimal number. */
   DECIMAL,
-  /** {@code ON} or {@code OFF}; also 1, 0, true, false, whatever the case. */
+  /** {@code ON} or {@code OFF}. The values 1, 0, true and false are accepted too, in any case. */
   BOOLEAN,
   /** One of the allowed values. */
   ENUMERATION,
-  /** Any number of the allowed values, with commas between them. */
+  /** A comma-separated list of the allowed values. */
   SET,
   /** Text. */
   STRING

@@ -5,17 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds the name that somebody meant: with dashes as in an option, or with a slip of the pen. */
+/** Name suggestions ("did you mean") for a name that has a typo or other separators. */
 public final class Spelling {
   private static final int NAMED = 3;
 
   private Spelling() {}
 
-  /** The one that differs in nothing but dashes, underscores and case; else the nearest ones. */
+  /** Returns the names that differ only in separators and case, or else the closest names. */
   public static List<String> meant(String written, Collection<String> names) {
     String plain = plain(written);
     List<String> same = names.stream().filter(name -> plain(name).equals(plain)).toList();
-    // A name that is half another one is another one.
+    // Allow about one typo in five letters, so that merely similar names aren't suggested.
     int most = Math.max(1, plain.length() / 5);
     return same.isEmpty()
         ? names.stream()
@@ -30,7 +30,7 @@ public final class Spelling {
     return name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
   }
 
-  /** How many letters have to be changed, added or taken away (Levenshtein). */
+  /** Returns the Levenshtein distance. */
   private static int distance(String one, String other) {
     int[] row = new int[other.length() + 1];
     for (int column = 0; column < row.length; column++) {

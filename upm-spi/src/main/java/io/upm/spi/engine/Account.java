@@ -4,13 +4,13 @@ import java.util.Objects;
 
 /**
  * A database account that UPM creates and uses. Its user name comes from an environment variable of
- * the UnitSet, its password from the key of that name in the UnitSet's Secret.
+ * the UnitSet, and its password from the key of that name in the UnitSet's Secret.
  *
- * @param purpose such as {@code admin}; how the plugin asks for it
- * @param variable environment variable with the user name, such as {@code ADM_USER}
- * @param defaultUser user name when the variable isn't set
- * @param required whether the Secret must hold its password; an account that is not is left out
- *     when the Secret has no such key
+ * @param purpose the name by which the plugin looks it up, such as {@code admin}
+ * @param variable the environment variable with the user name, such as {@code ADM_USER}
+ * @param defaultUser the user name if the variable isn't set
+ * @param required whether the Secret must have its password; an optional account is skipped if the
+ *     Secret has no such key
  * @param description one sentence for the reference pages
  */
 public record Account(

@@ -6,18 +6,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What an engine is, as data. Made with {@link #of(String, String)}; components may be added in a
- * minor version, so plugins never call the constructor of the record itself.
+ * Describes an engine. Create it with {@link #of(String, String)}. Components may be added in a
+ * minor version, so plugins must not call the record's constructor.
  *
- * @param engine value of {@code spec.type}, such as {@code mysql}; also the engine container's name
+ * @param engine the value of {@code spec.type}, such as {@code mysql}; also the name of the
+ *     engine's container
  * @param displayName such as {@code MySQL}
- * @param series versions served, oldest first
- * @param ports ports, the one for clients first
- * @param volumes directories written to
- * @param accounts accounts that UPM creates and uses
- * @param modes ways to run several instances together; the first is the default
- * @param userId numeric user and group that the engine's official image runs as
- * @param minimum least resources that the configuration can be sized for
+ * @param series the supported release series, oldest first
+ * @param ports the ports, with the client port first
+ * @param volumes the directories that the engine writes to
+ * @param accounts the accounts that UPM creates and uses
+ * @param modes the topology modes; the first is the default
+ * @param userId the numeric user and group that the engine's official image runs as
+ * @param minimum the minimum resources that the configuration can be sized for
  */
 public record EngineDescriptor(
     String engine,
@@ -32,7 +33,7 @@ public record EngineDescriptor(
 
   public EngineDescriptor {
     if (!engine.matches("[a-z][a-z0-9-]{0,30}")) {
-      throw new IllegalArgumentException("engine name " + engine);
+      throw new IllegalArgumentException("invalid engine name " + engine);
     }
     Objects.requireNonNull(displayName, "displayName");
     series = List.copyOf(series);
@@ -63,7 +64,7 @@ public record EngineDescriptor(
     return accounts.stream().filter(account -> account.purpose().equals(purpose)).findFirst();
   }
 
-  /** The volume that holds the data; the agent keeps its own state there too. */
+  /** Returns the data volume. The agent keeps its own state there too. */
   public Volume dataVolume() {
     return volumes.stream()
         .filter(volume -> volume.purpose() == Volume.Purpose.DATA)
@@ -71,7 +72,7 @@ public record EngineDescriptor(
         .orElseThrow(() -> new IllegalStateException(engine + " declares no volume for data"));
   }
 
-  /** Port that applications connect to. */
+  /** Returns the port that applications connect to. */
   public Port clientPort() {
     return ports.stream()
         .filter(Port::client)
@@ -79,7 +80,7 @@ public record EngineDescriptor(
         .orElseThrow(() -> new IllegalStateException(engine + " declares no port for clients"));
   }
 
-  /** Collects the parts of a descriptor. */
+  /** Builds a descriptor. */
   public static final class Builder {
     private final String engine;
     private final String displayName;

@@ -3,13 +3,14 @@ package io.upm.spi.engine;
 import java.util.Objects;
 
 /**
- * A release series that a plugin serves: every version from {@code since} up to, but not including,
- * {@code until}.
+ * A release series that a plugin supports: every version from {@code since} up to, but not
+ * including, {@code until}.
  *
  * @param name what users call it, such as {@code 8.0}
- * @param since first version served
- * @param until first version not served any more
- * @param image image of a version; {@code {version}} stands for it, such as {@code mysql:{version}}
+ * @param since the first supported version
+ * @param until the first version after the series
+ * @param image the image, with {@code {version}} as the placeholder for the version, such as {@code
+ *     mysql:{version}}
  */
 public record EngineSeries(String name, EngineVersion since, EngineVersion until, String image) {
   public EngineSeries {

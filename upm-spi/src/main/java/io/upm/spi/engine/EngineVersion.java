@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A version as the engine's makers write it: numbers with dots and an optional suffix, such as
- * {@code 8.0.33}, {@code 9.7} or {@code 8.4.4-1}. Ordered number by number; a missing number counts
- * as 0, and the suffix takes no part in the order.
+ * A version in the vendor's notation: dotted numbers and an optional suffix, such as {@code
+ * 8.0.33}, {@code 9.7} or {@code 8.4.4-1}. Versions are compared number by number. A missing number
+ * counts as 0, and the suffix is ignored.
  */
 public record EngineVersion(List<Integer> numbers, String suffix)
     implements Comparable<EngineVersion> {
@@ -23,7 +23,9 @@ public record EngineVersion(List<Integer> numbers, String suffix)
   }
 
   /**
-   * @throws IllegalArgumentException when the text is not a version
+   * Parses a version.
+   *
+   * @throws IllegalArgumentException if the text is not a version
    */
   public static EngineVersion parse(String text) {
     return tryParse(text)
@@ -43,7 +45,7 @@ public record EngineVersion(List<Integer> numbers, String suffix)
     return Optional.of(new EngineVersion(numbers, suffix == null ? "" : suffix));
   }
 
-  /** The number at a place, counted from 0; 0 where there is none. */
+  /** Returns the number at a zero-based index, or 0 if there is none. */
   public int at(int place) {
     return place < numbers.size() ? numbers.get(place) : 0;
   }

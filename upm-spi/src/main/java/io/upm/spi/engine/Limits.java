@@ -3,11 +3,11 @@ package io.upm.spi.engine;
 import java.util.Objects;
 
 /**
- * What one instance may use.
+ * The resource limits of one instance.
  *
- * @param memoryBytes memory limit of the engine's container in bytes, the agent included; 0 when
+ * @param memoryBytes the memory limit of the engine's container in bytes, including the agent; 0 if
  *     there is none
- * @param cpuMillis CPU limit in thousandths of a core; 0 when there is none
+ * @param cpuMillis the CPU limit in millicores; 0 if there is none
  */
 public record Limits(long memoryBytes, long cpuMillis) {
   public static final Limits NONE = new Limits(0, 0);
@@ -27,7 +27,7 @@ public record Limits(long memoryBytes, long cpuMillis) {
     return "%d MiB, %d mCPU".formatted(memoryMiB(), cpuMillis);
   }
 
-  /** Whether these are at least as large as the given floor, where a limit is set at all. */
+  /** Whether each limit that is set is at least the given minimum. */
   public boolean covers(Limits floor) {
     Objects.requireNonNull(floor, "floor");
     return (memoryBytes == 0 || memoryBytes >= floor.memoryBytes)

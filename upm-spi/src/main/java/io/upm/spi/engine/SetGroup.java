@@ -3,7 +3,7 @@ package io.upm.spi.engine;
 import java.util.Objects;
 
 /**
- * The UnitSets of a namespace that form one cluster, as one of them sees it.
+ * A cluster that spans several UnitSets of a namespace, as seen from one of them.
  *
  * <p>The host keeps a CA for each group, and mounts a Secret with certificates and tokens in each
  * set's Pods as the volume {@value #VOLUME}. It has {@code ca.crt}, {@code tls.crt} and {@code
@@ -11,14 +11,14 @@ import java.util.Objects;
  * at a time, and upgrades the sets in their order. A set's disruption budget allows no eviction
  * while its topology needs a unit.
  *
- * @param name the name that all sets of the cluster give; a DNS label
- * @param role what this set is to the cluster
+ * @param name the cluster's name, which all its sets share; a DNS label
+ * @param role this set's role in the cluster
  * @param upgradeOrder this set gets a new version only after all sets with a lower number have it
  */
 public record SetGroup(String name, Role role, int upgradeOrder) {
   public static final String VOLUME = "upm-cluster-tls";
 
-  /** Follows the UnitSet's name in the name of that Secret. */
+  /** The name of that Secret is the UnitSet's name with this suffix. */
   public static final String SECRET_SUFFIX = "-cluster-tls";
 
   /** The common name in the certificates of members. */
@@ -37,7 +37,7 @@ public record SetGroup(String name, Role role, int upgradeOrder) {
   /** The key with a random token that members and clients share. */
   public static final String CLIENT_TOKEN = "client-token";
 
-  /** What a set is to the cluster. */
+  /** A set's role in the cluster. */
   public enum Role {
     /** Its certificate identifies it to other members, as a server and as a client. */
     MEMBER,

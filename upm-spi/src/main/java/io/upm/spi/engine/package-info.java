@@ -1,3 +1,3 @@
-/** What an engine is: versions, ports, volumes, accounts, modes. */
+/** The description of an engine: versions, ports, volumes, accounts and modes. */
 @org.jspecify.annotations.NullMarked
 package io.upm.spi.engine;

@@ -4,12 +4,12 @@ import io.upm.spi.Password;
 import java.util.Optional;
 
 /**
- * Passwords of an instance, asked for at each use, so that a change is seen: those that the engine
- * was last seen to take, and before the first time those of the mounted Secret. With a plugin that
- * has no {@link LiveAccounts} they are always those of the Secret.
+ * The passwords of an instance. Look them up at each use, so that changes are picked up. They are
+ * the passwords that the engine was last seen to accept, and initially those of the mounted Secret.
+ * For a plugin without {@link LiveAccounts} they are always those of the Secret.
  */
 public interface Accounts {
-  /** Password of the user, or empty when the Secret has no key of that name. */
+  /** Returns the user's password, or empty if the Secret has no key of that name. */
   Optional<Password> password(String user);
 
   /**

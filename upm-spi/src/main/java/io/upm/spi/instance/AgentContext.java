@@ -5,8 +5,8 @@ import io.upm.spi.store.StoreLocation;
 import java.time.Clock;
 
 /**
- * What the agent lends to a plugin. Valid until the plugin is replaced; everything in it is closed
- * by the host.
+ * The services that the agent provides to a plugin. It is valid until the plugin is replaced, and
+ * the host closes everything in it.
  */
 public interface AgentContext {
   ProcessRunner processes();
@@ -16,13 +16,13 @@ public interface AgentContext {
   Clock clock();
 
   /**
-   * A store for work that goes on for as long as the engine does, such as archiving its log. That
-   * is done on a thread of the plugin's, which {@link EngineLifecycle#close} ends. Agents of SPI
-   * 0.1.0 lack this method.
+   * Returns an object store for work that lasts as long as the engine runs, such as log archiving.
+   * The plugin does that work on its own thread, which {@link EngineLifecycle#close} must stop.
+   * Agents of SPI 0.1.0 lack this method.
    *
-   * @throws UnsupportedOperationException when the host is no agent
+   * @throws UnsupportedOperationException if the host is not an agent
    */
   default ObjectStore store(StoreLocation location) {
-    throw new UnsupportedOperationException("there is no way to an object store here");
+    throw new UnsupportedOperationException("this host does not support object stores");
   }
 }

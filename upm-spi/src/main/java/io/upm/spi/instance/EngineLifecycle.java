@@ -8,81 +8,84 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How an instance is initialised, started, stopped and probed. Called by the agent, one call at a
- * time for each instance, except {@link #probe}, which may run beside the others.
+ * Initializes, starts, stops and probes an instance. The agent makes one call at a time for each
+ * instance, except for {@link #probe}, which may run concurrently with the others.
  */
 public interface EngineLifecycle extends AutoCloseable {
   /**
-   * Whether {@link #initialize} has finished for this data volume. Looks at that volume alone, and
-   * finishes what a crash interrupted there: the volume of a unit that had data isn't initialised
-   * again, but its user asked.
+   * Whether {@link #initialize} has finished for this data volume. It must check only that volume,
+   * and finish anything that a crash interrupted there. If it returns false for a unit that had
+   * data, the volume isn't initialized again without the user's confirmation.
    */
   boolean isInitialized(Instance instance);
 
   /**
-   * Makes an empty data volume an instance with its accounts. Idempotent; a crash half-way leaves
-   * nothing that {@link #isInitialized} takes for done, and existing data is never touched.
+   * Initializes an empty data volume, including the accounts. It must be idempotent, and must never
+   * touch existing data. A crash must leave nothing that {@link #isInitialized} mistakes for a
+   * finished initialization.
    *
-   * <p>It may take hours, as the copy of another instance does: nothing ends it for being slow, and
-   * the unit is {@code Initializing} meanwhile. How far it is can be logged. What fails is tried
-   * again after a pause, so one that has to wait for another instance throws {@link
-   * io.upm.spi.PluginException#retryable} with what it waits for. {@link #awaits} can't say that:
-   * it is asked before a start only. What is to show users how far it is, and to be cancelled by
-   * them, is an {@link io.upm.spi.action.AgentAction}.
+   * <p>It may take hours, for example to clone another instance. There is no timeout, the unit is
+   * {@code Initializing} in the meantime, and progress can be logged. A failure is retried after a
+   * delay. So to wait for another instance, throw {@link io.upm.spi.PluginException#retryable} with
+   * what is awaited. {@link #awaits} can't report that, because it is called only before a start.
+   * Work that must show its progress to users, or be cancellable, belongs in an {@link
+   * io.upm.spi.action.AgentAction}.
    *
-   * @throws io.upm.spi.PluginException of kind USER when a password is missing
+   * @throws io.upm.spi.PluginException of kind USER if a password is missing
    */
   void initialize(Instance instance);
 
   /**
-   * A program of the engine that checks the rendered configuration without starting, if there is
-   * one. The files lie in {@code candidate}, laid out as in {@link Layout#config()}. A file that
-   * names another by its absolute path names the one in force: pass the candidate's as an argument,
-   * or it isn't checked.
+   * Returns the engine's command that validates a rendered configuration without starting, if it
+   * has one. The files are in {@code candidate}, laid out as in {@link Layout#config()}. An
+   * absolute path in one of them refers to the active file, so pass the candidate's file as an
+   * argument, or it isn't checked.
    */
   default Optional<ProcessSpec> checkConfig(Instance instance, java.nio.file.Path candidate) {
     return Optional.empty();
   }
 
   /**
-   * What an engine that is to be started waits for, told as {@link #probe} would: the reason says
-   * what has to be so first. Empty when it can be started now. Asked several times a second while
-   * it waits, and never for long: the plugin itself has to give up the waiting.
+   * Returns the precondition that delays the engine's start, in the form of a {@link #probe} result
+   * whose reason says what must be true first. Returns empty if the engine can start now. It is
+   * called several times a second during the wait, and must return quickly. The host has no
+   * timeout: the plugin must end the wait itself.
    */
   default Optional<Health> awaits(Instance instance) {
     return Optional.empty();
   }
 
   /**
-   * The engine's process. It stays in the foreground; what it writes to standard output is its log.
+   * Returns the engine's command. The process must stay in the foreground, and its standard output
+   * is its log.
    */
   ProcessSpec start(Instance instance);
 
   /**
-   * A process that runs beside the engine, such as one that watches over it with those of other
-   * instances; empty for none. Asked once the engine was started, after it has ended, and after
-   * each change of the instance: one that is there is left as it is, or stopped when there is to be
-   * none. It is kept while the engine is away, and stopped with the instance.
+   * Returns a helper process that runs alongside the engine, such as a sentinel that monitors it;
+   * empty for none. It is called after the engine has started, after the helper has exited, and
+   * after each change of the instance. A running helper is left as it is, or stopped if the result
+   * is empty. It keeps running while the engine is down, and is stopped with the instance.
    */
   default Optional<ProcessSpec> companion(Instance instance) {
     return Optional.empty();
   }
 
-  /** How to stop it, given that it must be gone within the budget. */
+  /** Returns how to stop the engine, which must have exited within {@code budget}. */
   StopRequest stop(Instance instance, Duration budget);
 
   /**
-   * Reads the engine's state. Bounded by itself to 3 seconds; never throws for an engine that is
-   * away.
+   * Checks the engine's health. It must limit itself to 3 seconds, and must not throw if the engine
+   * is unavailable.
    */
   Health probe(Instance instance);
 
   /**
-   * Waits until the engine tells of a change that {@link #probe} would find, such as another role:
-   * then it is probed at once instead of at the next second.
+   * Waits for a state change notification from the engine, such as a new role. The agent then calls
+   * {@link #probe} at once instead of at the next second.
    *
-   * @param limit how long at most
-   * @return whether it told of one; false at once for an engine that never does
+   * @param limit the timeout
+   * @return whether there was a notification; immediately false for an engine that never sends any
    */
   default boolean awaitNews(Instance instance, Duration limit) {
     return false;
@@ -98,47 +101,49 @@ public interface EngineLifecycle extends AutoCloseable {
     throw PluginException.user("This version of the plugin accepts no control requests.");
   }
 
-  /** What can be changed while the engine runs; empty when everything takes a restart. */
+  /**
+   * Returns the support for changing parameters without a restart; empty if every change needs one.
+   */
   default Optional<LiveParameters> live() {
     return Optional.empty();
   }
 
   /**
-   * How passwords change while the engine runs. Empty when the plugin changes none: then the engine
-   * keeps those of its initialisation until somebody changes them in it, while {@link
-   * AgentContext#accounts()} follows the Secret. Whoever changes that without the engine locks the
-   * plugin out, and other instances with it, so a plugin with accounts should have this.
+   * Returns the support for rotating passwords while the engine runs; empty if the plugin has none.
+   * Without it, the engine keeps its initial passwords until they are changed in the engine, while
+   * {@link AgentContext#accounts()} follows the Secret. Changing only the Secret then locks out the
+   * plugin and the other instances, so a plugin with accounts should implement this.
    */
   default Optional<LiveAccounts> liveAccounts() {
     return Optional.empty();
   }
 
-  /** What monitoring can read of the engine; empty when there is nothing. */
+  /** Returns the engine's metrics; empty if it has none. */
   default Optional<EngineMetrics> metrics() {
     return Optional.empty();
   }
 
   /**
-   * Log files beside standard output that are followed to the container's log, each under its name
-   * without {@code .log}.
+   * Returns log files that are forwarded to the container's log in addition to standard output,
+   * each under its name without {@code .log}.
    */
   default List<java.nio.file.Path> logs(Instance instance) {
     return List.of();
   }
 
-  /** Whether {@link #reopenLogs} does what it says; files of an engine that can't only grow. */
+  /** Whether {@link #reopenLogs} is implemented. Otherwise the log files are never rotated. */
   default boolean rotatesLogs() {
     return false;
   }
 
   /**
-   * Has the running engine begin its log files anew, now that the former ones were renamed.
+   * Makes the running engine reopen its log files, after the old ones were renamed.
    *
-   * @throws io.upm.spi.PluginException when it doesn't do so; it is asked again
+   * @throws io.upm.spi.PluginException if the engine doesn't; the call is then retried
    */
   default void reopenLogs(Instance instance) {}
 
-  /** Gives back what the probe holds open, such as a connection. */
+  /** Releases what the lifecycle holds open, such as the probe's connection. */
   @Override
   default void close() {}
 }

@@ -5,18 +5,18 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a probe found.
+ * The result of a probe.
  *
- * @param alive whether the engine answers
+ * @param alive whether the engine responds
  * @param ready whether it serves clients
- * @param role as the engine itself sees it, such as {@code source}; empty when it has none
- * @param reason why it is not ready; of one that is, what it answers instead of letting UPM look
- *     into it; else empty
- * @param facts short, stable values such as {@code readOnly=true}; a change of one is pushed to the
+ * @param role the role that the engine itself reports, such as {@code source}; empty if it has none
+ * @param reason why it is not ready; for a ready engine, the error that keeps UPM from inspecting
+ *     it; otherwise empty
+ * @param facts short, stable values such as {@code readOnly=true}; a change is pushed to the
  *     runtime at once
- * @param gauges values that always move, such as {@code lagSeconds} or {@code gtidExecuted}; travel
- *     with the next report, which comes when a fact changes and else every 15 seconds: what a
- *     topology decides by is a fact
+ * @param gauges values that change constantly, such as {@code lagSeconds} or {@code gtidExecuted}.
+ *     They are sent with the next report, which is when a fact changes or after 15 seconds. So
+ *     anything that a topology decides by must be a fact
  */
 public record Health(
     boolean alive,
@@ -26,22 +26,23 @@ public record Health(
     Map<String, String> facts,
     Map<String, String> gauges) {
   /**
-   * Fact with the version, as {@code spec.version} has it, that the data of an instance which takes
-   * writes were made ready for, usually by an action. The host then lets its set go there in spite
-   * of {@link io.upm.spi.EnginePlugin#versionObstacle}, and not unit by unit: first all others,
-   * which need not serve afterwards, and then this one, without a switchover.
+   * The fact with the version, in the form of {@code spec.version}, that a primary's data was
+   * prepared for, usually by an action. The host then allows the upgrade in spite of {@link
+   * io.upm.spi.EnginePlugin#versionObstacle}. It is not a rolling upgrade: all other units go
+   * first, and don't have to become ready, and then this one follows without a switchover.
    */
   public static final String PREPARED_FOR = "preparedFor";
 
   /**
-   * Beginning of the names of facts that say what will harm the engine and what to do about it, in
-   * one sentence without figures that move. Users see them as the Unit's condition {@code Healthy}.
+   * The name prefix of health warnings. Such a fact says what will harm the engine and what to do
+   * about it, without numbers that keep changing. Users see these facts in the Unit's condition
+   * {@code Healthy}.
    */
   public static final String ADVICE = "advice.";
 
   /**
-   * Fact with the name of a volume that has become read-only, as after its storage was away. The
-   * host makes the Pod anew, which has it mounted again.
+   * The fact with the name of a volume that has become read-only, for example after a storage
+   * outage. The host recreates the Pod, which remounts the volume.
    */
   public static final String READ_ONLY_VOLUME = "readOnlyVolume";
 
@@ -55,19 +56,19 @@ public record Health(
     gauges = Map.copyOf(gauges);
   }
 
-  /** The same with one more fact. */
+  /** Returns a copy with one more fact. */
   public Health withFact(String name, String value) {
     var all = new HashMap<>(facts);
     all.put(name, value);
     return new Health(alive, ready, role, reason, all, gauges);
   }
 
-  /** The engine does not answer. */
+  /** Returns the health of an engine that does not respond. */
   public static Health down(String reason) {
     return new Health(false, false, "", reason, Map.of(), Map.of());
   }
 
-  /** The engine answers but does not serve. */
+  /** Returns the health of an engine that responds but does not serve clients. */
   public static Health notReady(String reason) {
     return new Health(true, false, "", reason, Map.of(), Map.of());
   }

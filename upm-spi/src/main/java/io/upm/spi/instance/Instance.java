@@ -9,14 +9,14 @@ import java.util.Objects;
 /**
  * One database instance as the plugin sees it.
  *
- * @param identity who it is
- * @param version engine version it is to run
+ * @param identity its names and ordinal
+ * @param version the engine version that it must run
  * @param mode {@link io.upm.spi.engine.Mode#name()}, or empty
- * @param limits what it may use
- * @param layout where its files are
+ * @param limits its resource limits
+ * @param layout the locations of its files
  * @param settings the UnitSet's environment variables
- * @param ports number of each {@link io.upm.spi.engine.Port} by name
- * @param peers all instances of the set, itself included, by ordinal
+ * @param ports the number of each {@link io.upm.spi.engine.Port}, by name
+ * @param peers all instances of the set, including this one, by ordinal
  */
 public record Instance(
     Identity identity,
@@ -29,13 +29,13 @@ public record Instance(
     List<Peer> peers) {
 
   /**
-   * Who an instance is.
+   * The identity of an instance.
    *
    * @param namespace its namespace
-   * @param set name of the UnitSet; the unit's own name for a Unit without one
-   * @param unit name of the Unit, which is also its host name
-   * @param ordinal its number in the set, from 0; never given to another unit of the set
-   * @param host DNS name under which the others reach it
+   * @param set the name of the UnitSet; the unit's own name for a Unit without one
+   * @param unit the name of the Unit, which is also its host name
+   * @param ordinal its number in the set, starting at 0; never reused for another unit of the set
+   * @param host the DNS name at which the other instances reach it
    */
   public record Identity(String namespace, String set, String unit, int ordinal, String host) {}
 
@@ -50,7 +50,7 @@ public record Instance(
     peers = List.copyOf(peers);
   }
 
-  /** User name of an account: what its variable says, or its default. */
+  /** Returns the user name of an account: the value of its variable, or its default. */
   public String user(io.upm.spi.engine.Account account) {
     return settings.getOrDefault(account.variable(), account.defaultUser());
   }

@@ -5,17 +5,18 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Where an instance keeps its files. Absolute paths; the agent makes the directories and owns
- * {@code state}, {@code run} and {@code config}.
+ * The directories of an instance, as absolute paths. The agent creates them, and owns {@code
+ * state}, {@code run} and {@code config}.
  *
- * @param data mount point of the data volume
- * @param config directory of the rendered configuration, on the data volume so that it survives the
- *     Pod
- * @param run directory for sockets and pid files; empty after each start of the container, so a
- *     file of the plugin's there tells a restarted engine from a new container, in which a pid file
- *     on the data volume is stale
- * @param volumes mount points of all volumes by name, the data volume included; {@code certificate}
- *     has {@code tls.crt}, {@code tls.key} and {@code ca.crt} where the UnitSet has one
+ * @param data the mount point of the data volume
+ * @param config the directory of the rendered configuration; it is on the data volume, so that it
+ *     survives the Pod
+ * @param run the directory for sockets and pid files. It is empty after each start of the
+ *     container. So a plugin's file there distinguishes a restarted engine from a new container, in
+ *     which a pid file on the data volume is stale
+ * @param volumes the mount points of all volumes by name, including the data volume; {@code
+ *     certificate} has {@code tls.crt}, {@code tls.key} and {@code ca.crt} if the UnitSet has a
+ *     certificate
  */
 public record Layout(Path data, Path config, Path run, Map<String, Path> volumes) {
   public Layout {
@@ -26,7 +27,8 @@ public record Layout(Path data, Path config, Path run, Map<String, Path> volumes
   }
 
   /**
-   * Mount point of a volume, or a directory of that name on the data volume when it isn't mounted.
+   * Returns the mount point of a volume, or a directory of that name on the data volume if it isn't
+   * mounted.
    */
   public Path volumeOrData(String name) {
     Path mounted = volumes.get(name);

@@ -3,37 +3,38 @@ package io.upm.spi.instance;
 import java.util.Optional;
 
 /**
- * Passwords of an engine while it runs, and how other ones take their place without anybody being
- * refused: for a time the engine takes both. Called by the agent, one call at a time for each
- * instance. The passwords that the engine was last seen to take are those of {@link
- * AgentContext#accounts()}; they change when {@link #change} has come to its end, and not before.
+ * Rotates the passwords of a running engine. For a while the engine accepts both the old and the
+ * new password, so that no client is refused. The agent makes one call at a time for each instance.
+ * {@link AgentContext#accounts()} has the passwords that the engine was last seen to accept, and
+ * switches to the new ones only when {@link #change} has completed.
  *
- * <p>An engine with one password for each account replaces it in {@link #change}, and has nothing
- * to do in {@link #settle}. Its clients are refused until they have read the Secret again.
+ * <p>An engine with only one password for each account replaces it in {@link #change}, and has
+ * nothing to do in {@link #settle}. Its clients are refused until they have reread the Secret.
  *
- * <p>Every call may be repeated, and may follow one that ended anywhere, in this process or in one
- * that is gone.
+ * <p>Every call must be idempotent. It may follow a call that was interrupted at any point, in this
+ * process or in an earlier one.
  */
 public interface LiveAccounts {
   /**
-   * Makes the engine take the passwords of a changed Secret beside the present ones, where that is
-   * this instance's to do; elsewhere it finds out whether this instance takes them by now.
+   * Makes the engine accept the passwords of a changed Secret in addition to the current ones, if
+   * this instance is responsible for that. Otherwise it checks whether this instance accepts them
+   * by now.
    *
-   * @param wanted what the Secret says
-   * @param former passwords that the engine still takes since an earlier change
-   * @return empty when this instance and all that logs in from beside it use the wanted ones;
-   *     otherwise what that waits for, one sentence without passwords
-   * @throws io.upm.spi.PluginException of kind USER when a password can't be used, and none was
-   *     changed; of another kind when the engine can't be asked
+   * @param wanted the passwords in the Secret
+   * @param former the previous passwords that the engine still accepts from an earlier rotation
+   * @return empty if this instance and all clients in its Pod use the new passwords; otherwise what
+   *     that is waiting for, as one sentence without passwords
+   * @throws io.upm.spi.PluginException of kind USER if a password can't be used and none was
+   *     changed; of another kind if the engine can't be queried
    */
   Optional<String> change(Instance instance, Accounts wanted, Accounts former);
 
   /**
-   * Makes the engine take the former passwords no more, where that is this instance's to do. The
-   * agent calls it when everybody has had the time to learn the present ones.
+   * Discards the previous passwords, if this instance is responsible for that. The agent calls it
+   * when all clients have had time to switch to the current ones.
    *
-   * @return empty when it doesn't take them; otherwise what that waits for
-   * @throws io.upm.spi.PluginException when the engine can't be asked
+   * @return empty if the engine no longer accepts them; otherwise what that is waiting for
+   * @throws io.upm.spi.PluginException if the engine can't be queried
    */
   Optional<String> settle(Instance instance, Accounts former);
 }

@@ -5,35 +5,36 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The parameters of an engine while it runs. Configurations are directories, laid out as in {@link
- * Layout#config()}. Called by the agent, one call at a time for each instance.
+ * Changes the parameters of a running engine. A configuration is a directory, laid out as in {@link
+ * Layout#config()}. The agent makes one call at a time for each instance.
  */
 public interface LiveParameters {
   /**
-   * How two rendered configurations differ. Reads their files and asks nobody.
+   * Compares two rendered configurations. It only reads their files, and doesn't query the engine.
    *
-   * @return every difference that the engine would notice, by name
+   * @return every difference that matters to the engine, by name
    */
   List<ParameterChange> changes(Instance instance, Path before, Path after);
 
   /**
-   * Gives a running engine the values {@link ParameterChange#after}: all of them, or none. May be
-   * called again with what was given already. {@link Layout#config()} still has the former files.
+   * Applies the values {@link ParameterChange#after} to a running engine: all of them, or none. It
+   * may be called again with values that are already applied. {@link Layout#config()} still has the
+   * previous files.
    *
-   * @param changes of {@link io.upm.spi.config.Impact#DYNAMIC} only
-   * @throws io.upm.spi.PluginException of kind USER when the engine refuses one and all have the
-   *     values they had, with the reason; of another kind when it isn't known which values they
-   *     have
+   * @param changes only changes of {@link io.upm.spi.config.Impact#DYNAMIC}
+   * @throws io.upm.spi.PluginException of kind USER, with the reason, if the engine rejects a value
+   *     and all parameters have their previous values; of another kind if their values are unknown
    */
   void apply(Instance instance, List<ParameterChange> changes);
 
   /**
-   * What the running engine does differently because somebody changed it there, beside its
-   * configuration.
+   * Returns the configuration drift: parameters that were changed in the running engine and differ
+   * from its configuration.
    *
-   * @param configuration the one that it was given last
-   * @return a sentence for each parameter: what it is, what it should be, how to take it back
-   * @throws io.upm.spi.PluginException of kind TRANSIENT when the engine can't be asked
+   * @param configuration the configuration that was applied last
+   * @return one sentence for each parameter, with its value, its expected value, and how to revert
+   *     it
+   * @throws io.upm.spi.PluginException of kind TRANSIENT if the engine can't be queried
    */
   List<String> drift(Instance instance, Path configuration);
 }

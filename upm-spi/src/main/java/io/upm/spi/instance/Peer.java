@@ -1,10 +1,10 @@
 package io.upm.spi.instance;
 
 /**
- * Another instance of the same set.
+ * An instance of the same set.
  *
- * @param unit name
+ * @param unit the name of its Unit
  * @param ordinal its number in the set
- * @param host DNS name
+ * @param host its DNS name
  */
 public record Peer(String unit, int ordinal, String host) {}

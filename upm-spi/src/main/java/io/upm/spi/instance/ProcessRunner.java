@@ -2,23 +2,23 @@ package io.upm.spi.instance;
 
 import java.time.Duration;
 
-/** Runs short-lived programs beside the engine, as the engine's user. */
+/** Runs short-lived programs in the engine's container, as the engine's user. */
 public interface ProcessRunner {
   /**
-   * Runs a program to its end.
+   * Runs a program until it exits.
    *
    * @param spec what to run
-   * @param input given to its standard input and then closed; the place for secrets
-   * @param limit after that time the program is killed
-   * @throws io.upm.spi.PluginException when it can't be started or did not end in time
+   * @param input written to its standard input, which is then closed; pass secrets here
+   * @param limit the timeout, after which the program is killed
+   * @throws io.upm.spi.PluginException if it can't be started or times out
    */
   Result run(ProcessSpec spec, byte[] input, Duration limit);
 
   /**
-   * How a program ended.
+   * The result of a program.
    *
-   * @param exitCode 0 for success; 128 plus the signal's number when it was killed
-   * @param output what it wrote to standard output and standard error, the last 64 KiB
+   * @param exitCode 0 for success; 128 plus the signal number if it was killed
+   * @param output the last 64 KiB of its standard output and standard error
    */
   record Result(int exitCode, String output) {
     public boolean succeeded() {

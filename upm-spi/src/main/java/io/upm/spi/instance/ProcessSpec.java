@@ -6,11 +6,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A process to run. Never a shell string, never a secret in arguments or environment.
+ * A process to run. The command is never a shell string, and neither arguments nor environment may
+ * contain secrets.
  *
- * @param command program and arguments; the program is a path or a name found in {@code PATH}
- * @param environment variables added to the container's own
- * @param directory working directory
+ * @param command the program and its arguments; the program is a path, or a name in {@code PATH}
+ * @param environment variables that are added to the container's own
+ * @param directory the working directory
  */
 public record ProcessSpec(List<String> command, Map<String, String> environment, Path directory) {
   public ProcessSpec {

@@ -4,20 +4,23 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How an engine is stopped: the signal, then patience. Nothing is killed before the patience has
- * run out.
+ * The signal and the grace period for stopping an engine. Nothing is killed before the grace period
+ * is over.
  *
  * @param signal such as {@code TERM}
- * @param patience how long the engine may take
+ * @param patience the grace period: how long the engine may take to exit
  */
 public record StopRequest(Signal signal, Duration patience) {
-  /** Signals that engines understand as a wish to stop. */
+  /** The signals that stop an engine. */
   public enum Signal {
     TERM,
     INT,
     QUIT,
 
-    /** No wish: for an engine that would acknowledge on its way out what it must not. */
+    /**
+     * Kills the engine at once. Use it if a clean shutdown would acknowledge writes that it must
+     * not.
+     */
     KILL
   }
 

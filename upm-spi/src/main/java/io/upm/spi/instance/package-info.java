@@ -1,3 +1,3 @@
-/** One database instance, seen by the agent that runs beside it. */
+/** One database instance, as seen by the agent in its Pod. */
 @org.jspecify.annotations.NullMarked
 package io.upm.spi.instance;

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * One value.
+ * One sample of a metric.
  *
- * @param family what it is a value of
+ * @param family its family
  * @param labels a value for each of the family's labels
- * @param value the value; not infinite, and a counter's not negative
+ * @param value the value, which must be finite, and not negative for a counter
  */
 public record MetricSample(MetricFamily family, List<String> labels, double value) {
   public MetricSample {

@@ -1,9 +1,9 @@
 package io.upm.spi.metric;
 
-/** What the values of a {@link MetricFamily} do. */
+/** The type of a {@link MetricFamily}. */
 public enum MetricType {
-  /** They rise, and begin again at 0 when the engine starts. */
+  /** A value that only increases, and is reset to 0 when the engine starts. */
   COUNTER,
-  /** They rise and fall. */
+  /** A value that can increase and decrease. */
   GAUGE
 }

@@ -1,3 +1,3 @@
-/** What an engine tells to monitoring. */
+/** The metrics of an engine. */
 @org.jspecify.annotations.NullMarked
 package io.upm.spi.metric;

@@ -5,22 +5,23 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What a backup is. Written when all its objects are: without it there is no backup. It holds no
- * secrets, and tells what is needed to restore years later, by hand if need be.
+ * Describes a backup. It is written after all its objects, and a backup without it doesn't exist.
+ * It contains no secrets, and has what is needed to restore years later, manually if necessary.
  *
- * @param format of this record: {@value #FORMAT}
- * @param engine id of the engine, such as {@code mysql}
- * @param version version of the engine that wrote it
- * @param method how it was made, such as {@code logical-backup}
- * @param namespace namespace of the unit
- * @param set its UnitSet
- * @param unit its name
- * @param began when it began, ISO 8601 in UTC
- * @param ended when it ended
- * @param position where it lies in the history of changes, in the engine's terms
+ * @param format the format of this record: {@value #FORMAT}
+ * @param engine the id of the engine, such as {@code mysql}
+ * @param version the version of the engine that wrote it
+ * @param method how it was taken, such as {@code logical-backup}
+ * @param namespace the namespace of the unit
+ * @param set the unit's UnitSet
+ * @param unit the unit's name
+ * @param began the start time, in ISO 8601 and UTC
+ * @param ended the end time
+ * @param position its replication position, in the engine's terms
  * @param compression how its objects are compressed
- * @param keyId {@link EncryptionKey#id()} of what they are encrypted with; empty when they aren't
- * @param objects its objects; their keys are relative to the manifest's place
+ * @param keyId the {@link EncryptionKey#id()} of their encryption key; empty if they aren't
+ *     encrypted
+ * @param objects its objects, whose keys are relative to the manifest's location
  */
 public record BackupManifest(
     int format,
@@ -36,10 +37,10 @@ public record BackupManifest(
     Encoding.Compression compression,
     String keyId,
     List<StoredObject> objects) {
-  /** The only one so far. */
+  /** The only format so far. */
   public static final int FORMAT = 1;
 
-  /** Name of the object that holds it. */
+  /** The name of the object that holds the manifest. */
   public static final String NAME = "manifest.json";
 
   public BackupManifest {

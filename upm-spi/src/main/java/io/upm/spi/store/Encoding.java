@@ -4,15 +4,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What happens to data on their way into a store: they are compressed, then encrypted.
+ * How data is encoded for an object store: it is compressed, then encrypted.
  *
- * @param compression how they are compressed
- * @param key what they are encrypted with; empty when they are stored as they are
- * @param context what the data are, authenticated with them when they are encrypted: one object
- *     can't be passed off as another
+ * @param compression the compression algorithm
+ * @param key the encryption key; empty for no encryption
+ * @param context the associated data of the encryption, which names the object so that it can't be
+ *     substituted for another
  */
 public record Encoding(Compression compression, Optional<EncryptionKey> key, String context) {
-  /** Ways to compress. */
+  /** The compression algorithms. */
   public enum Compression {
     ZSTD,
     GZIP,

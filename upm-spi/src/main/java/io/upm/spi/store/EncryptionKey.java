@@ -8,10 +8,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * A user's key of 256 bits. Objects are encrypted with keys that are derived from it, by
+ * A user's 256-bit encryption key. Objects are encrypted with keys that are derived from it, by
  * AES-256-GCM in segments of 1 MiB: Tink's AES256_GCM_HKDF_1MB (<a
  * href="https://developers.google.com/tink/streaming-aead/aes_gcm_hkdf_streaming">its
- * description</a>). Never prints itself.
+ * description</a>). Its {@code toString} hides the key.
  */
 public final class EncryptionKey {
   private static final int BYTES = 32;
@@ -24,10 +24,10 @@ public final class EncryptionKey {
   }
 
   /**
-   * Reads a key.
+   * Parses a key.
    *
    * @param base64 32 bytes in base64, as {@code openssl rand -base64 32} prints them
-   * @throws IllegalArgumentException when they are not; the message doesn't show them
+   * @throws IllegalArgumentException if the text is anything else; the message doesn't quote it
    */
   public static EncryptionKey of(Password base64) {
     try {
@@ -36,17 +36,18 @@ public final class EncryptionKey {
         return new EncryptionKey(bytes);
       }
     } catch (IllegalArgumentException e) {
-      // It says too much.
+      // Its message may quote a part of the key.
     }
-    throw new IllegalArgumentException("32 bytes in base64, such as of: openssl rand -base64 32");
+    throw new IllegalArgumentException(
+        "32 bytes in base64, such as the output of: openssl rand -base64 32");
   }
 
-  /** The key itself. */
+  /** Returns the key itself. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
-  /** Tells which key it is, and nothing about it. */
+  /** Returns a fingerprint that identifies the key without revealing it. */
   public String id() {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);

@@ -5,14 +5,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A program at one end of a transfer: its standard output is stored, or its standard input is what
- * was.
+ * The process at one end of a stream: its standard output is uploaded, or a download is its
+ * standard input.
  *
- * @param program the program; it runs as the engine's user
- * @param input given to the standard input of one that writes; the place for secrets
- * @param estimate bytes that it will write, roughly; 0 when nobody knows
- * @param next one that reads what a program that reads makes of the data; it sees the end of that
- *     only when the first one has succeeded
+ * @param program the program, which runs as the engine's user
+ * @param input the standard input of a producer; pass secrets here
+ * @param estimate roughly how many bytes a producer will write; 0 if that is unknown
+ * @param next a second process that reads a consumer's output, as in a pipeline. It sees the end of
+ *     its input only if the first one has succeeded
  */
 public record Feed(ProcessSpec program, byte[] input, long estimate, Optional<ProcessSpec> next) {
   public Feed {
@@ -21,17 +21,17 @@ public record Feed(ProcessSpec program, byte[] input, long estimate, Optional<Pr
     input = input.clone();
   }
 
-  /** A program that writes. */
+  /** Creates a producer, whose output is uploaded. */
   public Feed(ProcessSpec program, byte[] input, long estimate) {
     this(program, input, estimate, Optional.empty());
   }
 
-  /** One that reads. */
+  /** Creates a consumer of a download, or a producer without input. */
   public static Feed of(ProcessSpec program) {
     return new Feed(program, new byte[0], 0);
   }
 
-  /** One that reads, and one that reads what that writes. */
+  /** Creates a pipeline of a consumer and a process that reads its output. */
   public static Feed through(ProcessSpec program, ProcessSpec next) {
     return new Feed(program, new byte[0], 0, Optional.of(next));
   }

@@ -6,83 +6,83 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Moves data between programs or directories beside the engine and a store. They pass through
- * neither the agent's memory nor a file, and whatever fails half-way leaves no object.
+ * Streams data between an object store and programs or directories in the engine's container. The
+ * data is buffered neither in the agent's memory nor in a file, and a failed upload leaves no
+ * object.
  *
- * <p>All methods throw a {@link io.upm.spi.PluginException}: of kind USER when the store refuses,
- * an object is missing or damaged, the key is another one, or the program fails; of kind TRANSIENT
- * when the store can't be reached, or the thread is interrupted.
+ * <p>All methods throw a {@link io.upm.spi.PluginException}. It is of kind USER if the store
+ * refuses the request, an object is missing or corrupt, the key is wrong, or the program fails. It
+ * is of kind TRANSIENT if the store is unreachable, or the thread is interrupted.
  */
 public interface ObjectStore {
   /**
-   * Runs a program to its end and keeps what it writes to its standard output.
+   * Runs a program until it exits, and uploads its standard output.
    *
-   * @param key of the new object; one that is there is replaced
-   * @param progress told of the bytes that the program has written so far
+   * @param key the key of the new object; an existing object is replaced
+   * @param progress receives the number of bytes that the program has written so far
    */
   Stored put(String key, Encoding encoding, Feed writer, LongConsumer progress);
 
   /**
-   * Runs a program to its end with the object as its standard input. The program sees the end only
-   * of an object that is still what was stored; else it is killed before.
+   * Runs a program until it exits, with the object as its standard input. The program sees the end
+   * of its input only if the object is intact. Otherwise it is killed before that.
    *
-   * @param progress told of the bytes that were handed over so far
+   * @param progress receives the number of bytes that were passed to the program so far
    */
   void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress);
 
   /**
-   * Keeps what is in a directory as one tar stream: directories and files, in the order of their
-   * names, with their modes and without their owners. One that holds anything else, such as a link,
-   * is refused, and so is one whose files change meanwhile.
+   * Uploads a directory as one tar stream of directories and files, in the order of their names,
+   * with their modes and without their owners. It fails if the directory contains anything else,
+   * such as a link, or if files change during the upload.
    *
-   * @param key of the new object; one that is there is replaced
-   * @param progress told of the bytes that were read so far
+   * @param key the key of the new object; an existing object is replaced
+   * @param progress receives the number of bytes that were read so far
    */
   StoredObject pack(String key, Encoding encoding, Path directory, LongConsumer progress);
 
   /**
-   * Makes a directory of such a stream. Until it returns, what is there is not proven to be what
-   * was stored, and none of it is sure to be on disk after; when it fails, that is left where it
-   * is.
+   * Extracts such a stream into a directory. The files are not verified until it returns, and are
+   * not necessarily flushed to disk afterwards. If it fails, the extracted files are left in place.
    *
-   * @param directory is there, and is empty
-   * @param progress told of the bytes that were handed over so far
+   * @param directory an existing, empty directory
+   * @param progress receives the number of bytes that were extracted so far
    */
   void unpack(StoredObject object, Encoding encoding, Path directory, LongConsumer progress);
 
-  /** Reads the whole object and looks whether it is still what was stored. */
+  /** Reads the whole object, and verifies that it is intact. */
   void check(StoredObject object, Encoding encoding, LongConsumer progress);
 
   /**
-   * Makes a backup of objects that are there.
+   * Completes a backup of uploaded objects by writing its manifest.
    *
-   * @param prefix beginning of the keys of its objects, with a slash at its end
+   * @param prefix the prefix of its objects' keys, ending with a slash
    */
   void publish(String prefix, BackupManifest manifest);
 
-  /** What was published there; empty when nothing was. */
+  /** Returns the manifest that was published at a prefix, or empty if there is none. */
   Optional<BackupManifest> manifest(String prefix);
 
-  /** Keys that begin so, in the order of their bytes. */
+  /** Returns the keys with a prefix, in byte order. */
   List<String> list(String prefix);
 
   /**
-   * Keys that begin so, of objects that were being put when whoever did that was gone, or had no
-   * way to the store any more. They are no objects, but take room. None where the store does not
-   * tell.
+   * Returns the keys with a prefix that belong to incomplete uploads, whose uploader died or lost
+   * its connection. They are not objects, but use space. Returns none if the store doesn't list
+   * them.
    */
   default List<String> unfinished(String prefix) {
     return List.of();
   }
 
-  /** Removes all objects whose keys begin so, and those that are unfinished. */
+  /** Deletes all objects and incomplete uploads with a key prefix. */
   void remove(String prefix);
 
   /**
-   * What a program wrote.
+   * The result of an upload.
    *
-   * @param object where that is now
-   * @param head how it begins, at most 64 KiB
+   * @param object the stored object
+   * @param head the start of the program's output, at most 64 KiB
    */
   record Stored(StoredObject object, String head) {}
 }

@@ -4,16 +4,16 @@ import io.upm.spi.Password;
 import java.util.Objects;
 
 /**
- * A bucket of an S3 store, and who may use it.
+ * An S3 bucket, and the credentials for it.
  *
- * @param endpoint URL of the store; empty for that of AWS in the region
- * @param region region of the bucket
- * @param bucket its name
- * @param authority certificate in PEM that the store's own is signed with; empty for the well-known
- *     authorities
- * @param accessKey name of the key to it; empty for the role of the Pod, where it has one
- * @param secretKey the key itself
- * @param sessionToken what comes with a key that ends; else empty
+ * @param endpoint the URL of the object store; empty for AWS's endpoint in the region
+ * @param region the region of the bucket
+ * @param bucket the name of the bucket
+ * @param authority the CA certificate in PEM that signed the store's certificate; empty for the
+ *     well-known CAs
+ * @param accessKey the access key id; empty to use the Pod's role, if it has one
+ * @param secretKey the secret access key
+ * @param sessionToken the session token of temporary credentials; otherwise empty
  */
 public record StoreLocation(
     String endpoint,
@@ -33,7 +33,7 @@ public record StoreLocation(
     Objects.requireNonNull(sessionToken, "sessionToken");
   }
 
-  /** With a key that doesn't end. */
+  /** Creates a location with long-term credentials. */
   public StoreLocation(
       String endpoint,
       String region,

@@ -3,13 +3,13 @@ package io.upm.spi.store;
 import java.util.Objects;
 
 /**
- * What a store holds, and how to tell that it is still that.
+ * An object in a store, with the sizes and digests that verify it.
  *
  * @param key its key in the bucket
- * @param storedBytes size as it is stored
- * @param storedSha256 digest of that, hexadecimal
- * @param bytes size of what it stands for
- * @param sha256 digest of that, hexadecimal
+ * @param storedBytes its size as it is stored
+ * @param storedSha256 the hexadecimal digest of the stored bytes
+ * @param bytes the size of the original data
+ * @param sha256 the hexadecimal digest of the original data
  */
 public record StoredObject(
     String key, long storedBytes, String storedSha256, long bytes, String sha256) {
@@ -19,7 +19,7 @@ public record StoredObject(
     Objects.requireNonNull(sha256, "sha256");
   }
 
-  /** The same under another key, as after a copy. */
+  /** Returns the same object under another key, as after a copy. */
   public StoredObject at(String other) {
     return new StoredObject(other, storedBytes, storedSha256, bytes, sha256);
   }

@@ -1,3 +1,3 @@
-/** Object stores, which backups go to. */
+/** Object stores for backups. */
 @org.jspecify.annotations.NullMarked
 package io.upm.spi.store;

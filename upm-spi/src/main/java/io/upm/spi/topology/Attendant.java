@@ -4,13 +4,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A Unit that takes part in a topology without holding its data, such as a witness of another
- * engine. It is read and told as any node; no Service leads to it, and it has no place in a report.
+ * An auxiliary unit: a Unit that takes part in a topology without holding its data, such as a
+ * sentinel or arbiter of another engine. It is read and changed like any node, but no Service
+ * routes to it, and it doesn't appear in a report.
  *
- * @param topology name of the object that names it
+ * @param topology the name of the topology object that names it
  * @param engine {@code spec.type} of its UnitSet
- * @param settings environment variables of its UnitSet
- * @param parameters what its user has set, as its plugin's catalogue writes it
+ * @param settings the environment variables of its UnitSet
+ * @param parameters the values that its user has set, normalized by its plugin's catalog
  * @see TopologyManager#attendants
  */
 public record Attendant(

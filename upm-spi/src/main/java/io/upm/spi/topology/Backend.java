@@ -3,10 +3,10 @@ package io.upm.spi.topology;
 import java.util.Objects;
 
 /**
- * The database that a UnitSet of proxies is in front of.
+ * The database behind a UnitSet of proxies.
  *
- * @param topology name of the database's topology object, in the same namespace
- * @param administrator where the password of the database's administrator is
+ * @param topology the name of the database's topology object, in the same namespace
+ * @param administrator the reference to the password of the database's administrator
  */
 public record Backend(String topology, CredentialRef administrator) {
   public Backend {

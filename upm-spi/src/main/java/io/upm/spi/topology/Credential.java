@@ -7,10 +7,10 @@ import java.util.Objects;
 /**
  * A user and its password.
  *
- * @param user name of the account
- * @param password what the Secret says
- * @param former what it said before, as far as the host remembers, the latest first: nodes may not
- *     have been given the present one yet. To be tried only where the present one is refused.
+ * @param user the name of the account
+ * @param password the password in the Secret
+ * @param former the Secret's previous passwords that the host remembers, newest first. Nodes may
+ *     not have the current one yet. Try them only where the current one is rejected.
  */
 public record Credential(String user, Password password, List<Password> former) {
   public Credential {
@@ -19,7 +19,7 @@ public record Credential(String user, Password password, List<Password> former) 
     former = List.copyOf(former);
   }
 
-  /** Without former passwords. */
+  /** Creates a credential without previous passwords. */
   public Credential(String user, Password password) {
     this(user, password, List.of());
   }

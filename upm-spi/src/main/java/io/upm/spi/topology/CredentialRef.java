@@ -4,13 +4,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Where a password is kept. The user name is the key, as it has always been in these resources.
+ * A reference to a password in a Secret. By the convention of these resources, the key is the user
+ * name.
  *
- * @param purpose how the manager asks for it, such as {@code admin}
- * @param secret name of a Secret in the object's namespace
- * @param key key in it, which is also the user's name
- * @param cipher Secret and key with the AES key of values in the old encrypted format; empty for
- *     plain ones
+ * @param purpose the name by which the manager looks it up, such as {@code admin}
+ * @param secret the name of a Secret in the object's namespace
+ * @param key the key in it, which is also the user name
+ * @param cipher the Secret and key with the AES key, for values in the legacy encrypted format;
+ *     empty for plain values
  */
 public record CredentialRef(
     String purpose, String secret, String key, Optional<SecretKeyRef> cipher) {

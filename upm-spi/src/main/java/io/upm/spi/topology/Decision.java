@@ -6,19 +6,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What to do next: at most one thing. */
+/** The outcome of one reconciliation: at most one thing to do next. */
 public sealed interface Decision {
-  /** Nothing: what is observed is what is wanted. */
+  /** No action: the observed state is the desired state. */
   record Nothing() implements Decision {}
 
-  /** Do this step, then observe again. */
+  /** Performs one step on a node, then observes again. */
   record Perform(Step step) implements Decision {
     public Perform {
       Objects.requireNonNull(step, "step");
     }
   }
 
-  /** Remember this, then observe again. Intents are begun and ended this way, and epochs raised. */
+  /**
+   * Persists new state in the status, then observes again. This is how intents are started and
+   * ended, and epochs raised.
+   */
   record Remember(Memory memory, String reason) implements Decision {
     public Remember {
       Objects.requireNonNull(memory, "memory");
@@ -27,16 +30,16 @@ public sealed interface Decision {
   }
 
   /**
-   * Have one of the plugin's own actions done beside a node, then observe again. For what takes
-   * long, such as filling a replica anew: the host has it done once for the memory's epoch, node
-   * and purpose, stops the engine for it if the action needs that, and tells how far it is.
-   * Meanwhile it goes on to ask for decisions. One that failed is not repeated until the user says
-   * so, nor is one that was done: who needs it again has another purpose.
+   * Runs one of the plugin's own actions in a node's agent, then observes again. Use it for long
+   * operations, such as re-cloning a replica. The host runs the action once for each combination of
+   * epoch, node and purpose, stops the engine if the action needs that, and reports its progress.
+   * In the meantime it keeps asking for decisions. A failed call is not retried until the user
+   * requests it, and a completed one is not repeated. To run the action again, use another purpose.
    *
-   * @param node name of a node with a Unit; another one is the user's to look after
-   * @param action name of the action
-   * @param parameters what it takes; no secrets
-   * @param purpose lower-case letters, digits and dashes, at most 30, such as {@code rebuild}
+   * @param node the name of a node with a Unit; other nodes are the user's responsibility
+   * @param action the name of the action
+   * @param parameters its parameters; no secrets
+   * @param purpose at most 30 lower-case letters, digits and dashes, such as {@code rebuild}
    * @param reason why, as one sentence
    */
   record Call(
@@ -51,18 +54,18 @@ public sealed interface Decision {
       Objects.requireNonNull(reason, "reason");
       if (!PURPOSE.matcher(purpose).matches()) {
         throw new IllegalArgumentException(
-            "purpose \"%s\": lower-case letters, digits and dashes, at most 30".formatted(purpose));
+            "purpose \"%s\" must be at most 30 lower-case letters, digits and dashes"
+                .formatted(purpose));
       }
     }
   }
 
   /**
-   * Wait.
+   * Waits for a condition.
    *
-   * @param predicate what is awaited
-   * @param until when the waiting ends and something else is decided; {@link Instant#MAX} when no
-   *     time ends it
-   * @param unblock what the user can do
+   * @param predicate the awaited state, as a clause that is printed after "until"
+   * @param until the deadline, at which something else is decided; {@link Instant#MAX} for none
+   * @param unblock what the user can do, as an imperative
    */
   record WaitFor(String predicate, Instant until, String unblock) implements Decision {
     public WaitFor {
@@ -72,14 +75,14 @@ public sealed interface Decision {
     }
 
     /**
-     * A wait that no time ends, only the user or a change of the nodes. Status shows no deadline,
-     * and the host goes on looking.
+     * Creates a wait without a deadline, which only the user or a change of the nodes ends. The
+     * status shows no deadline, and the host keeps reconciling.
      */
     public static WaitFor forUser(String predicate, String unblock) {
       return new WaitFor(predicate, Instant.MAX, unblock);
     }
 
-    /** When the waiting ends; empty for a wait {@linkplain #forUser for the user}. */
+    /** Returns the deadline, or empty for a wait {@linkplain #forUser for the user}. */
     public Optional<Instant> deadline() {
       return until.equals(Instant.MAX) ? Optional.empty() : Optional.of(until);
     }

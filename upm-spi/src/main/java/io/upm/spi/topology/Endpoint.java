@@ -3,11 +3,11 @@ package io.upm.spi.topology;
 import java.util.Objects;
 
 /**
- * A database node that a spec names.
+ * The address of a database node that a spec names.
  *
- * @param name unique in the topology; that of the Unit where there is one
- * @param host DNS name or address
- * @param port port for clients
+ * @param name unique in the topology; the name of the Unit if there is one
+ * @param host the DNS name or address
+ * @param port the client port
  */
 public record Endpoint(String name, String host, int port) {
   public Endpoint {

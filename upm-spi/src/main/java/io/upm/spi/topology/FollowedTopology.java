@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Another topology object, as its own manager reported it last.
+ * Another topology object, as its own manager last reported it.
  *
- * @param kind its resource kind, which says what its roles mean
- * @param endpoints where its nodes are
- * @param report their roles and routes. A node that could not be read has no route here, though its
- *     Service may still lead to it
- * @param epoch the epoch that it was reported at
+ * @param kind its kind, which defines what its roles mean
+ * @param endpoints the addresses of its nodes
+ * @param report their roles and routes. A node that could not be read has no route here, although
+ *     its Service may still route to it
+ * @param epoch the epoch at which it was reported
  * @param phase whether its primary is changing
- * @param unreachable names of the nodes that could not be read
+ * @param unreachable the names of the nodes that could not be read
  * @see TopologyManager#follows
  */
 public record FollowedTopology(

@@ -5,16 +5,18 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Something that takes several steps, written to status before the first of them. Each next step
- * follows from it and from a fresh observation, so a runtime killed anywhere goes on or rolls back.
+ * An operation in progress that takes several steps. It is written to the status before the first
+ * step. Each next step follows from it and from a fresh observation, so a runtime that was killed
+ * at any point resumes the operation or rolls it back.
  *
  * @param kind such as {@code switchover}
- * @param target name of the node it is about
- * @param epoch epoch that it works at
+ * @param target the name of the node that it is about
+ * @param epoch the epoch at which it runs
  * @param began when it was written
- * @param deadline when it is abandoned and writes are restored
- * @param notes what was learned on the way, such as the GTID set of the stopped source; no secrets.
- *     Those of an intent that raises the epoch are kept for users, with its steps and their reasons
+ * @param deadline when it is aborted and writes are restored
+ * @param notes what was learned during the operation, such as the GTID set of the stopped source;
+ *     no secrets. For an intent that raises the epoch, they are recorded for users, with its steps
+ *     and their reasons
  */
 public record Intent(
     String kind,
@@ -23,13 +25,17 @@ public record Intent(
     Instant began,
     Instant deadline,
     Map<String, String> notes) {
-  /** Note in one sentence what may be lost; told where users look for what happened. */
+  /**
+   * The key of the note that says in one sentence what data may be lost. It is shown in the record
+   * of the operation.
+   */
   public static final String LOSS = "loss";
 
   /**
-   * Note the node that is expected to take writes next, if it has to wait for that and refuses them
-   * meanwhile. While no node is seen to take writes, clients are led to it. It may be the source:
-   * then the intent counts as done, not as abandoned, when that takes writes again.
+   * The key of the note with the node that is expected to become the primary, if it has to wait for
+   * that and refuses writes until then. While no node is observed as writable, clients are routed
+   * to it. It may be the current source: the intent then counts as completed, not as aborted, when
+   * that is writable again.
    */
   public static final String SUCCESSOR = "successor";
 

@@ -7,12 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a topology object remembers in its status between observations.
+ * The persisted state of a topology object, which is kept in its status between observations.
  *
- * @param epoch only grows; a promotion happens at a new one
- * @param source node that was last observed as the one taking writes; empty before there was any
- * @param intent what is under way
- * @param facts what else decide asked to remember
+ * @param epoch only increases; each promotion happens at a new epoch
+ * @param source the node that was last observed as the primary; empty before there was one
+ * @param intent the operation in progress
+ * @param facts any other state that {@code decide} has asked to persist
  */
 public record Memory(
     long epoch, Optional<String> source, Optional<Intent> intent, Map<String, String> facts) {
@@ -36,36 +36,36 @@ public record Memory(
     return new Memory(epoch, Optional.of(name), intent, facts);
   }
 
-  /** The same at that epoch, or at its own if that is later. */
+  /** Returns a copy at that epoch, unless its own epoch is later. */
   public Memory withEpoch(long value) {
     return new Memory(Math.max(epoch, value), source, intent, facts);
   }
 
-  /** One of the facts; empty when it isn't remembered. */
+  /** Returns one of the facts, or empty if it isn't set. */
   public Optional<String> fact(String name) {
     return Optional.ofNullable(facts.get(name));
   }
 
-  /** The same with one more fact, or another value for it. */
+  /** Returns a copy with one fact added or replaced. */
   public Memory with(String name, String value) {
     return with(Map.of(name, value));
   }
 
-  /** The same with these facts beside the others. */
+  /** Returns a copy with these facts added or replaced. */
   public Memory with(Map<String, String> more) {
     var all = new HashMap<>(facts);
     all.putAll(more);
     return withFacts(all);
   }
 
-  /** The same without these facts, whether it has them or not. */
+  /** Returns a copy without these facts. Missing ones are ignored. */
   public Memory without(String... names) {
     var rest = new HashMap<>(facts);
     Arrays.stream(names).forEach(rest::remove);
     return withFacts(rest);
   }
 
-  /** The same with these facts, and no others. */
+  /** Returns a copy with exactly these facts. */
   public Memory withFacts(Map<String, String> all) {
     return new Memory(epoch, source, intent, all);
   }

@@ -5,18 +5,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A node as the runtime knows it.
+ * A database node as the runtime knows it.
  *
- * @param endpoint where it is
- * @param managed whether a Unit of that name runs in this cluster; what needs an agent is not to be
- *     had on a node that isn't
- * @param health what its agent said last; empty for a node without one, or when the agent is silent
- * @param attendant what it is, if it is none of the spec's {@linkplain TopologyManager#endpoints
- *     endpoints}
- * @param process what its agent said last of the engine's process. That was a moment ago, and an
- *     agent starts an engine again: by itself it is no proof that a node takes no writes
- * @param withdrawn whether it has a Unit, and no Pod that runs: Services don't lead to it. The
- *     process of a Pod that was deleted by force may still run, so this is no such proof either
+ * @param endpoint its address
+ * @param managed whether a Unit of that name runs in this cluster; features that need an agent are
+ *     unavailable on other nodes
+ * @param health its agent's last report; empty if it has no agent, or the agent is unreachable
+ * @param attendant its description as an auxiliary unit, if it is not one of the spec's {@linkplain
+ *     TopologyManager#endpoints endpoints}
+ * @param process the phase of the engine's process that its agent last reported. The report is
+ *     slightly old, and an agent restarts its engine, so this alone doesn't prove that a node
+ *     accepts no writes
+ * @param withdrawn whether it has a Unit but no running Pod, so that Services don't route to it.
+ *     The process of a force-deleted Pod may still run, so this doesn't prove that either
  */
 public record Node(
     Endpoint endpoint,
@@ -25,15 +26,15 @@ public record Node(
     Optional<Attendant> attendant,
     ProcessPhase process,
     boolean withdrawn) {
-  /** How far an engine's process is in its life. */
+  /** The lifecycle phase of an engine's process. */
   public enum ProcessPhase {
-    /** It is being set up or started, and has not served yet. */
+    /** It is being initialized or started, and has not been ready yet. */
     STARTING,
-    /** It is there, whether it answers or not; also while it is being stopped. */
+    /** The process exists, whether it responds or not. This includes its shutdown. */
     RUNNING,
-    /** There is none: it crashed, was stopped, or can't be started. */
+    /** There is no process: it crashed, was stopped, or can't be started. */
     ENDED,
-    /** The node has no agent, or that is silent or can't tell yet. */
+    /** The node has no agent, or the agent is unreachable or doesn't know yet. */
     UNKNOWN
   }
 
@@ -44,7 +45,7 @@ public record Node(
     Objects.requireNonNull(process, "process");
   }
 
-  /** One that isn't withdrawn. */
+  /** Creates a node that isn't withdrawn. */
   public Node(
       Endpoint endpoint,
       boolean managed,
@@ -54,7 +55,10 @@ public record Node(
     this(endpoint, managed, health, attendant, process, false);
   }
 
-  /** One whose process runs if its agent says that it answers, and is unknown otherwise. */
+  /**
+   * Creates a node whose process is running if its agent reports it as alive, and unknown
+   * otherwise.
+   */
   public Node(
       Endpoint endpoint, boolean managed, Optional<Health> health, Optional<Attendant> attendant) {
     this(
@@ -65,7 +69,7 @@ public record Node(
         health.filter(Health::alive).isPresent() ? ProcessPhase.RUNNING : ProcessPhase.UNKNOWN);
   }
 
-  /** One of the spec's endpoints. */
+  /** Creates a node that is one of the spec's endpoints. */
   public Node(Endpoint endpoint, boolean managed, Optional<Health> health) {
     this(endpoint, managed, health, Optional.empty());
   }
@@ -74,17 +78,20 @@ public record Node(
     return endpoint.name();
   }
 
-  /** The same node, whose process is in that phase. */
+  /** Returns a copy whose process is in that phase. */
   public Node withProcess(ProcessPhase phase) {
     return new Node(endpoint, managed, health, attendant, phase, withdrawn);
   }
 
-  /** The same node, {@linkplain #withdrawn withdrawn} or not. */
+  /** Returns a copy that is {@linkplain #withdrawn withdrawn} or not. */
   public Node withWithdrawn(boolean value) {
     return new Node(endpoint, managed, health, attendant, process, value);
   }
 
-  /** A fact of its {@link #health}; empty when its agent is silent, or doesn't tell that one. */
+  /**
+   * Returns a fact of its {@link #health}, or empty if its agent is unreachable or doesn't report
+   * that fact.
+   */
   public Optional<String> fact(String name) {
     return health.map(said -> said.facts().get(name));
   }

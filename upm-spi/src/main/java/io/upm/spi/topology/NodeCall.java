@@ -1,10 +1,14 @@
 package io.upm.spi.topology;
 
-/** Something done with one node over the network; opens what it needs and closes it again. */
+/**
+ * A network operation on one node. It opens the connections that it needs, and closes them again.
+ */
 @FunctionalInterface
 public interface NodeCall<T> {
   /**
-   * @throws Exception any failure makes the node unknown (reads) or fails the step (writes)
+   * Runs the operation.
+   *
+   * @throws Exception any failure makes the node unknown in a read, or fails the step in a write
    */
   T on(Node node) throws Exception;
 }

@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What is told about one node.
+ * The reported status of one node.
  *
- * @param name the node
- * @param role one of the descriptor's roles, or {@code None}; as observed
- * @param ready whether it does what the spec wants of it
- * @param problem what is wrong, one sentence; empty when nothing is
- * @param lagSeconds how far it is behind; empty when that is not known or has no meaning
- * @param position GTID set, LSN or offset as the engine writes it; empty when not known
- * @param route where clients are sent to reach it
- * @param details further fields of its entry in status, such as {@code readonly}; strings, numbers,
- *     booleans
+ * @param name the name of the node
+ * @param role its observed role: one of the descriptor's roles, or {@code None}
+ * @param ready whether it is in the state that the spec asks for
+ * @param problem what is wrong, as one sentence; empty if nothing is
+ * @param lagSeconds its replication lag; empty if that is unknown or doesn't apply
+ * @param position its GTID set, LSN or offset in the engine's notation; empty if it is unknown
+ * @param route the Service that routes clients to it
+ * @param details further fields of its entry in the status, such as {@code readonly}, as strings,
+ *     numbers or booleans
  */
 public record NodeReport(
     String name,
@@ -29,13 +29,14 @@ public record NodeReport(
     Map<String, Object> details) {
 
   /**
-   * Detail that says why a node can't be spared now, and what the user can do; the empty text when
-   * it can. The host doesn't restart such a node, and puts its eviction off. It restarts one node
-   * at a time where there is this detail, as each answer counts on all the others.
+   * The detail that says why a node must not be disrupted now, and what the user can do. It is an
+   * empty string if the node can be disrupted. The host doesn't restart a needed node, and delays
+   * its eviction. If nodes have this detail, the host restarts one at a time, because each answer
+   * assumes that all other nodes stay up.
    */
   public static final String NEEDED = "needed";
 
-  /** The Service that leads to a node. */
+  /** The Service that routes to a node. */
   public enum Route {
     READWRITE,
     READONLY

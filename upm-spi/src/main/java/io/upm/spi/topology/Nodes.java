@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The nodes of one topology object, and how to reach them. The host owns the threads: calls run
- * side by side, each within its limit, after which its thread is interrupted and the node is
+ * The nodes of one topology object, and the means to reach them. The host owns the threads. Calls
+ * run in parallel, each with a timeout, after which its thread is interrupted and the node is
  * unknown.
  */
 public interface Nodes {
@@ -22,55 +22,61 @@ public interface Nodes {
   }
 
   /**
-   * @throws io.upm.spi.PluginException of kind USER naming Secret and key when it is missing
+   * Returns the credential for a purpose.
+   *
+   * @throws io.upm.spi.PluginException of kind USER, naming the Secret and key, if it is missing
    */
   Credential credential(String purpose);
 
-  /** Reads every node in parallel. Never throws for a node: that one is unknown. */
+  /** Reads every node in parallel. A node's failure never throws, but makes that node unknown. */
   <T> Map<String, Reading<T>> readAll(Duration limit, NodeCall<T> call);
 
   /**
-   * Does something on one node.
+   * Runs a call on one node.
    *
-   * @throws io.upm.spi.PluginException when there is no such node, it failed, or the limit passed
+   * @throws io.upm.spi.PluginException if there is no such node, or the call failed or timed out
    */
   <T> T on(String node, Duration limit, NodeCall<T> call);
 
   /**
-   * Ends a node's engine at once, without asking it, so that nothing that it still holds is
-   * acknowledged on the way out; its agent starts it again in its place. For steps. What is meant
-   * is the process that ran when this look began: nothing happens when it is gone already, and one
-   * that was started since is left alone. Returns when the process is gone.
+   * Kills a node's engine without a clean shutdown, so that it acknowledges no pending writes while
+   * it exits. Its agent then restarts it in place. Call it only in steps. It targets the process
+   * that was running when this reconciliation started: nothing happens if that has already exited,
+   * and a newer process is left alone. Returns when the process has exited.
    *
    * @param reason one sentence, for the agent's log
-   * @throws io.upm.spi.PluginException of kind USER for a node without a Unit, otherwise when it is
-   *     not known to be gone
+   * @throws io.upm.spi.PluginException of kind USER for a node without a Unit; of another kind if
+   *     the process is not known to have exited
    */
   default void killEngine(String node, String reason) {
     throw PluginException.user(
-        "%s has no agent that could end its engine: stop it yourself".formatted(node));
+        "%s has no agent that could kill its engine. Stop it manually".formatted(node));
   }
 
   /**
-   * What another topology object reported last, and when. Unknown, with the reason, when this one
-   * doesn't {@linkplain TopologyManager#follows follow} it, it isn't there, it wasn't looked at
-   * since the runtime started, or its last look failed: that says nothing about its nodes.
+   * Returns the last report of another topology object, with its time. It is unknown, with a
+   * reason, if this topology doesn't {@linkplain TopologyManager#follows follow} that object, or if
+   * the object doesn't exist, wasn't reconciled since the runtime started, or failed its last
+   * reconciliation. That says nothing about its nodes.
    */
   default Reading<FollowedTopology> report(String topology) {
     return Reading.unknown(now(), "there is no report of " + topology);
   }
 
   /**
-   * Hands over a session with a node for the looks and steps that follow at once, which then need
-   * not log in while clients wait. The host closes it when it pauses.
+   * Caches a session with a node for the observations and steps that follow immediately, so that
+   * they don't have to log in while clients wait. The host closes it when the reconciliation
+   * pauses.
    *
-   * @return false when it isn't kept: the caller closes it
+   * @return false if it isn't cached, in which case the caller must close it
    */
   default boolean keep(Node node, AutoCloseable session) {
     return false;
   }
 
-  /** Takes back a session that was {@linkplain #keep kept}. It may have broken since. */
+  /**
+   * Takes a {@linkplain #keep cached} session out of the cache. It may have broken in the meantime.
+   */
   default <S extends AutoCloseable> Optional<S> kept(Node node, Class<S> type) {
     return Optional.empty();
   }
@@ -94,6 +100,6 @@ public interface Nodes {
     return Map.of();
   }
 
-  /** The host's time; for observations. */
+  /** Returns the host's time, for observations. */
   Instant now();
 }

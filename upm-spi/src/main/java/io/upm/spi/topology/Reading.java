@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What was learned from one node. "Unknown" is a value: a node that can't be reached is unknown,
- * for a reason, not down.
+ * The result of reading one node. A node that can't be reached is unknown, with a reason. That
+ * doesn't mean that it is down.
  *
- * @param value what was read; empty when the node is unknown
- * @param at when that was
- * @param why why it is unknown; empty when it is not
+ * @param value what was read; empty if the node is unknown
+ * @param at when it was read
+ * @param why the reason why it is unknown; otherwise empty
  */
 public record Reading<T>(Optional<T> value, Instant at, String why) {
   public Reading {

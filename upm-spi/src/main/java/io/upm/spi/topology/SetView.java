@@ -7,21 +7,20 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A UnitSet, as far as a manager needs it to write a spec for it.
+ * The parts of a UnitSet that a manager needs to write a topology spec for it.
  *
- * @param name name of the UnitSet
+ * @param name the name of the UnitSet
  * @param mode {@code spec.topology.mode}
- * @param units its units by ordinal, where clients reach them
- * @param secret name of its Secret
- * @param users user name of each account by purpose
+ * @param units the client endpoints of its units, by ordinal
+ * @param secret the name of its Secret
+ * @param users the user name of each account, by purpose
  * @param serviceType {@code spec.topology.service.type}, or {@code ClusterIP}
- * @param cipher Secret and key with the AES key of its passwords; empty when they are plain
- * @param restarting name of the unit that is about to be restarted or removed: its {@link
- *     TopologyManager#successor} is to take over before
- * @param outside where clients outside of Kubernetes reach a unit, by its name; without those that
- *     they don't reach by a Service of its own
- * @param zones zone of the node that a unit's Pod is on, by the unit's name; the empty text for a
- *     node without one, and no entry while the Pod is on none
+ * @param cipher the Secret and key with the AES key of its passwords; empty if they are plain
+ * @param restarting the name of the unit that is about to be restarted or removed; its {@link
+ *     TopologyManager#successor} must take over first
+ * @param outside the external address of each unit that has its own external Service, by unit name
+ * @param zones the zone of each unit's node, by unit name; an empty string for a node without a
+ *     zone, and no entry while the Pod is unscheduled
  * @param backend {@code spec.topology.backend}; always present in the mode of a proxy
  */
 public record SetView(
@@ -52,14 +51,14 @@ public record SetView(
   }
 
   /**
-   * Begins one: with the Secret {@code <name>-secret}, no users, plain passwords and Services of
-   * type {@code ClusterIP}.
+   * Returns a builder with the Secret {@code <name>-secret}, no users, plain passwords and Services
+   * of type {@code ClusterIP}.
    */
   public static Builder of(String name, String mode, List<Endpoint> units) {
     return new Builder(name, mode, units);
   }
 
-  /** The same set, about to restart that unit. */
+  /** Returns a copy that is about to restart that unit. */
   public SetView withRestarting(String unit) {
     return new SetView(
         name,
@@ -75,7 +74,7 @@ public record SetView(
         backend);
   }
 
-  /** The same set, whose units clients outside of Kubernetes reach there. */
+  /** Returns a copy whose units have these external addresses. */
   public SetView withOutside(Map<String, Outside> addresses) {
     return new SetView(
         name,
@@ -91,7 +90,7 @@ public record SetView(
         backend);
   }
 
-  /** The same set, whose units are in these zones. */
+  /** Returns a copy whose units are in these zones. */
   public SetView withZones(Map<String, String> ofUnits) {
     return new SetView(
         name,
@@ -107,7 +106,7 @@ public record SetView(
         backend);
   }
 
-  /** The same set, in front of that database. */
+  /** Returns a copy that is a proxy for that database. */
   public SetView withBackend(Backend database) {
     return new SetView(
         name,
@@ -123,7 +122,7 @@ public record SetView(
         Optional.of(database));
   }
 
-  /** A UnitSet that isn't a proxy. */
+  /** Creates the view of a UnitSet that isn't a proxy. */
   public SetView(
       String name,
       String mode,
@@ -149,7 +148,7 @@ public record SetView(
         Optional.empty());
   }
 
-  /** A UnitSet of whose Pods it isn't known where they are. */
+  /** Creates the view of a UnitSet whose zones are unknown. */
   public SetView(
       String name,
       String mode,
@@ -163,7 +162,7 @@ public record SetView(
     this(name, mode, units, secret, users, serviceType, cipher, restarting, outside, Map.of());
   }
 
-  /** A UnitSet whose units have no Services of their own. */
+  /** Creates the view of a UnitSet whose units have no Services of their own. */
   public SetView(
       String name,
       String mode,
@@ -176,7 +175,7 @@ public record SetView(
     this(name, mode, units, secret, users, serviceType, cipher, restarting, Map.of());
   }
 
-  /** A UnitSet in which nothing is to be restarted. */
+  /** Creates the view of a UnitSet with no pending restart. */
   public SetView(
       String name,
       String mode,
@@ -188,7 +187,7 @@ public record SetView(
     this(name, mode, units, secret, users, serviceType, cipher, Optional.empty());
   }
 
-  /** A UnitSet with plain passwords. */
+  /** Creates the view of a UnitSet with plain passwords. */
   public SetView(
       String name,
       String mode,
@@ -199,7 +198,7 @@ public record SetView(
     this(name, mode, units, secret, users, serviceType, Optional.empty());
   }
 
-  /** Makes a {@link SetView}; each method sets the component of its name. */
+  /** Builds a {@link SetView}. Each method sets the component of the same name. */
   public static final class Builder {
     private final String name;
     private final String mode;

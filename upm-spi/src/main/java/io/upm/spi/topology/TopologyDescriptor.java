@@ -4,30 +4,32 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The resource kind of a topology, from which its CRD is generated.
+ * Describes the custom resource of a topology, from which its CRD is generated.
  *
- * <p>The command line tool serves every kind, by fields of its spec that have a meaning. A command
- * whose field a kind doesn't have is refused for it. Nodes are items of a list, each with its
- * {@code name}; further:
+ * <p>The command line tool supports every kind through well-known fields of its spec. A command is
+ * refused for a kind that lacks its field. Nodes are items of a list, each with its {@code name}.
+ * The other fields are:
  *
  * <ul>
- *   <li>{@code source}, a node as those in the list: the one that is preferred for writes and isn't
- *       in the list. {@code upm switchover} exchanges the two. It may be called {@code primary}.
- *   <li>{@code primary}, where all nodes are in the list: name of the preferred one. {@code upm
- *       switchover} sets it, and {@code promotion} with it.
- *   <li>{@code promotion: {to, epoch, acceptDataLoss}}: has that node take the writes, if the epoch
- *       is still the one in status. Written by {@code upm promote}.
- *   <li>{@code isolated} of a node in the list: {@code upm fence}.
+ *   <li>{@code source}: the preferred primary, in the same form as the nodes in the list, but not
+ *       in the list. {@code upm switchover} swaps it with a listed node. It may be called {@code
+ *       primary}.
+ *   <li>{@code primary}, if all nodes are in the list: the name of the preferred primary. {@code
+ *       upm switchover} sets it, together with {@code promotion}.
+ *   <li>{@code promotion: {to, epoch, acceptDataLoss}}: promotes that node, if the epoch is still
+ *       the one in the status. Written by {@code upm promote}.
+ *   <li>{@code isolated} of a node in the list: set by {@code upm fence}.
  * </ul>
  *
  * @param kind such as {@code MysqlReplication}
  * @param plural such as {@code mysqlreplications}
  * @param shortName such as {@code mr}
- * @param spec record of {@code spec}; Jackson and Jakarta Validation annotations become its schema
- * @param labelPrefix prefix of the labels on Pods: {@code <prefix>.name} and {@code
+ * @param spec the record of {@code spec}; its Jackson and Jakarta Validation annotations become the
+ *     schema
+ * @param labelPrefix the prefix of the Pod labels {@code <prefix>.name} and {@code
  *     <prefix>.readonly}
- * @param roles roles that a node can have, as in status
- * @param columns printer columns beside READY and AGE
+ * @param roles the roles that a node can have in the status
+ * @param columns the printer columns in addition to READY and AGE
  */
 public record TopologyDescriptor<S extends Record>(
     String kind,
@@ -38,7 +40,7 @@ public record TopologyDescriptor<S extends Record>(
     List<String> roles,
     List<Column> columns) {
 
-  /** A printer column: heading and JSON path. */
+  /** A printer column, with its heading and JSON path. */
   public record Column(String name, String jsonPath) {}
 
   public TopologyDescriptor {

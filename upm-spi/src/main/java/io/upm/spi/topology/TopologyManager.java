@@ -5,56 +5,61 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Manages replication or a cluster of one resource kind. The host calls, for one object at a time:
+ * Manages replication or a cluster for one kind of custom resource. For each object, the host calls
+ * in sequence:
  *
  * <pre>observe (I/O, bounded) → decide (pure) → act (I/O, one step) … → report (pure)</pre>
  *
- * <p>Different objects are served at the same time, so an implementation keeps no state of its own.
+ * <p>Different objects are reconciled concurrently, so an implementation must be stateless.
  *
- * @param <S> record of {@code spec}
- * @param <O> what is observed; carries the time of the observation, as decide has no clock
+ * @param <S> the record of {@code spec}
+ * @param <O> the observation; it carries its own time, because {@code decide} has no clock
  */
 public interface TopologyManager<S extends Record, O> {
   TopologyDescriptor<S> descriptor();
 
   /**
-   * Everything that is wrong with a spec; asked at admission, and again before each observation.
+   * Returns all problems of a spec. It is called at admission, and again before each observation.
    * Pure.
    */
   List<Problem> validate(S spec);
 
-  /** The nodes that a spec names; by default what a {@link TopologySpec} says. Pure. */
+  /** Returns the nodes that a spec names. The default delegates to {@link TopologySpec}. Pure. */
   default List<Endpoint> endpoints(S spec) {
     return speaking(spec, "endpoints").endpoints();
   }
 
   /**
-   * Names of Units that take part beside those nodes. Each that is there is among {@link
-   * Nodes#all()} as an {@link Attendant}, at its engine's first port for clients. Pure.
+   * Returns the names of auxiliary Units that take part in addition to those nodes. Each one that
+   * exists is in {@link Nodes#all()} as an {@link Attendant}, at its engine's first client port.
+   * Pure.
    *
-   * @param memory may name those that the spec no longer does, and that have to be told so
+   * @param memory may name Units that were removed from the spec and still have to be reconfigured
    */
   default List<String> attendants(S spec, Memory memory) {
     return List.of();
   }
 
   /**
-   * Names of other topology objects in the same namespace, of any kind, whose {@linkplain
-   * Nodes#report reports} it reads. It is looked at again as soon as a node of one of them comes,
-   * goes, or changes its role, route or readiness. Pure.
+   * Returns the names of other topology objects in the same namespace, of any kind, whose
+   * {@linkplain Nodes#report reports} this one reads. It is reconciled again as soon as one of
+   * their nodes is added or removed, or changes its role, route or readiness. Pure.
    */
   default List<String> follows(S spec) {
     return List.of();
   }
 
-  /** The passwords that it needs; by default what a {@link TopologySpec} says. Pure. */
+  /**
+   * Returns the passwords that the manager needs. The default delegates to {@link TopologySpec}.
+   * Pure.
+   */
   default List<CredentialRef> credentials(S spec) {
     return speaking(spec, "credentials").credentials();
   }
 
   /**
-   * Type of the read-write and read-only Services, such as {@code ClusterIP}; by default what a
-   * {@link TopologySpec} says. Pure.
+   * Returns the type of the read-write and read-only Services, such as {@code ClusterIP}. The
+   * default delegates to {@link TopologySpec}. Pure.
    */
   default String serviceType(S spec) {
     return speaking(spec, "serviceType").serviceType();
@@ -77,9 +82,9 @@ public interface TopologyManager<S extends Record, O> {
   }
 
   /**
-   * Whether a planned change is about to interrupt writes, or does so now. Proxies that {@linkplain
-   * #follows follow} this topology hold new statements meanwhile. By default that is while an
-   * intent of kind {@code switchover} is remembered. Pure.
+   * Whether a planned change is interrupting writes, or is about to. Proxies that {@linkplain
+   * #follows follow} this topology hold new statements in the meantime. By default that is while an
+   * intent of kind {@code switchover} is in progress. Pure.
    *
    * @param next what {@link #decide} has just returned
    */
@@ -87,52 +92,57 @@ public interface TopologyManager<S extends Record, O> {
     return memory.intent().filter(intent -> intent.kind().equals("switchover")).isPresent();
   }
 
-  /** Reads every node in parallel, each read bounded. The only method that reads. */
+  /**
+   * Reads every node in parallel, each with a timeout. This is the only method that observes nodes.
+   */
   O observe(S spec, Nodes nodes);
 
   /**
-   * The one next step, or nothing, or what is awaited. Pure: the same arguments, the same decision.
+   * Returns the one next step, nothing, or what to wait for. Pure: the same arguments must give the
+   * same decision.
    */
   Decision decide(S spec, O observed, Memory memory);
 
   /**
-   * Re-checks the step's precondition and does it. Idempotent. The only method that changes a node.
+   * Rechecks the step's precondition and performs the step. It must be idempotent, and is the only
+   * method that changes a node.
    *
-   * @throws io.upm.spi.PluginException when the precondition no longer holds, or the step failed
+   * @throws io.upm.spi.PluginException if the precondition no longer holds, or the step failed
    */
   void act(Step step, S spec, Nodes nodes);
 
   /**
-   * What is told to users, and where clients are routed: observed roles, never wished ones. Pure.
+   * Returns the status for users and the routes for clients. Both must use observed roles, never
+   * desired ones. Pure.
    */
   TopologyReport report(S spec, O observed, Memory memory);
 
   /**
-   * The spec for a UnitSet that asks for one of the engine's modes; empty when this manager doesn't
-   * serve that mode. Pure.
+   * Returns the topology spec for a UnitSet in one of the engine's modes, or empty if this manager
+   * doesn't support that mode. Pure.
    *
    * @param set the UnitSet
-   * @param current what the object holds now, so that a chosen source stays chosen
+   * @param current the object's current spec, so that the preferred primary can be kept
    */
   Optional<S> specFor(SetView set, Optional<S> current);
 
   /**
-   * The same, for an object that has been managed for a while: another node than the one that its
-   * spec prefers may have taken over since. Pure.
+   * Returns the topology spec for an object that already has persisted state. A node other than the
+   * preferred one may have become the primary since. Pure.
    *
-   * @param memory what the object remembers
+   * @param memory the object's persisted state
    */
   default Optional<S> specFor(SetView set, Optional<S> current, Memory memory) {
     return specFor(set, current);
   }
 
   /**
-   * The node that takes over from one that is about to be restarted or removed: {@link #specFor}
-   * names it when that one is {@link SetView#restarting}. Empty when none can, or none needs to; it
-   * is then restarted as it is, but not removed. Pure.
+   * Returns the switchover target for a node that is about to be restarted or removed. {@link
+   * #specFor} names it when that node is {@link SetView#restarting}. Returns empty if no node can
+   * take over, or none needs to. The node is then restarted as it is, but not removed. Pure.
    *
-   * @param spec what the object holds now
-   * @param node name of a node
+   * @param spec the object's current spec
+   * @param node the name of a node
    */
   default Optional<String> successor(S spec, String node) {
     return Optional.empty();

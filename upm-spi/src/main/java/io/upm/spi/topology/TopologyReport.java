@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What is told about a topology.
+ * The reported status of a topology.
  *
- * @param nodes one for each node of the spec
- * @param ready whether all of it is as the spec wants
- * @param message one sentence: what is missing, or that all is well
+ * @param nodes one report for each node of the spec
+ * @param ready whether everything is as the spec asks
+ * @param message one sentence that says what is missing, or that the topology is healthy
  */
 public record TopologyReport(List<NodeReport> nodes, boolean ready, String message) {
   public TopologyReport {

@@ -3,16 +3,17 @@ package io.upm.spi.topology;
 import java.util.List;
 
 /**
- * A spec record that says by itself what the host asks of every spec. Its {@link TopologyManager}
- * then needs none of the three methods of the same names. All are pure.
+ * A spec record that itself provides what the host needs from every spec. Its {@link
+ * TopologyManager} then doesn't have to implement the three methods of the same names. All are
+ * pure.
  */
 public interface TopologySpec {
-  /** The nodes that it names. */
+  /** Returns the nodes that the spec names. */
   List<Endpoint> endpoints();
 
-  /** The passwords that its manager needs. */
+  /** Returns the passwords that its manager needs. */
   List<CredentialRef> credentials();
 
-  /** Type of the read-write and read-only Services, such as {@code ClusterIP}. */
+  /** Returns the type of the read-write and read-only Services, such as {@code ClusterIP}. */
   String serviceType();
 }

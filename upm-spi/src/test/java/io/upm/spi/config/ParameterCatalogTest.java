@@ -91,7 +91,7 @@ class ParameterCatalogTest {
     assertThat(pool.check("70%").orElseThrow().sentence())
         .isEqualTo(
             "spec.parameters.pool: \"70%\" is not allowed: bytes, or a number with K, M, G or T;"
-                + " when it is left out: half of the memory");
+                + " the default is half of the memory");
   }
 
   @ParameterizedTest
@@ -154,8 +154,8 @@ class ParameterCatalogTest {
     assertThat(catalog.checkChange(Map.of(), Map.of("page", "8K", "buffer", "1G")))
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.parameters.page: \"8K\" is not allowed: \"16K\", which the data was made with;"
-                + " for another value make a new UnitSet and fill it from a backup");
+            "spec.parameters.page: \"8K\" is not allowed: \"16K\", which the data was created with;"
+                + " for another value, create a new UnitSet and load a backup into it");
     assertThat(catalog.checkChange(Map.of("page", "8K"), Map.of())).hasSize(1);
   }
 
@@ -183,7 +183,7 @@ class ParameterCatalogTest {
     assertThat(both.check(Map.of("page-size", "8K", "page_size", "16K")))
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.parameters: \"page-size\" is not allowed: one spelling: page_size is there, too");
+            "spec.parameters: \"page-size\" is not allowed: only one spelling; page_size is set too");
   }
 
   @Test
@@ -199,6 +199,6 @@ class ParameterCatalogTest {
     assertThat(catalog.check(Map.of("BUFFER", "1G", "Buffer", "2G")))
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.parameters: \"Buffer\" is not allowed: one spelling: BUFFER is there, too");
+            "spec.parameters: \"Buffer\" is not allowed: only one spelling; BUFFER is set too");
   }
 }

@@ -12,13 +12,13 @@ class MetricFamilyTest {
   @Test
   void namesAreAsOpenMetricsWantsThem() {
     assertThat(MetricFamily.counter("e_read_bytes_total", "bytes", "Read.").labels()).isEmpty();
-    refused("is no name", () -> MetricFamily.gauge("e-one", "", "One."));
+    refused("is not a valid metric name", () -> MetricFamily.gauge("e-one", "", "One."));
     refused("end with _total", () -> MetricFamily.counter("e_one", "", "One."));
     refused("end with _total", () -> MetricFamily.gauge("e_one_total", "", "One."));
-    refused("has not its unit", () -> MetricFamily.counter("e_read_total", "bytes", "Read."));
-    refused("no help of one line", () -> MetricFamily.gauge("e_one", "", "One.\nTwo."));
-    refused("label that is no name", () -> MetricFamily.gauge("e_one", "", "One.", "A"));
-    refused("label twice", () -> MetricFamily.gauge("e_one", "", "One.", "a", "a"));
+    refused("does not have its unit", () -> MetricFamily.counter("e_read_total", "bytes", "Read."));
+    refused("needs a help text of one line", () -> MetricFamily.gauge("e_one", "", "One.\nTwo."));
+    refused("invalid label name", () -> MetricFamily.gauge("e_one", "", "One.", "A"));
+    refused("duplicate label", () -> MetricFamily.gauge("e_one", "", "One.", "a", "a"));
   }
 
   @Test

@@ -19,17 +19,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The schema of a record of a plugin, in the dialect that custom resource definitions take:
- * structural OpenAPI v3. What is required and what is the default is asked of the codec's own
- * rules.
+ * Generates the schema of a plugin's record in the dialect of CRDs: structural OpenAPI v3. Required
+ * fields and defaults follow the codec's own rules.
  */
 public final class RecordSchema {
   private RecordSchema() {}
 
   /**
-   * The schema; a new tree for each call.
+   * Returns the schema, as a new tree for each call.
    *
-   * @throws IllegalArgumentException when a component has a constraint that nobody would check
+   * @throws IllegalArgumentException if a component has a constraint that would never be checked
    */
   public static ObjectNode of(Class<? extends Record> record) {
     var builder =
@@ -74,7 +73,7 @@ public final class RecordSchema {
       schema.put("x-kubernetes-preserve-unknown-fields", true);
     }
     if (schema.get("type") instanceof ArrayNode types) {
-      // An Optional: in a resource it is absent, never null.
+      // This is an Optional. In a resource it is absent, never null.
       schema.set("type", types.get(0));
     }
     if (schema.has("const")) {
@@ -82,7 +81,7 @@ public final class RecordSchema {
       schema.set("enum", JsonNodeFactory.instance.arrayNode().add(only));
     }
     if (schema.has("pattern")) {
-      // Bean Validation matches the whole value, a schema looks for a match anywhere in it.
+      // Bean Validation matches the whole value, but a schema's pattern matches anywhere in it.
       schema.put("pattern", "^(?:" + schema.get("pattern").textValue() + ")$");
     }
     makeInclusive(schema);
@@ -95,7 +94,8 @@ public final class RecordSchema {
   }
 
   /**
-   * The one exclusive bound of Bean Validation that we take, "positive", is 1 for whole numbers.
+   * The only supported exclusive bound is {@code @Positive}, which for integers is an inclusive
+   * minimum of 1.
    */
   private static void makeInclusive(ObjectNode schema) {
     JsonNode exclusive = schema.remove("exclusiveMinimum");

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.spi.topology.TopologyDescriptor;
 import java.util.List;
 
-/** The status that the runtime writes to every topology, whatever its kind. */
+/** The schema of the status that the runtime writes to every kind of topology. */
 final class StatusSchema {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -16,21 +16,26 @@ final class StatusSchema {
   private StatusSchema() {}
 
   static ObjectNode of(TopologyDescriptor<?> descriptor) {
-    ObjectNode status = object("What the runtime observed. Written by it alone.");
+    ObjectNode status = object("The observed state. Only the runtime writes it.");
     ObjectNode fields = properties(status);
-    fields.set("ready", typed("boolean", "Whether everything is as the spec wants it."));
-    fields.set("message", text("What is missing, or that all is well, as one sentence."));
-    fields.set("observedGeneration", whole("Generation of the spec that this status speaks of."));
+    fields.set("ready", typed("boolean", "Whether the topology matches its spec."));
     fields.set(
-        "epoch", whole("Grows with each promotion; a node of an older epoch takes no writes."));
-    fields.set("source", text("Node that was last observed as the one taking writes."));
-    fields.set("topology", mapOf(node(descriptor.roles()), "The nodes by name, as observed."));
-    fields.set("readwriteService", text("Service that leads to the node taking writes."));
-    fields.set("readonlyService", text("Service that leads to the nodes serving reads."));
+        "message", text("One sentence that says what is wrong or that the topology is healthy."));
+    fields.set(
+        "observedGeneration", whole("The generation of the spec that this status describes."));
+    fields.set(
+        "epoch",
+        whole("Increases with each promotion. A node of an older epoch accepts no writes."));
+    fields.set("source", text("The node that was last observed as the primary."));
+    fields.set(
+        "topology", mapOf(node(descriptor.roles()), "The observed state of each node by name."));
+    fields.set("readwriteService", text("The Service that routes to the primary."));
+    fields.set("readonlyService", text("The Service that routes to the nodes that serve reads."));
     fields.set("conditions", conditions());
     fields.set("waitingFor", waitingFor());
     fields.set("intent", intent());
-    fields.set("facts", mapOf(text(""), "What else the runtime remembers between observations."));
+    fields.set(
+        "facts", mapOf(text(""), "Other state that the runtime persists between observations."));
     return status;
   }
 
@@ -42,24 +47,26 @@ final class StatusSchema {
     String known = roles.stream().filter(role -> !role.equals(NO_ROLE)).collect(joining(", "));
     fields.set("role", text("As observed: " + known + " or " + NO_ROLE + "."));
     fields.set("status", text("Healthy, Failed or Unknown."));
-    fields.set("ready", typed("boolean", "Whether it does what the spec wants of it."));
+    fields.set(
+        "ready", typed("boolean", "Whether the node is in the state that the spec asks for."));
     fields.set("problem", text("What is wrong, as one sentence."));
-    fields.set("lagSeconds", whole("How far it is behind, in seconds."));
-    fields.set("position", text("How far it has come, as the engine writes it."));
+    fields.set("lagSeconds", whole("Replication lag in seconds."));
+    fields.set("position", text("Replication position in the engine's notation."));
     return node.put("x-kubernetes-preserve-unknown-fields", true);
   }
 
   private static ObjectNode conditions() {
     ObjectNode condition = object("");
     ObjectNode fields = properties(condition);
-    fields.set("type", text("What it is about."));
+    fields.set("type", text("The type of the condition."));
     ObjectNode state = text("True, False or Unknown.");
     state.putArray("enum").add("True").add("False").add("Unknown");
     fields.set("status", state);
-    fields.set("reason", text("Why, as one word."));
-    fields.set("message", text("Why, as one sentence."));
+    fields.set("reason", text("The reason as one CamelCase word."));
+    fields.set("message", text("The reason as a sentence."));
     fields.set("lastTransitionTime", time("When its status last changed."));
-    fields.set("observedGeneration", whole("Generation of the spec that it speaks of."));
+    fields.set(
+        "observedGeneration", whole("The generation of the spec that the condition describes."));
     condition.putArray("required").add("type").add("status");
     ObjectNode conditions = typed("array", "Conditions by type.");
     conditions.set("items", condition);
@@ -69,24 +76,24 @@ final class StatusSchema {
   }
 
   private static ObjectNode waitingFor() {
-    ObjectNode waiting = object("What is awaited, if anything is.");
+    ObjectNode waiting = object("What the topology is waiting for. Absent if it is not waiting.");
     ObjectNode fields = properties(waiting);
-    fields.set("predicate", text("What is awaited."));
-    fields.set("since", time("Since when."));
-    fields.set("deadline", time("When something else is decided."));
+    fields.set("predicate", text("The awaited state."));
+    fields.set("since", time("When the wait started."));
+    fields.set("deadline", time("When the wait times out."));
     fields.set("unblock", text("What the user can do."));
     return waiting;
   }
 
   private static ObjectNode intent() {
-    ObjectNode intent = object("What is under way, if it takes several steps.");
+    ObjectNode intent = object("The operation in progress that takes several steps.");
     ObjectNode fields = properties(intent);
-    fields.set("kind", text("What it is."));
-    fields.set("target", text("Node that it is about."));
-    fields.set("epoch", whole("Epoch that it works at."));
-    fields.set("began", time("When it was begun."));
-    fields.set("deadline", time("When it is abandoned and writes are restored."));
-    fields.set("notes", mapOf(text(""), "What was learned on the way."));
+    fields.set("kind", text("The kind of operation."));
+    fields.set("target", text("The node that the operation is about."));
+    fields.set("epoch", whole("The epoch at which the operation runs."));
+    fields.set("began", time("When the operation started."));
+    fields.set("deadline", time("When the operation is aborted and writes are restored."));
+    fields.set("notes", mapOf(text(""), "What was learned during the operation."));
     return intent;
   }
 

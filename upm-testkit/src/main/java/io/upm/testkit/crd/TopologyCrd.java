@@ -19,10 +19,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Custom resource definitions out of topology descriptors. The same descriptor gives the same text,
- * so that a test can tell when a checked-in file is out of date.
+ * Generates CRDs from topology descriptors. The output is deterministic, so that a test can detect
+ * when a checked-in file is out of date.
  *
- * <p>Which annotations of a spec record count:
+ * <p>These annotations of a spec record are used:
  *
  * <ul>
  *   <li>{@code @JsonPropertyDescription}, {@code @JsonClassDescription} and the name in
@@ -32,7 +32,7 @@ import java.util.Map;
  *   <li>default: {@code @JsonProperty(defaultValue)}, {@code {}} for a record whose own fields have
  *       defaults;
  *   <li>{@code @Min}, {@code @Max}, {@code @Positive}, {@code @PositiveOrZero}, {@code @Size},
- *       {@code @Pattern} (without look-around, which the API server does not know).
+ *       {@code @Pattern} (without look-around, which the API server does not support).
  * </ul>
  */
 public final class TopologyCrd {
@@ -40,7 +40,8 @@ public final class TopologyCrd {
   public static final String VERSION = "v1alpha1";
 
   /**
-   * Set to true, this system property makes {@link #assertUpToDate} write what it would compare.
+   * If this system property is true, {@link #assertUpToDate} writes the files instead of comparing
+   * them.
    */
   public static final String UPDATE = "upm.crds.update";
 
@@ -57,12 +58,12 @@ public final class TopologyCrd {
 
   private TopologyCrd() {}
 
-  /** Name of the definition, such as {@code mykinds.upm.syntropycloud.io}. */
+  /** Returns the name of the CRD, such as {@code mykinds.upm.syntropycloud.io}. */
   public static String name(TopologyDescriptor<?> descriptor) {
     return descriptor.plural() + "." + GROUP;
   }
 
-  /** The definition as YAML. */
+  /** Returns the CRD as YAML. */
   public static String yaml(TopologyDescriptor<?> descriptor) {
     ObjectNode crd = JsonNodeFactory.instance.objectNode();
     crd.put("apiVersion", "apiextensions.k8s.io/v1");
@@ -74,16 +75,16 @@ public final class TopologyCrd {
     spec.set("names", names(descriptor));
     spec.putArray("versions").add(version(descriptor));
     try {
-      // Through a map, which sorts what a tree keeps in the order of its making.
+      // Convert to a map to sort the keys. A tree keeps them in insertion order.
       return YAML.writeValueAsString(YAML.treeToValue(crd, Map.class));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree can always be written", e);
+      throw new IllegalStateException("the CRD can't be written as YAML", e);
     }
   }
 
   /**
-   * Fails when a checked-in definition, {@code <name>.yaml} in the directory, is not what its
-   * descriptor says. With {@code -Dupm.crds.update=true} it is written instead.
+   * Fails if a checked-in CRD, {@code <name>.yaml} in the directory, differs from the one generated
+   * from its descriptor. With {@code -Dupm.crds.update=true} the file is written instead.
    */
   public static void assertUpToDate(Path directory, TopologyDescriptor<?>... descriptors) {
     List<String> stale = new ArrayList<>();
@@ -103,7 +104,7 @@ public final class TopologyCrd {
     }
     if (!stale.isEmpty()) {
       throw new AssertionError(
-          "%s: not what the spec record says; run with -D%s=true and commit the difference"
+          "%s: out of date; run with -D%s=true and commit the difference"
               .formatted(String.join(", ", stale), UPDATE));
     }
   }

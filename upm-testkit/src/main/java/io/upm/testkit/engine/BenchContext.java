@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an agent gives to an action, for a test that runs one. Override a method to cancel the
- * action, to watch its progress or to give it other secrets.
+ * An {@link ActionContext} for a test that runs an action. Override a method to cancel the action,
+ * to watch its progress or to give it other secrets.
  */
 public class BenchContext implements ActionContext {
   private final Instance instance;
@@ -21,7 +21,9 @@ public class BenchContext implements ActionContext {
   private Optional<ObjectStore> store = Optional.empty();
 
   /**
-   * @param passwords by user; not copied, so that a change is seen
+   * Creates the context.
+   *
+   * @param passwords the passwords by user; the map isn't copied, so that changes are picked up
    * @param processes usually an {@link EngineBox}
    */
   public BenchContext(Instance instance, Map<String, String> passwords, ProcessRunner processes) {
@@ -31,8 +33,8 @@ public class BenchContext implements ActionContext {
   }
 
   /**
-   * From now on every place is in this store, such as a {@link FolderStore}, and the action has a
-   * Secret that opens it.
+   * Makes every location resolve to this object store, such as a {@link FolderStore}, and gives the
+   * action a Secret for it.
    */
   public final BenchContext withStore(ObjectStore value) {
     store = Optional.of(value);

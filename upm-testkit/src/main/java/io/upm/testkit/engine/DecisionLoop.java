@@ -20,9 +20,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /**
- * The runtime's loop for one topology object, turned by a test: observe, decide, act, and again.
- * One thread turns it; others may read {@link #lastReport()}. {@link #toString()} tells all that
- * was done, with times and reasons, for the message of an assertion.
+ * The runtime's reconciliation loop for one topology object, driven by a test: observe, decide,
+ * act, and repeat. One thread drives it, and others may read {@link #lastReport()}. {@link
+ * #toString()} lists everything that was done, with times and reasons, for the message of an
+ * assertion.
  *
  * {@snippet :
  * var loop = new DecisionLoop<>(new MyCluster(), set) {
@@ -33,12 +34,12 @@ import java.util.function.Predicate;
  * loop.settle();
  * }
  *
- * @param <S> record of {@code spec}
+ * @param <S> the record of {@code spec}
  */
 public abstract class DecisionLoop<S extends Record> {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-  /** After a step there may be another one; servers that are waited for take longer. */
+  /** Another step may follow a step at once, but servers that are waited for take longer. */
   private static final Duration AT_ONCE = Duration.ofMillis(20);
 
   private static final Duration SOON = Duration.ofMillis(100);
@@ -51,34 +52,38 @@ public abstract class DecisionLoop<S extends Record> {
   private Optional<SetView> followed = Optional.empty();
   private Optional<S> spec = Optional.empty();
   private Memory memory = Memory.EMPTY;
-  private volatile TopologyReport lastReport = new TopologyReport(List.of(), false, "no look yet");
+  private volatile TopologyReport lastReport =
+      new TopologyReport(List.of(), false, "not reconciled yet");
 
-  /** For an object that a user wrote. */
+  /** Creates the loop for an object that a user wrote. */
   protected DecisionLoop(TopologyManager<S, ?> manager, S spec) {
     this.manager = manager;
     this.spec = Optional.of(spec);
   }
 
-  /** For the object of a UnitSet, which it {@linkplain #follow follows}. */
+  /** Creates the loop for the object of a UnitSet, which it {@linkplain #follow follows}. */
   protected DecisionLoop(TopologyManager<S, ?> manager, SetView set) {
     this.manager = manager;
     this.followed = Optional.of(set);
   }
 
-  /** The nodes for one look; usually {@link LiveNodes}. */
+  /** Returns the nodes for one reconciliation; usually {@link LiveNodes}. */
   protected abstract Nodes nodes(List<Endpoint> endpoints);
 
-  /** Does what an agent would. Unlike the runtime, the loop passes on a call that is repeated. */
+  /**
+   * Runs an action as an agent would. Unlike the runtime, the loop doesn't deduplicate repeated
+   * calls.
+   */
   protected void call(Decision.Call call) {
-    throw new AssertionError("override DecisionLoop.call to do " + call);
+    throw new AssertionError("override DecisionLoop.call to run " + call);
   }
 
-  /** From now on the spec is made of this UnitSet before each look. */
+  /** From now on, derives the spec from this UnitSet before each reconciliation. */
   public final void follow(SetView set) {
     followed = Optional.of(set);
   }
 
-  /** From now on this is the spec. */
+  /** From now on, uses this spec. */
   public final void use(S value) {
     followed = Optional.empty();
     spec = Optional.of(value);
@@ -93,23 +98,23 @@ public abstract class DecisionLoop<S extends Record> {
     return memory;
   }
 
-  /** The object's status is lost. */
+  /** Simulates the loss of the object's status. */
   public final void forget() {
     memory = Memory.EMPTY;
   }
 
   /**
-   * What was done, in order: {@code KIND NODE} for a step, {@code ACTION NODE} for a call, {@code
-   * remember NODE} for another source, {@code failed: WHY}. A test may clear it.
+   * Returns what was done, in order: {@code KIND NODE} for a step, {@code ACTION NODE} for a call,
+   * {@code remember NODE} for a new primary, and {@code failed: WHY}. A test may clear the list.
    */
   public final List<String> journal() {
     return journal;
   }
 
   /**
-   * One look, and what follows from it.
+   * Reconciles once: observes, decides and acts.
    *
-   * @throws PluginException when the step failed
+   * @throws PluginException if the step failed
    */
   public final Decision turn() {
     try {
@@ -147,7 +152,10 @@ public abstract class DecisionLoop<S extends Record> {
     return decision;
   }
 
-  /** The same; a step that failed is noted, and told as a wait for another attempt. */
+  /**
+   * Reconciles once like {@link #turn}, but records a failed step and returns a wait for another
+   * attempt.
+   */
   public final Decision turnOrRetry() {
     try {
       return turn();
@@ -158,28 +166,28 @@ public abstract class DecisionLoop<S extends Record> {
     }
   }
 
-  /** Turns until nothing is left to do, and the report says ready. */
+  /** Reconciles until nothing is left to do and the report is ready. */
   public final void settle() {
     until(last -> last instanceof Decision.Nothing && lastReport.ready());
   }
 
-  /** Turns until it waits for something with these words. */
+  /** Reconciles until the decision is a wait whose predicate contains these words. */
   public final Decision.WaitFor settleWaiting(String words) {
     return (Decision.WaitFor)
         until(last -> last instanceof Decision.WaitFor wait && wait.predicate().contains(words));
   }
 
-  /** Turns until the condition holds after a turn, for three minutes at most. */
+  /** Reconciles until the condition holds for a decision, for at most three minutes. */
   public final Decision until(Predicate<Decision> condition) {
     return until(PATIENCE, condition);
   }
 
   /**
-   * Turns until the condition holds after a turn. Sessions are {@linkplain Nodes#keep kept} until
-   * then.
+   * Reconciles until the condition holds for a decision. Sessions are {@linkplain Nodes#keep
+   * cached} until then.
    *
-   * @return the decision of that turn
-   * @throws AssertionError with all that was done, when the time is over
+   * @return that decision
+   * @throws AssertionError with everything that was done, if the timeout passes
    */
   public final Decision until(Duration patience, Predicate<Decision> condition) {
     turning = true;
@@ -196,7 +204,7 @@ public abstract class DecisionLoop<S extends Record> {
       try {
         session.close();
       } catch (Exception e) {
-        throw new AssertionError("a session that was kept", e);
+        throw new AssertionError("a cached session can't be closed", e);
       }
     }
     sessions.clear();
@@ -216,12 +224,12 @@ public abstract class DecisionLoop<S extends Record> {
     }
   }
 
-  /** The report of a look of its own, after which nothing is done. */
+  /** Observes and returns a fresh report, without acting. */
   public final TopologyReport report() {
     return report(manager, spec());
   }
 
-  /** What that report says of one node. */
+  /** Returns one node's part of a fresh report. */
   public final NodeReport report(String node) {
     TopologyReport report = report();
     return report.nodes().stream()
@@ -230,7 +238,9 @@ public abstract class DecisionLoop<S extends Record> {
         .orElseThrow(() -> new AssertionError(node + " is not in " + report));
   }
 
-  /** The report of the last turn: what status and Services would show. */
+  /**
+   * Returns the report of the last reconciliation, which the status and the Services would reflect.
+   */
   public final TopologyReport lastReport() {
     return lastReport;
   }
@@ -255,7 +265,10 @@ public abstract class DecisionLoop<S extends Record> {
     tell(what + ": " + reason);
   }
 
-  /** With the time, so that a long gap can be explained; what goes on is told once. */
+  /**
+   * Logs with the time, so that a long gap can be explained. Consecutive repetitions are logged
+   * once.
+   */
   private void tell(String what) {
     if (story.isEmpty() || !story.getLast().endsWith(" " + what)) {
       story.add(Instant.now() + " " + what);

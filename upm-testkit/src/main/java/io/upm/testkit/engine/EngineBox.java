@@ -24,9 +24,9 @@ import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A container that sleeps, and runs what it is told to as the engine's user. One directory has the
- * same path inside and outside. It takes root: what can be done from outside is, as each entry into
- * a container costs more than most of what is done there.
+ * A test container for an engine. It idles, and runs programs on request as the engine's user. One
+ * directory has the same path inside and outside. It requires root, because whatever can be done
+ * from the host is done there: entering a container costs more than most commands that run in it.
  */
 public final class EngineBox implements ProcessRunner, AutoCloseable {
   private static final String USER = "999:999";
@@ -41,10 +41,10 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   private volatile List<ProcessHandle> signalled = List.of();
 
   /**
-   * Starts it.
+   * Starts the container.
    *
-   * @param program name of the server's process, of at most 15 characters
-   * @param volumeMiB size of a data volume of its own; 0 for none
+   * @param program the name of the server's process, of at most 15 characters
+   * @param volumeMiB the size of a separate data volume; 0 for none
    */
   public EngineBox(String image, String program, int memoryMiB, int volumeMiB) {
     this.program = program;
@@ -73,7 +73,8 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
                   .getHostConfig()
                   .withBinds(new Bind(root.toString(), new Volume(root.toString())))
                   .withMemory((long) memoryMiB << 20)
-                  // Its filter is made anew for each process that is started in there.
+                  // The seccomp filter would be rebuilt for each process that is started in the
+                  // container.
                   .withSecurityOpts(List.of("seccomp=unconfined"));
             });
     container.setPortBindings(List.of("127.0.0.1:%d:%d".formatted(port, port)));
@@ -92,7 +93,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     return container.getDockerImageName();
   }
 
-  /** Which changes with the image's content, other than its name. */
+  /** Returns the image id, which unlike the name changes with the image's content. */
   public String imageId() {
     return container.getContainerInfo().getImageId();
   }
@@ -101,12 +102,12 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     return port;
   }
 
-  /** Where this machine and other containers reach it. */
+  /** Returns the address at which the host and other containers reach this container. */
   public String address() {
     return address;
   }
 
-  /** Where it reaches this machine. */
+  /** Returns the address at which this container reaches the host. */
   public String gateway() {
     return gateway;
   }
@@ -115,11 +116,11 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   public Result run(ProcessSpec spec, byte[] input, Duration limit) {
     try {
       own();
-      // Several may run at once.
+      // Several programs may run concurrently.
       Path file = Files.createTempFile(root.resolve("run"), "input", "");
       Files.write(file, input);
       own();
-      // The pipe has to be one that the engine's user made, as the agent's is.
+      // The engine's user must create the pipe, as it does in the agent.
       Path pid = file.resolveSibling(file.getFileName() + ".pid");
       String script = "cat %s | sh -c 'echo $$ >%s; exec \"$@\"' sh \"$@\"".formatted(file, pid);
       var command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
@@ -140,7 +141,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     return spec.environment().isEmpty() ? spec.command() : command;
   }
 
-  /** As the agent does, it ends the program of whoever is interrupted. */
+  /** Kills the program if the calling thread is interrupted, as the agent does. */
   private ExecResult execUnlessInterrupted(List<String> command, Path pid) {
     try {
       return exec(USER, command);
@@ -173,13 +174,13 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     return servers().findAny().isPresent() || signalled.stream().anyMatch(EngineBox::hasThreads);
   }
 
-  /** A process that ends keeps its files and their locks until its last thread is gone. */
+  /** An exiting process keeps its files and their locks until its last thread has ended. */
   private static boolean hasThreads(ProcessHandle process) {
     String[] threads = Path.of("/proc/%d/task".formatted(process.pid())).toFile().list();
     return process.isAlive() && threads != null && threads.length > 1;
   }
 
-  /** Processes of the server; not those that are over, which nobody reaps here. */
+  /** Returns the server's processes, without zombies, which nothing reaps here. */
   private Stream<ProcessHandle> servers() {
     Path own = namespace(container.getContainerInfo().getState().getPidLong());
     return ProcessHandle.allProcesses()
@@ -196,7 +197,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     }
   }
 
-  /** The namespace of processes that one belongs to. */
+  /** Returns the PID namespace of a process. */
   private static Path namespace(long pid) {
     try {
       return Files.readSymbolicLink(Path.of("/proc/%d/ns/pid".formatted(pid)));
@@ -226,15 +227,18 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     }
   }
 
-  /** What this process made belongs to root: in a Pod both have the engine's user. */
+  /**
+   * Gives the engine's user ownership of all files. The test creates files as root, while in a Pod
+   * the agent runs as the engine's user.
+   */
   public void own() {
-    // Files may vanish meanwhile.
+    // Files may be deleted concurrently.
     outside("chown", "-R", "--quiet", USER, root);
   }
 
   @Override
   public void close() {
-    // A server that still runs would make files while others are removed.
+    // A running server would create files while others are being removed.
     exec("0:0", List.of("sh", "-c", "kill -9 -1; rm -rf " + root + "/*"));
     container.stop();
     try {
@@ -250,7 +254,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
 
   private static void mount(Object... command) throws IOException {
     if (outside(command) != 0) {
-      throw new IOException("%s failed: it takes root".formatted(List.of(command)));
+      throw new IOException("%s failed: it requires root".formatted(List.of(command)));
     }
   }
 
@@ -268,7 +272,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
     }
   }
 
-  /** There is no server yet whose port could be waited for. */
+  /** Waits for nothing, because no server listens on a port yet. */
   private static final class RunningOnly extends AbstractWaitStrategy {
     @Override
     protected void waitUntilReady() {}

@@ -26,8 +26,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /**
- * A store that is a folder of a container, whose programs write and read it. Nothing is encoded:
- * that is the mover's part, and tried with it.
+ * An object store in a folder of a container, which the container's programs write and read.
+ * Nothing is compressed or encrypted, because that is the mover's job and is tested there.
  */
 public final class FolderStore implements ObjectStore {
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -47,7 +47,7 @@ public final class FolderStore implements ObjectStore {
     }
   }
 
-  /** Where an object is. */
+  /** Returns the file that holds an object. */
   public Path file(String key) {
     return folder.resolve(key.replace('/', '~'));
   }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Nodes that keep sessions from one look to the next, as the runtime's do.
+ * Nodes that cache sessions between reconciliations, as the runtime's do.
  *
- * @param sessions safe for concurrent use; whoever made it closes them
+ * @param sessions a thread-safe map; its creator closes the sessions
  */
 record KeepingNodes(Nodes own, Map<Endpoint, AutoCloseable> sessions) implements ForwardingNodes {
   @Override

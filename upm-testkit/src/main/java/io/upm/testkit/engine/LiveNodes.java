@@ -21,14 +21,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Nodes over the network, as the runtime offers them: a virtual thread for each call. */
+/**
+ * Nodes that are reached over the network as in the runtime, with a virtual thread for each call.
+ */
 public final class LiveNodes implements Nodes {
   private final List<Node> nodes;
   private final Map<String, Credential> credentials;
   private final Consumer<String> killer;
 
   /**
-   * @param killer ends the engine of a node and starts it again, as its agent does
+   * Creates the nodes.
+   *
+   * @param killer kills the engine of a node and restarts it, as its agent does
    */
   public LiveNodes(List<Node> nodes, Map<String, Credential> credentials, Consumer<String> killer) {
     this.nodes = List.copyOf(nodes);
@@ -36,7 +40,7 @@ public final class LiveNodes implements Nodes {
     this.killer = killer;
   }
 
-  /** Nodes whose agents say that all is well. */
+  /** Returns nodes whose agents report them as healthy. */
   public static LiveNodes well(
       List<Endpoint> endpoints, Map<String, Credential> credentials, Consumer<String> killer) {
     var well = new Health(true, true, "", "", Map.of(), Map.of());

@@ -9,17 +9,17 @@ import java.util.List;
 import org.testcontainers.DockerClientFactory;
 
 /**
- * Images to test an engine with: those of the system property {@code upm.ENGINE.images}, or else
- * all local ones that {@code images/podman-setup} makes.
+ * The images to test an engine with: those in the system property {@code upm.ENGINE.images}, or
+ * else all local ones that {@code images/podman-setup} builds.
  *
- * @param engine name of the engine's images
+ * @param engine the name of the engine's images
  */
 public record LocalImages(String engine) {
   private static final String LONG = "upm.long";
 
   /**
-   * Names of images, oldest version first. Without a container runtime the test is skipped; with
-   * one that has no image it fails.
+   * Returns the image names, oldest version first. Without a container runtime the test is skipped.
+   * With a runtime but no image it fails.
    */
   public List<String> all() {
     assumeTrue(
@@ -35,18 +35,19 @@ public record LocalImages(String engine) {
   }
 
   /**
-   * For a test of what all series do alike: the oldest alone, and all with {@code -Dupm.long=true}.
+   * For a test of behavior that all series share: returns only the oldest image, or all with {@code
+   * -Dupm.long=true}.
    */
   public List<String> oldestUnlessLong() {
     return Boolean.getBoolean(LONG) ? all() : List.of(all().getFirst());
   }
 
-  /** As {@link #oldestUnlessLong}, with the newest. */
+  /** Like {@link #oldestUnlessLong}, but with the newest image. */
   public List<String> newestUnlessLong() {
     return Boolean.getBoolean(LONG) ? all() : List.of(all().getLast());
   }
 
-  /** The version that an image's tag names. */
+  /** Returns the version in an image's tag. */
   public static EngineVersion version(String image) {
     return EngineVersion.parse(image.substring(image.lastIndexOf(':') + 1));
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A real S3 server on this machine, the program that {@code UPM_S3_SERVER} leads to, and the mover
- * that carries data to it. For modules of UPM's own tree, where the mover's source is.
+ * A real S3 server on this machine, run from the program in {@code UPM_S3_SERVER}. It is for
+ * modules of UPM's own repository, which has the source of the mover that transfers the data.
  */
 public final class S3Server implements AutoCloseable {
   public static final String BUCKET = "backups";
@@ -28,7 +28,7 @@ public final class S3Server implements AutoCloseable {
 
   public S3Server(Path directory) {
     String program = System.getenv().getOrDefault("UPM_S3_SERVER", "");
-    Assumptions.assumeFalse(program.isEmpty(), "UPM_S3_SERVER names no S3 server");
+    Assumptions.assumeFalse(program.isEmpty(), "UPM_S3_SERVER is not set");
     this.directory = directory;
     try (var socket = new ServerSocket(0)) {
       this.port = socket.getLocalPort();
@@ -41,7 +41,7 @@ public final class S3Server implements AutoCloseable {
       if (!process.isAlive() || System.nanoTime() > deadline) {
         close();
         throw new IllegalStateException(
-            "the store doesn't listen: see " + directory.resolve("log"));
+            "the S3 server doesn't listen; see " + directory.resolve("log"));
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
@@ -88,17 +88,17 @@ public final class S3Server implements AutoCloseable {
     return port;
   }
 
-  /** Where a container reaches it. */
+  /** Returns the endpoint at which a container reaches the server. */
   public String endpoint(EngineBox box) {
     return "http://%s:%d".formatted(box.gateway(), port);
   }
 
-  /** Where an object of that place is kept. */
+  /** Returns the file that holds an object at that location. */
   public Path file(String place, String name) {
     return directory.resolve("store").resolve(place.substring("s3://".length())).resolve(name);
   }
 
-  /** Builds the mover, as static as it is in production. */
+  /** Builds the mover, statically linked as in production. */
   static void buildMover(Path program) {
     var builder =
         new ProcessBuilder(List.of("go", "build", "-o", program.toString(), "."))

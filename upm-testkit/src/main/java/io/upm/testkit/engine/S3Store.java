@@ -29,13 +29,15 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A real store, to which the real mover carries data from beside a server in a container. */
+/** A real object store, which the real mover accesses from a server's container. */
 public final class S3Store implements ObjectStore {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
-  /** The mover ends with its input, so it has the other end of that, too. */
+  /**
+   * The mover exits when its input ends, so this script keeps the writing end of its input open.
+   */
   private static final String OPEN =
       "mkfifo \"$1\"; exec 3<>\"$1\"; cat >&3; exec <\"$1\"; rm \"$1\"; exec \"$0\"";
 
@@ -52,7 +54,7 @@ public final class S3Store implements ObjectStore {
     provide(mover);
   }
 
-  /** Built once for all containers. */
+  /** The mover is built once for all containers. */
   private static synchronized void provide(Path mover) {
     try {
       if (built == null) {
@@ -159,7 +161,7 @@ public final class S3Store implements ObjectStore {
         .put("endpoint", location.endpoint())
         .put("region", location.region())
         .put("bucket", location.bucket())
-        // Whoever breaks the way to it waits for the end of that.
+        // Few attempts, because a test that breaks the connection waits until they are used up.
         .put("attempts", 2)
         .put("accessKey", location.accessKey())
         .put("secretKey", location.secretKey().reveal());

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** A certificate that is its own authority, in files as a Secret has them. */
+/** A self-signed certificate, in the files that a TLS Secret has. */
 public final class TestCertificate {
   private static final char[] PASSWORD = "changeit".toCharArray();
   private static final String ALIAS = "engine";
@@ -39,8 +39,10 @@ public final class TestCertificate {
   }
 
   /**
-   * @param folder for files that are needed meanwhile
-   * @param days for which it counts
+   * Creates a certificate.
+   *
+   * @param folder a folder for temporary files
+   * @param days how long it is valid
    */
   public static TestCertificate make(Path folder, int days) throws Exception {
     Path file = Files.createTempFile(folder, "keys", ".p12");
@@ -69,7 +71,7 @@ public final class TestCertificate {
             .start()
             .waitFor();
     if (code != 0) {
-      throw new IOException("keytool ended with " + code);
+      throw new IOException("keytool exited with code " + code);
     }
     KeyStore store = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
@@ -79,12 +81,12 @@ public final class TestCertificate {
         store.getCertificate(ALIAS), store.getKey(ALIAS, PASSWORD).getEncoded());
   }
 
-  /** When it ends. */
+  /** Returns when it expires. */
   public Instant ends() {
     return ((X509Certificate) certificate).getNotAfter().toInstant();
   }
 
-  /** Writes it where a server looks for it. */
+  /** Writes {@code ca.crt}, {@code tls.crt} and {@code tls.key} to a directory. */
   public void write(Path directory) throws IOException, GeneralSecurityException {
     Files.createDirectories(directory);
     String chain = pem("CERTIFICATE", certificate.getEncoded());
@@ -99,7 +101,7 @@ public final class TestCertificate {
     return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n".formatted(type, text);
   }
 
-  /** Whether this is what a server shows to whoever connects. */
+  /** Whether a server presents this certificate to its clients. */
   public boolean isShownAt(String host, int port) {
     try (SSLSocket socket = connect(host, port)) {
       return certificate.equals(socket.getSession().getPeerCertificates()[0]);
@@ -108,7 +110,7 @@ public final class TestCertificate {
     }
   }
 
-  /** The answer to the last of some commands, each of which has one line. */
+  /** Sends single-line commands over TLS, and returns the response to the last one. */
   public static String ask(String host, int port, List<String> commands)
       throws IOException, GeneralSecurityException {
     try (SSLSocket socket = connect(host, port)) {
@@ -132,7 +134,7 @@ public final class TestCertificate {
     return (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true);
   }
 
-  /** What is shown is what the test looks at. */
+  /** Trusts every certificate, because the test inspects the presented one itself. */
   private static final class Anyone implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -1,6 +1,6 @@
 /**
- * For integration tests of a plugin: real engines in containers, and what UPM offers beside them.
- * Needs {@code org.testcontainers:testcontainers} on the class path of the tests.
+ * Support for a plugin's integration tests: real engines in containers, and stand-ins for the agent
+ * and the runtime. Needs {@code org.testcontainers:testcontainers} on the test class path.
  */
 @org.jspecify.annotations.NullMarked
 package io.upm.testkit.engine;

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Everything that is left to chance in one history. The same seed, the same history. */
+/**
+ * The seeded source of all randomness in one simulated history. The same seed gives the same
+ * history.
+ */
 public final class Chance {
   private final SplittableRandom random;
 
@@ -16,17 +19,17 @@ public final class Chance {
     return new Chance(new SplittableRandom(seed));
   }
 
-  /** Another source of chance, so that what is drawn from it doesn't change this one. */
+  /** Returns an independent source, so that drawing from it doesn't affect this one. */
   Chance split() {
     return new Chance(random.split());
   }
 
-  /** From 0 on, and less than the bound. */
+  /** Returns a number from 0 up to, but not including, the bound. */
   public int below(int bound) {
     return random.nextInt(bound);
   }
 
-  /** True once in so many times. */
+  /** Returns true with a probability of one in {@code times}. */
   public boolean oneIn(int times) {
     return random.nextInt(times) == 0;
   }

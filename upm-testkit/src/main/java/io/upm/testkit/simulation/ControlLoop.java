@@ -13,18 +13,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runtime's loop for one topology object: observe, decide, and either remember or do one step,
- * then look again. What is remembered is written before anything builds on it, and only when nobody
- * wrote meanwhile. It can be replaced between any two of these; what the former one had begun may
- * still land.
+ * Simulates the runtime's reconciliation loop for one topology object: observe, decide, either
+ * persist state or perform one step, and repeat. State is persisted before anything depends on it,
+ * and only if there was no concurrent write. The runtime can be replaced between any two of these
+ * phases, and a step that the old one has started may still take effect.
  */
 final class ControlLoop<S extends Record, R, O> {
-  /** After which a node is unknown. */
+  /** After this time a node is unknown. */
   private static final Duration ANSWER = Duration.ofSeconds(5);
 
   private static final Duration SHORTEST_ANSWER = Duration.ofSeconds(1);
 
-  /** After which a step that did not land never will. */
+  /** A step that has not taken effect after this time never will. */
   private static final Duration STEP = Duration.ofSeconds(20);
 
   private static final int MOST_ATTEMPTS = 4;
@@ -35,14 +35,14 @@ final class ControlLoop<S extends Record, R, O> {
   private static final Duration WATCHFUL = Duration.ofSeconds(5);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
 
-  /** What one look began with. */
+  /** The input that one reconciliation started with. */
   private record Look<S extends Record>(int life, S spec, Memory memory, int version) {}
 
   private final World world;
   private final Engines<S, R, O> engines;
   private final Decider<S, O> decider;
 
-  // What the API server keeps.
+  // The state in the API server.
   private Memory memory = Memory.EMPTY;
   private int version;
 
@@ -57,7 +57,7 @@ final class ControlLoop<S extends Record, R, O> {
   private boolean dying;
   private boolean looking;
 
-  /** Whether something has happened since the look began that is under way. */
+  /** Whether an event has arrived since the current reconciliation started. */
   private boolean woken;
 
   private @Nullable Step last;
@@ -78,7 +78,7 @@ final class ControlLoop<S extends Record, R, O> {
     return latest;
   }
 
-  /** How often in a row the latest decision was made again. */
+  /** Returns how many times in a row the latest decision was repeated. */
   int sameAgain() {
     return sameAgain;
   }
@@ -95,13 +95,13 @@ final class ControlLoop<S extends Record, R, O> {
     dying = true;
   }
 
-  /** The object was changed by somebody else. */
+  /** Signals that another writer has changed the object. */
   void specChanged() {
     version++;
     wake();
   }
 
-  /** An agent reported, or the object changed. */
+  /** Signals that an agent has reported, or that the object has changed. */
   void wake() {
     if (looking) {
       woken = true;
@@ -110,7 +110,7 @@ final class ControlLoop<S extends Record, R, O> {
     }
   }
 
-  /** The next look; takes the place of one that was planned. */
+  /** Schedules the next reconciliation, replacing one that was already scheduled. */
   void next(Duration pause) {
     looking = false;
     int own = ++turn;
@@ -169,7 +169,7 @@ final class ControlLoop<S extends Record, R, O> {
     }
   }
 
-  /** Done once for epoch, node and purpose, and tried again when it fails. */
+  /** A call runs once for each epoch, node and purpose, and is retried if it fails. */
   private void call(Look<S> look, Decision.Call call) {
     if (calls.add("%d %s %s".formatted(look.memory().epoch(), call.node(), call.purpose()))) {
       attempt(call, MOST_ATTEMPTS);
@@ -197,7 +197,7 @@ final class ControlLoop<S extends Record, R, O> {
 
   private void await(Look<S> look, Decision.WaitFor wait) {
     if (wait.deadline().filter(until -> !until.isAfter(world.clock(World.RUNTIME))).isPresent()) {
-      throw new RuleBrokenException("a wait without a deadline to come: " + wait);
+      throw new RuleBrokenException("a wait whose deadline has passed: " + wait);
     }
     rest(look.memory().intent().isPresent() ? UNDER_WAY : WATCHFUL);
   }
@@ -214,7 +214,7 @@ final class ControlLoop<S extends Record, R, O> {
     }
     if (look.version() == version) {
       if (!next.source().equals(memory.source()) && next.epoch() <= memory.epoch()) {
-        throw new RuleBrokenException("another source without a new epoch: " + next);
+        throw new RuleBrokenException("a new source without a new epoch: " + next);
       }
       version++;
       memory = raised(next);
@@ -230,7 +230,10 @@ final class ControlLoop<S extends Record, R, O> {
     return epoch == read.epoch() ? read : read.withEpoch(epoch);
   }
 
-  /** Whether the runtime ends here. The next one begins a moment later, or a while. */
+  /**
+   * Returns whether the runtime is replaced at this point. The next one starts after a short or a
+   * long delay.
+   */
   private boolean dies() {
     if (!dying) {
       return false;
@@ -253,9 +256,9 @@ final class ControlLoop<S extends Record, R, O> {
           return;
         }
         case 1 -> {
-          // Killed, with the last statement on its way.
+          // The runtime is killed while its last statement is in flight.
         }
-        // Frozen until another one has taken over, and then it goes on.
+        // The runtime is paused until another one has taken over, and then continues.
         case 2 -> toLook = world.chance().between(SOON, STEP);
         default -> toLand = world.chance().between(SOON, STEP);
       }
@@ -287,7 +290,7 @@ final class ControlLoop<S extends Record, R, O> {
   }
 
   private boolean attempt(Look<S> look, Step step, String how, Runnable what) {
-    String whose = look.life() == life ? "" : " (of a former runtime)";
+    String whose = look.life() == life ? "" : " (of a previous runtime)";
     try {
       what.run();
       world.note("%s: %s on %s%s", how, step.kind(), step.node(), whose);

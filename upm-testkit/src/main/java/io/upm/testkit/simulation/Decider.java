@@ -6,8 +6,8 @@ import io.upm.spi.topology.Memory;
 /**
  * {@link io.upm.spi.topology.TopologyManager#decide}, or a mutant of it.
  *
- * @param <S> record of {@code spec}
- * @param <O> what is observed
+ * @param <S> the record of {@code spec}
+ * @param <O> the observation
  */
 @FunctionalInterface
 public interface Decider<S extends Record, O> {

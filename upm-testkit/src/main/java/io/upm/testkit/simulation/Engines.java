@@ -9,89 +9,95 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The nodes of one topology as a model: what an author of a plugin writes. It behaves as the engine
- * does as far as decisions are concerned, and knows the truth, by which {@link #wrong} and {@link
- * #unsettled} judge. One is made for each history; what nodes do by themselves they do by {@link
- * World#after}.
+ * A model of the nodes of one topology, which a plugin's author writes. It behaves like the engine
+ * as far as decisions are concerned, and knows the true state, which {@link #wrong} and {@link
+ * #unsettled} check. A new model is created for each history. Nodes schedule their own activity
+ * with {@link World#after}.
  *
- * @param <S> record of {@code spec}
+ * @param <S> the record of {@code spec}
  * @param <R> what is read from one node
- * @param <O> what is observed of all
+ * @param <O> the observation of all nodes
  */
 public interface Engines<S extends Record, R, O> {
   List<String> nodes();
 
-  /** As the user wishes it at this moment. */
+  /** Returns the user's current spec. */
   S spec();
 
-  /** Reads one node; only called for one that answers. */
+  /** Reads one node. It is called only for a reachable one. */
   R read(String node);
 
   /**
-   * What the manager's {@code observe} makes of what was read, each node at a moment of its own.
+   * Returns what the manager's {@code observe} builds from the readings, which were taken at
+   * different times.
    */
   O observation(Map<String, Reading<R>> readings);
 
   /**
-   * What {@code act} looks at on other nodes before it changes one.
+   * Models the preconditions that {@code act} checks on other nodes before it changes one.
    *
-   * @throws io.upm.spi.PluginException when the precondition no longer holds
+   * @throws io.upm.spi.PluginException if the precondition no longer holds
    */
   void check(Step step);
 
   /**
-   * What {@code act} does on the step's node, a moment later, its precondition there included.
+   * Models what {@code act} does on the step's node a moment later, including its precondition
+   * there.
    *
-   * @throws io.upm.spi.PluginException when the precondition no longer holds, or it fails
+   * @throws io.upm.spi.PluginException if the precondition no longer holds, or the step fails
    */
   void act(Step step);
 
   /**
-   * One of the plugin's own actions, done beside a node by its agent.
+   * Models one of the plugin's own actions, which a node's agent runs.
    *
-   * @throws io.upm.spi.PluginException when it fails
+   * @throws io.upm.spi.PluginException if it fails
    */
   default void call(Decision.Call call) {
     throw new UnsupportedOperationException(call.action());
   }
 
-  /** The process ends at once. What it had on disk stays. */
+  /** Kills the node's process. Its data on disk is kept. */
   void crash(String node);
 
-  /** It starts with what is on its disk. */
+  /** Starts the node with the data on its disk. */
   void start(String node);
 
-  /** Whether the promise to clients covers the loss of this node's data at this moment. */
+  /** Whether the durability guarantee tolerates the loss of this node's data at this moment. */
   boolean mayLoseData(String node);
 
-  /** The disk of a node that is down is replaced by an empty one. */
+  /** Replaces the disk of a node that is down with an empty one. */
   void loseData(String node);
 
   /**
-   * A client tries to write a row; {@link Writes#acknowledge} when it is told that this was done.
+   * A client tries to write a row. Call {@link Writes#acknowledge} when the write is acknowledged
+   * to it.
    */
   void write(String node, int row);
 
-  /** Which rule is broken at this moment, asked after each event: keep it cheap. */
+  /**
+   * Returns the safety invariant that is violated at this moment, if any. It is called after each
+   * event, so keep it cheap.
+   */
   Optional<String> wrong();
 
   /**
-   * What is not yet as it should be, long after the last fault and the last write; empty when all
-   * nodes hold the same and one takes writes.
+   * The liveness check: returns what has not converged long after the last fault and the last
+   * write. It is empty if all nodes have the same data and one is writable.
    */
   Optional<String> unsettled(Memory memory);
 
-  /** After the last fault, a user does what he is asked for. */
+  /** Models a user who follows the hint of a wait, after the last fault. */
   default void help(Decision.WaitFor awaited) {}
 
   /**
-   * What may happen to a node beside faults of processes and networks, such as a user who changes
-   * his mind.
+   * Returns the names of plugin-specific events in addition to process and network faults, such as
+   * a user who changes the spec.
    */
   default List<String> incidents() {
     return List.of();
   }
 
-  /** One of {@link #incidents()} happens. */
+  /** Applies one of the {@link #incidents()} to a node. */
   default void happen(String incident, String node) {}
 }

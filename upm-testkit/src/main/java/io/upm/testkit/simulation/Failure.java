@@ -3,11 +3,11 @@ package io.upm.testkit.simulation;
 import java.util.List;
 
 /**
- * A history in which a rule was broken.
+ * A history that violated an invariant.
  *
- * @param seed it happens again with that one
- * @param rule what was broken
- * @param faults as few as are needed for it
+ * @param seed the seed that reproduces it
+ * @param rule the violated invariant
+ * @param faults a minimal list of the faults that cause it
  * @param trace what happened, line by line
  */
 public record Failure(long seed, String rule, List<String> faults, List<String> trace) {

@@ -6,42 +6,45 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Something that goes wrong, and ends by itself.
+ * An injected fault, which ends by itself.
  *
- * @param kind what
- * @param at when it begins
- * @param lasts after which it ends
- * @param place which process it happens to
+ * @param kind the kind of fault
+ * @param at when it starts
+ * @param lasts its duration
+ * @param place the affected process
  * @param other the other end of a link, or the name of an incident
  */
 record Fault(Kind kind, Duration at, Duration lasts, String place, String other) {
-  /** What can go wrong. */
+  /** The kinds of faults. */
   enum Kind {
-    /** The process ends, and starts again with what is on its disk. */
+    /** The process is killed, and restarts with the data on its disk. */
     CRASH,
-    /** The same, and nothing answers for it meanwhile. */
+    /** Like a crash, but its host doesn't respond either in the meantime. */
     LOSE_HOST,
-    /** The process ends, and its disk is an empty one then. */
+    /** The process is killed, and restarts with an empty disk. */
     NEW_DISK,
-    /** The process does nothing, and then goes on as if nothing had been. */
+    /** The process is paused, and then continues without noticing. */
     FREEZE,
-    /** Nobody reaches the place, and it reaches nobody. */
+    /** The process is partitioned from all others. */
     CUT_OFF,
-    /** Two places don't reach each other. */
+    /** Two processes are partitioned from each other. */
     CUT,
-    /** What one place sends to another is lost. */
+    /** Packets from one process to another are lost. */
     CUT_ONE_WAY,
-    /** At its next step the runtime dies, and another one takes over; the step may still land. */
+    /**
+     * The runtime dies at its next step, and another one takes over. The step may still take
+     * effect.
+     */
     REPLACE_RUNTIME,
-    /** What the runtime reads takes long. */
+    /** The runtime's reads are slow. */
     SLOW_RUNTIME,
-    /** A clock is set. */
+    /** Clocks are skewed. */
     CLOCK,
     /** One of {@link Engines#incidents()}. */
     INCIDENT
   }
 
-  /** Whichever node takes writes by then, as far as is remembered. */
+  /** Stands for the node that is recorded as the primary when the fault starts. */
   static final String SOURCE = "the source";
 
   private static final List<Kind> KINDS = List.of(Kind.values());
@@ -50,13 +53,13 @@ record Fault(Kind kind, Duration at, Duration lasts, String place, String other)
   private static final Duration SHORT = Duration.ofSeconds(3);
   private static final Duration LONG = Duration.ofSeconds(20);
 
-  /** Faults in the order in which they begin. */
+  /** Returns random faults, ordered by their start. */
   static List<Fault> draw(
       Chance chance, List<String> nodes, List<String> incidents, Duration within) {
     var places = new ArrayList<>(nodes);
     places.add(World.RUNTIME);
     var faults = new ArrayList<Fault>();
-    // Mostly few, as more of them keep each other from having an effect.
+    // Prefer few faults, because many of them mask each other's effects.
     for (int left = 1 + chance.below(1 + chance.below(MOST)); left > 0; left--) {
       Kind kind = chance.pick(KINDS);
       String other = kind == Kind.INCIDENT ? incident(chance, incidents) : chance.pick(places);

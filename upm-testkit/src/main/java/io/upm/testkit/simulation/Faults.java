@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Has faults happen, and end. */
+/** Injects faults, and ends them. */
 final class Faults {
   private static final Duration MOST_DRIFT = Duration.ofSeconds(3);
 

@@ -6,15 +6,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One history: faults for a while, then none, and by then all has to be well again. */
+/**
+ * One simulated history: a period with faults, and then one without, in which the topology must
+ * recover.
+ */
 final class History<S extends Record, R, O> {
-  /** Looks after which all has to be well, from the last fault on, and from the last write on. */
+  /**
+   * The topology must converge within this many reconciliations after the last fault, and again
+   * after the last write.
+   */
   private static final int MOST_LOOKS = 400;
 
-  /** The same in virtual time, for a loop that does not look any more. */
+  /** The same limit in virtual time, for a loop that has stopped reconciling. */
   private static final Duration LONGEST = Duration.ofHours(2);
 
-  /** Looks after which a user sees that something waits for him. */
+  /** After this many identical waits, the simulated user follows the hint. */
   private static final int PATIENCE = 5;
 
   private static final Duration BETWEEN_WRITES = Duration.ofMillis(900);
@@ -34,7 +40,7 @@ final class History<S extends Record, R, O> {
     this.troubled = simulation.troubled();
   }
 
-  /** The rule that was broken, if one was. */
+  /** Runs the history, and returns the violated invariant, if any. */
   Optional<String> run() {
     try {
       begin();
@@ -100,7 +106,7 @@ final class History<S extends Record, R, O> {
     world.count("histories");
   }
 
-  /** Goes on until nothing is missing. A user who is asked for something does it. */
+  /** Runs until nothing is missing. The simulated user follows the hints of waits. */
   private void calm(Supplier<Optional<String>> missing) {
     int looks = loop.looks();
     int seen = looks;
@@ -118,7 +124,7 @@ final class History<S extends Record, R, O> {
       }
     }
     throw new RuleBrokenException(
-        "%d looks after all faults had ended: %s; latest decision: %s"
+        "%d reconciliations after all faults had ended: %s; latest decision: %s"
             .formatted(MOST_LOOKS, missing.get().orElse(""), loop.latest()));
   }
 }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which processes run, and what gets from one place to another. Two cuts of one link need two
- * mendings.
+ * The simulated network: which processes run, and which links deliver packets. A link that was cut
+ * twice must be healed twice.
  */
 public final class Network {
   private record Link(String from, String to) {}
@@ -16,34 +16,37 @@ public final class Network {
   private final Map<String, Integer> frozen = new HashMap<>();
   private final Set<String> down = new HashSet<>();
 
-  /** Whether there is a process at this place, be it frozen or not. */
+  /** Whether the process exists, even if it is paused. */
   public boolean isUp(String place) {
     return !down.contains(place);
   }
 
-  /** Whether the process at this place does anything. */
+  /** Whether the process exists and isn't paused. */
   public boolean runs(String place) {
     return !down.contains(place) && !frozen.containsKey(place);
   }
 
-  /** Whether what one place sends arrives at another one that takes it. */
+  /** Whether packets from one running process reach another running one. */
   public boolean carries(String from, String to) {
     return runs(from) && runs(to) && !cuts.containsKey(new Link(from, to));
   }
 
-  /** Whether the two can begin to speak with each other. */
+  /** Whether the two can open a connection. */
   public boolean connects(String one, String other) {
     return carries(one, other) && !cuts.containsKey(new Link(other, one));
   }
 
-  /** Whether one place learns from the other's host that there is no process any more. */
+  /** Whether a connection is refused: the target's host is reachable, but its process is down. */
   public boolean refuses(String from, String to) {
     return down.contains(to)
         && !cuts.containsKey(new Link(from, to))
         && !cuts.containsKey(new Link(to, from));
   }
 
-  /** Has a process end or begin; for what nodes do by themselves, as faults do it for all else. */
+  /**
+   * Stops or starts a process. Use it for what nodes do by themselves; faults cover everything
+   * else.
+   */
   public void setUp(String place, boolean up) {
     if (up) {
       down.remove(place);

@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What many histories came to.
+ * The result of many histories.
  *
- * @param failure the one with the lowest seed
- * @param tally how often what happened, in those that ended well: steps by kind, and what the model
+ * @param failure the failed history with the lowest seed
+ * @param tally event counts from the successful histories: steps by kind, and what the model
  *     counted
  */
 public record Outcome(Optional<Failure> failure, Map<String, Long> tally) {

@@ -1,6 +1,6 @@
 package io.upm.testkit.simulation;
 
-/** Ends a history: what it says must never be. */
+/** Ends a history because an invariant was violated. */
 final class RuleBrokenException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -3,9 +3,9 @@ package io.upm.testkit.simulation;
 import java.util.List;
 
 /**
- * What a history is made from.
+ * The input of a history.
  *
- * @param seed of everything that is left to chance
- * @param faults that happen in it
+ * @param seed the seed of all randomness
+ * @param faults the faults to inject
  */
 record Script(long seed, List<Fault> faults) {}

@@ -11,16 +11,16 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Histories of one topology under faults, each made from its seed alone.
+ * A deterministic simulation of one topology under faults. Each history depends only on its seed.
  *
- * @param engines makes the nodes of one history
- * @param decider what is tried
- * @param troubled how long faults begin, in virtual time
+ * @param engines creates the model of the nodes for one history
+ * @param decider the decision logic under test
+ * @param troubled the period in which faults start, in virtual time
  */
 public record Simulation<S extends Record, R, O>(
     Function<World, Engines<S, R, O>> engines, Decider<S, O> decider, Duration troubled) {
 
-  /** Histories with the seeds from the first on, on all cores, until one fails. */
+  /** Runs histories with consecutive seeds on all cores, until one fails. */
   public Outcome run(long first, long count) {
     var next = new AtomicLong(first);
     var failed = new AtomicLong(Long.MAX_VALUE);
@@ -47,7 +47,9 @@ public record Simulation<S extends Record, R, O>(
         failed.get() == Long.MAX_VALUE ? Optional.empty() : replay(failed.get()), tally);
   }
 
-  /** One history again, told with as few faults as it needs to fail. Empty when it ends well. */
+  /**
+   * Replays one history, shrunk to the faults that it needs to fail. Returns empty if it succeeds.
+   */
   public Optional<Failure> replay(long seed) {
     Script script = script(seed);
     if (new History<>(this, script, false).run().isEmpty()) {
@@ -64,7 +66,7 @@ public record Simulation<S extends Record, R, O>(
             told.world().trace()));
   }
 
-  /** All that happens in one history. */
+  /** Returns the trace of one history. */
   public List<String> trace(long seed) {
     var told = new History<>(this, script(seed), true);
     told.run();
@@ -78,7 +80,7 @@ public record Simulation<S extends Record, R, O>(
         seed, Fault.draw(world.chance().split(), nodes.nodes(), nodes.incidents(), troubled));
   }
 
-  /** Leaves out one fault after the other, as long as some rule is still broken. */
+  /** Removes one fault after another, as long as some invariant is still violated. */
   private Script shortened(Script script) {
     Script shortest = script;
     for (int place = script.faults().size() - 1; place >= 0; place--) {

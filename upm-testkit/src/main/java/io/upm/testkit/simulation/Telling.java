@@ -3,7 +3,7 @@ package io.upm.testkit.simulation;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 
-/** Decisions in one line each. */
+/** Formats a decision as one line. */
 final class Telling {
   private Telling() {}
 
@@ -16,7 +16,7 @@ final class Telling {
           "remember %s, since %s".formatted(of(remember.memory()), remember.reason());
       case Decision.WaitFor wait -> "wait until " + wait.predicate() + " (" + wait.unblock() + ")";
       case Decision.Call call ->
-          "%s beside %s, since %s".formatted(call.action(), call.node(), call.reason());
+          "%s in the agent of %s, since %s".formatted(call.action(), call.node(), call.reason());
       case Decision.Nothing nothing -> "nothing";
     };
   }

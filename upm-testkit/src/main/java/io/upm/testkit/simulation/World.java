@@ -10,16 +10,18 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One history's time, network and processes. Nothing in it waits: time is where the next event is.
- * Everything happens on one thread, one event after the other.
+ * The virtual time, network and processes of one history. Nothing in it blocks: time jumps to the
+ * next event. All events run sequentially on one thread.
  */
 public final class World {
-  /** The place where decisions are made; all others are nodes. */
+  /**
+   * The name of the runtime's process, which makes the decisions. All other processes are nodes.
+   */
   public static final String RUNTIME = "runtime";
 
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** Events of the same moment happen in the order in which they were planned. */
+  /** Events at the same time run in the order in which they were scheduled. */
   private record Event(long at, long order, Runnable what) implements Comparable<Event> {
     @Override
     public int compareTo(Event other) {
@@ -51,17 +53,17 @@ public final class World {
     return network;
   }
 
-  /** What clients wrote, and what they were told. */
+  /** Returns what clients wrote, and which writes were acknowledged. */
   public Writes writes() {
     return writes;
   }
 
-  /** True time, which no process knows. */
+  /** Returns the true time, which no process knows. */
   public Instant now() {
     return BEGIN.plusNanos(now);
   }
 
-  /** Time as the clock of a place has it. */
+  /** Returns the time on a process's own clock. */
   public Instant clock(String place) {
     return now().plus(clocks.getOrDefault(place, Duration.ZERO));
   }
@@ -70,36 +72,36 @@ public final class World {
     clocks.put(place, ahead);
   }
 
-  /** Since the history began. */
+  /** Returns the time since the history started. */
   Duration elapsed() {
     return Duration.ofNanos(now);
   }
 
-  /** Has something happen later. */
+  /** Schedules an event. */
   public void after(Duration delay, Runnable what) {
     events.add(new Event(now + delay.toNanos(), planned++, what));
   }
 
-  /** Lets the next event happen. */
+  /** Runs the next event. */
   void next() {
     Event next = events.remove();
     now = next.at();
     next.what().run();
   }
 
-  /** Whether anybody reads what is noted. */
+  /** Whether a trace is being recorded. */
   boolean isTraced() {
     return traced;
   }
 
-  /** Notes what happened; formatted only when a history is told. */
+  /** Adds a line to the trace. It is formatted only if the history is traced. */
   public void note(String format, @Nullable Object... values) {
     if (traced) {
       trace.add("%9.3f  %s".formatted(now / 1e9, format.formatted(values)));
     }
   }
 
-  /** Counts what happened, over all histories, so that it shows what they came across. */
+  /** Counts an event across all histories, to show what they have covered. */
   public void count(String what) {
     tally.merge(what, 1L, Long::sum);
   }

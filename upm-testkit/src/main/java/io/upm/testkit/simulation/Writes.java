@@ -2,7 +2,7 @@ package io.upm.testkit.simulation;
 
 import java.util.BitSet;
 
-/** Rows that clients wrote, by number, and which of them were acknowledged to them. */
+/** The rows that clients wrote, by number, and which of them were acknowledged. */
 public final class Writes {
   private final BitSet acknowledged = new BitSet();
   private int last;
@@ -12,7 +12,7 @@ public final class Writes {
     return ++last;
   }
 
-  /** A client was told that its row is safe. */
+  /** Records that a row was acknowledged to its client. */
   public void acknowledge(int row) {
     count += acknowledged.get(row) ? 0 : 1;
     acknowledged.set(row);
@@ -22,12 +22,12 @@ public final class Writes {
     return acknowledged.get(row);
   }
 
-  /** How many rows were acknowledged. */
+  /** Returns how many rows were acknowledged. */
   public int acknowledged() {
     return count;
   }
 
-  /** Acknowledged rows that are not among these. */
+  /** Returns the acknowledged rows that are not among these. */
   public BitSet missingIn(BitSet rows) {
     var missing = (BitSet) acknowledged.clone();
     missing.andNot(rows);

@@ -58,7 +58,7 @@ class TopologyCrdTest {
           .isInstanceOf(AssertionError.class)
           .hasMessage(
               file
-                  + ": not what the spec record says; run with -Dupm.crds.update=true and commit"
+                  + ": out of date; run with -Dupm.crds.update=true and commit"
                   + " the difference");
     }
   }
