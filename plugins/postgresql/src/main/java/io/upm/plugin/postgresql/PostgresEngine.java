@@ -9,7 +9,7 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.Instance;
 
-/** What PostgreSQL is to UPM, as data. */
+/** The descriptor of PostgreSQL: its versions, ports, accounts and modes. */
 public final class PostgresEngine {
   public static final Port PORT = new Port("postgresql", 5432, true);
 
@@ -19,16 +19,17 @@ public final class PostgresEngine {
   public static final String REPLICATION_KIND = "PostgresReplication";
 
   public static final Account ADMIN =
-      new Account("admin", "ADM_USER", "postgres", true, "The superuser; UPM works as this role.");
+      new Account("admin", "ADM_USER", "postgres", true, "The superuser, which UPM logs in as.");
   public static final Account REPLICATION =
-      new Account("replication", "REPL_USER", "replication", true, "What standbys log in with.");
+      new Account(
+          "replication", "REPL_USER", "replication", true, "The role that standbys log in as.");
   public static final Account MONITOR =
       new Account(
           "monitor",
           "MON_USER",
           "monitor",
           false,
-          "A member of pg_monitor, for monitoring of your own.");
+          "A member of pg_monitor, for your own monitoring.");
 
   private static final String IMAGE = "postgres:{version}";
 
@@ -43,12 +44,13 @@ public final class PostgresEngine {
           .series(EngineSeries.of("18", "18.0", "19.0", IMAGE))
           .port(PORT)
           .volume(new Volume("data", Volume.Purpose.DATA, true))
-          // Manifests of unit-operator have one; the server logs to its container's log.
+          // Manifests of unit-operator have a log volume. It is unused: the server logs to its
+          // container's log.
           .volume(new Volume("log", Volume.Purpose.LOG, false))
           .account(ADMIN)
           .account(REPLICATION)
           .account(MONITOR)
-          .mode(new Mode(STANDALONE, 1, "", "Servers that have nothing to do with each other."))
+          .mode(new Mode(STANDALONE, 1, "", "Independent servers without replication."))
           .mode(
               new Mode(
                   ASYNC,
@@ -67,12 +69,12 @@ public final class PostgresEngine {
 
   private PostgresEngine() {}
 
-  /** Where a server listens: its unit's own number, or the usual one. */
+  /** Returns the port that a server listens on: its unit's own, or the default. */
   public static int port(Instance instance) {
     return instance.ports().getOrDefault(PORT.name(), PORT.number());
   }
 
-  /** The series that it is to run, such as 17. */
+  /** Returns the major version that the instance must run, such as 17. */
   public static int major(Instance instance) {
     return instance.version().at(0);
   }

@@ -9,23 +9,26 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where a server's files are. The data directory is one folder of the volume, with its WAL, so that
- * other data are made beside it and take its place by a rename.
+ * The locations of a server's files. The data directory, including its WAL, is one folder of the
+ * volume. So new data can be prepared next to it and replace it with a rename.
  */
 public record PostgresLayout(Layout layout) {
-  /** Name of the rendered configuration. */
+  /** The file name of the rendered configuration. */
   public static final String MAIN = "postgresql.conf";
 
   public static PostgresLayout of(Instance instance) {
     return new PostgresLayout(instance.layout());
   }
 
-  /** PGDATA. The {@code postgresql.conf} in it is read only by servers that UPM runs in private. */
+  /**
+   * PGDATA. The {@code postgresql.conf} in it is read only by temporary servers that UPM runs
+   * without clients.
+   */
   public Path data() {
     return layout.data().resolve("data");
   }
 
-  /** The note that is there while a rewind changes the data. */
+  /** The marker file that exists while a rewind changes the data. */
   public Path rewinding() {
     return layout.data().resolve("rewinding");
   }
@@ -34,7 +37,7 @@ public record PostgresLayout(Layout layout) {
     return new DataExchange(data());
   }
 
-  /** The series that wrote the data; empty when there are none. */
+  /** Returns the major version that wrote the data, or empty if there is no data. */
   public Optional<Integer> dataMajor() {
     Path file = data().resolve("PG_VERSION");
     return Optional.of(file)
@@ -48,24 +51,28 @@ public record PostgresLayout(Layout layout) {
   }
 
   /**
-   * Files {@code NAME.conf} in it are read last, and only {@code ALTER SYSTEM} overrules them. They
-   * outlive the Pod and the data directory, and no copy of the data has them.
+   * Files {@code NAME.conf} in this folder are read last, and only {@code ALTER SYSTEM} overrides
+   * them. They outlive the Pod and the data directory, and are not part of a clone or backup.
    */
   public Path settings() {
     return layout.data().resolve("settings.d");
   }
 
-  /** Values that the server was given while it runs; gone at its next start. */
+  /**
+   * The file with the settings that were changed while the server runs. It is reset at each start.
+   */
   public Path liveSettings() {
     return layout.run().resolve("live.conf");
   }
 
-  /** Settings that depend on what is found at the start: the volume's size, the certificate. */
+  /** The file with the settings that are derived from the volume's size and the certificate. */
   public Path foundSettings() {
     return layout.run().resolve("found.conf");
   }
 
-  /** The standbys that readers of logical slots wait for; gone at the server's next start. */
+  /**
+   * The file with the standbys that consumers of logical slots wait for. It is reset at each start.
+   */
   public Path awaitedSlots() {
     return layout.run().resolve("slots.conf");
   }
@@ -79,7 +86,7 @@ public record PostgresLayout(Layout layout) {
     return layout.run().resolve("pgpass");
   }
 
-  /** Folder of the Unix socket. */
+  /** The folder of the Unix socket. */
   public Path sockets() {
     return layout.run();
   }

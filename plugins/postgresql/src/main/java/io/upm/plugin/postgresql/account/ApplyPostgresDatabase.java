@@ -20,11 +20,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a database, or gives one that is there what is declared; nothing in it is dropped. */
+/** Creates a database, or updates an existing one to its declaration. Nothing in it is dropped. */
 public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDatabase.Wanted> {
   private static final String WORD = "[A-Za-z0-9_.@=;-]{1,100}";
 
-  /** The column of ICU's locale has another name from 17 on. */
+  /** The column with the ICU locale was renamed in PostgreSQL 17. */
   private static final String FOUND =
       """
       SELECT pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding, datconnlimit,
@@ -37,7 +37,7 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
   private static final String EXTENSION =
       "SELECT installed_version FROM pg_available_extensions WHERE name = ?";
 
-  /** No row unless the owner may create the extension and all that it requires. */
+  /** Returns no row unless the owner may create the extension and all that it requires. */
   private static final String OWNER_IF_TRUSTED =
       """
       WITH RECURSIVE missing AS (SELECT name, trusted, requires FROM pg_available_extension_versions v
@@ -60,24 +60,27 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
               "Any of owner, schemas, extensions, connectionLimit, encoding, localeProvider, locale.")
           @Nullable Options options) {}
 
-  /** What isn't given stays as it is; a new database has it as the server does. */
+  /**
+   * An option that isn't given stays unchanged. A new database gets the server's default for it.
+   */
   public record Options(
-      @JsonPropertyDescription("Role that owns it; made without a login if it isn't there.")
+      @JsonPropertyDescription(
+              "Role that owns the database. If it doesn't exist, it is created without a login.")
           @Pattern(regexp = DeclaredNames.ROLE, message = DeclaredNames.ROLE_WORDS)
           @Nullable String owner,
-      @JsonPropertyDescription("Schemas, between commas.") @Nullable String schemas,
-      @JsonPropertyDescription("Extensions of the image, between commas.")
+      @JsonPropertyDescription("Comma-separated schemas.") @Nullable String schemas,
+      @JsonPropertyDescription("Comma-separated extensions, which the image must have.")
           @Nullable String extensions,
-      @JsonPropertyDescription("Connections at the same time.")
+      @JsonPropertyDescription("Maximum number of concurrent connections.")
           @Pattern(regexp = DeclaredNames.LIMIT, message = DeclaredNames.LIMIT_WORDS)
           @Nullable String connectionLimit,
-      @JsonPropertyDescription("Its encoding; can't be changed.")
+      @JsonPropertyDescription("Encoding of the database. Immutable.")
           @Pattern(regexp = WORD, message = "the name of an encoding, such as UTF8")
           @Nullable String encoding,
-      @JsonPropertyDescription("Who sorts its texts; can't be changed.")
+      @JsonPropertyDescription("Locale provider of the database. Immutable.")
           @Pattern(regexp = "libc|icu|builtin", message = "libc, icu or, from 17 on, builtin")
           @Nullable String localeProvider,
-      @JsonPropertyDescription("How its texts are sorted; can't be changed.")
+      @JsonPropertyDescription("Locale of the database, which determines its collation. Immutable.")
           @Pattern(regexp = WORD, message = "the name of a locale, such as C or de-DE")
           @Nullable String locale) {}
 
@@ -88,7 +91,8 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
 
   @Override
   public String description() {
-    return "Creates a declared database, or gives it its owner, schemas, extensions and limit.";
+    return "Creates a declared database, or updates its owner, schemas, extensions and"
+        + " connection limit.";
   }
 
   @Override
@@ -125,7 +129,10 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         });
   }
 
-  /** Closed until it has its privileges, as it can't be made in a transaction. */
+  /**
+   * The database allows no connections until it has its privileges, because it can't be created in
+   * a transaction.
+   */
   private static void create(PostgresProvisioning server, String name, Options options)
       throws SQLException {
     String provider =
@@ -160,13 +167,13 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
     refuseOther("locale", options.locale(), found.get("locale"));
   }
 
-  /** Spellings such as en_US.UTF-8 and en_US.utf8 are one. */
+  /** Spellings such as en_US.UTF-8 and en_US.utf8 count as equal. */
   private static void refuseOther(String option, @Nullable String wanted, @Nullable String has) {
     if (wanted != null
         && has != null
         && !wanted.replaceAll("[-_]", "").equalsIgnoreCase(has.replaceAll("[-_]", ""))) {
       throw DeclaredNames.refused(
-          "options." + option, wanted, has + ", which the database was made with");
+          "options." + option, wanted, has + ", which the database was created with");
     }
   }
 
@@ -211,10 +218,10 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
     }
   }
 
-  /** The database's owner owns a trusted extension, or it could not restore its own dumps. */
+  /** The database's owner must own a trusted extension, or it could not restore its own dumps. */
   private static String createExtension(PostgresSession inside, String extension)
       throws SQLException {
-    // With CASCADE, a schema that the extension itself asks for goes before this one.
+    // With CASCADE, a schema that the extension itself requires takes precedence over this one.
     String create =
         "CREATE EXTENSION IF NOT EXISTS " + Quoted.identifier(extension) + " SCHEMA public CASCADE";
     return PostgresProvisioning.column(inside.rows(OWNER_IF_TRUSTED, extension), "owner").stream()
@@ -229,6 +236,8 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
         .findFirst()
         .orElseThrow(() ->
             DeclaredNames.refused(
-                "options.extensions", name, "those of the image, in pg_available_extensions"));
+                "options.extensions",
+                name,
+                "extensions that the image has, as listed in pg_available_extensions"));
   }
 }

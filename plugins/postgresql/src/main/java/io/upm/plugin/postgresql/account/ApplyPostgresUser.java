@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a user, or gives a role that is there a login, the password and the rights that are
- * declared. What it was granted by hand stays.
+ * Creates a user, or gives an existing role a login and the declared password and privileges.
+ * Manual grants are kept.
  */
 public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wanted> {
   /** Parameters of the action. */
@@ -35,35 +35,37 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
           String name,
       @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
       @JsonPropertyDescription(
-              "What the user may do in databases: a database and privileges each. What was"
-                  + " declared before and is left out is taken away.")
+              "The user's privileges, as a list of databases with privileges. Privileges"
+                  + " that are no longer declared are revoked.")
           List<Grant> grants,
       @JsonPropertyDescription("Any of roles, actsAs, connectionLimit, usernameKey.")
           @Nullable Options options,
-      @JsonPropertyDescription("Whether names before the present one are to log in no longer.")
+      @JsonPropertyDescription("Whether to disable the user's previous login names.")
           @Nullable Boolean discardFormer) {}
 
-  /** What a user may do in one database. */
+  /** A user's privileges in one database. */
   public record Grant(
-      @JsonPropertyDescription("Name of the database, which need not be there yet.")
+      @JsonPropertyDescription("Name of the database, which doesn't have to exist yet.")
           @NotNull
           @Pattern(regexp = DeclaredNames.DATABASE, message = DeclaredNames.DATABASE_WORDS)
           String database,
-      @JsonPropertyDescription("What the user may do in it.") @NotEmpty
+      @JsonPropertyDescription("The user's privileges in it.") @NotEmpty
           List<DatabasePrivilege> privileges) {}
 
-  /** What only PostgreSQL has. */
+  /** The options that are specific to PostgreSQL. */
   public record Options(
-      @JsonPropertyDescription("Roles that it is a member of, between commas.")
+      @JsonPropertyDescription("Comma-separated roles that the user is a member of.")
           @Nullable String roles,
-      @JsonPropertyDescription("Role that its sessions work as, and that owns what they make.")
+      @JsonPropertyDescription(
+              "Role that the user's sessions run as, and that owns what they create.")
           @Pattern(regexp = DeclaredNames.ROLE, message = DeclaredNames.ROLE_WORDS)
           @Nullable String actsAs,
-      @JsonPropertyDescription("Connections at the same time.")
+      @JsonPropertyDescription("Maximum number of concurrent connections.")
           @Pattern(regexp = DeclaredNames.LIMIT, message = DeclaredNames.LIMIT_WORDS)
           @Nullable String connectionLimit,
       @JsonPropertyDescription(
-              "Key in the Secret with the name that clients log in with. When it changes with the password, the former pair works for a while.")
+              "Key in the Secret with the name that clients log in with. When the name"
+                  + " changes with the password, the previous pair stays valid for a while.")
           @Nullable String usernameKey) {}
 
   @Override
@@ -89,7 +91,7 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
         Objects.requireNonNullElse(wanted.options(), new Options(null, null, null, null));
     if (wanted.passwordKey().equals(options.usernameKey())) {
       throw DeclaredNames.refused(
-          "options.usernameKey", wanted.passwordKey(), "another key than that of the password");
+          "options.usernameKey", wanted.passwordKey(), "a key other than the password's");
     }
     String present = UserLogins.wanted(name, options.usernameKey(), context);
     List<String> roles = roles(wanted, options);
@@ -118,7 +120,8 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
           if (!present.equals(name)) {
             known = logins.open(present, password, options);
           }
-          // The Secret may have changed again since the time of the former password began.
+          // The Secret may have changed again since the grace period of the previous password
+          // started.
           boolean kept =
               logins.keepsOthers(present, known && Boolean.TRUE.equals(wanted.discardFormer()));
           return new ActionResult(
@@ -138,13 +141,15 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Wa
     return carriers;
   }
 
-  /** A session that works as a role has that one's rights and no others. */
+  /** A session that runs as another role has only that role's privileges. */
   private static List<String> roles(Wanted wanted, Options options) {
     List<String> roles = DeclaredNames.list("options.roles", options.roles());
     String actsAs = options.actsAs();
     if (actsAs != null && !(roles.isEmpty() && wanted.grants().isEmpty())) {
       throw DeclaredNames.refused(
-          "options.actsAs", actsAs, "only without grants and roles, as that role's rights count");
+          "options.actsAs",
+          actsAs,
+          "only without grants and roles, because that role's privileges apply");
     }
     return actsAs == null ? roles : List.of(actsAs);
   }

@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Roles that carry what is declared: {@code upm:SELECT:shop} may read database shop, and {@code
- * upm:ROLE:staff} is a member of staff. A user has its declared rights as their member. So these
- * are told from what was granted by hand, change in one transaction, and can wait for a database.
+ * The roles that hold declared privileges: {@code upm:SELECT:shop} may read database shop, and
+ * {@code upm:ROLE:staff} is a member of staff. A user gets its declared privileges by being a
+ * member of them. So declared privileges can be distinguished from manual grants, change in one
+ * transaction, and can be declared before their database exists.
  */
 final class Carriers {
   static final String PREFIX = "upm:";
 
   /**
-   * What an extension brings keeps the privileges that its authors gave it. The superuser gets
-   * default privileges only as an owner: they are in every dump, and nobody else may restore them.
+   * Selects the statements that grant what a role lacks. Objects of an extension keep the
+   * privileges that its authors gave them. The superuser gets default privileges only as an owner,
+   * because they appear in every dump, and no other role may restore them.
    */
   private static final String LACKING =
       """
@@ -54,7 +56,10 @@ final class Carriers {
       GROUP BY kind, name, c.rolname ORDER BY turn\
       """;
 
-  /** Statements in one transaction: each may hold a lock, and each commit waits for replicas. */
+  /**
+   * The number of statements per transaction. Each statement may hold a lock, and each commit waits
+   * for standbys.
+   */
   private static final int BATCH = 200;
 
   private Carriers() {}
@@ -67,7 +72,7 @@ final class Carriers {
     return name("ROLE", role);
   }
 
-  /** Its members are the {@link UserLogins} of that user. */
+  /** Returns the role whose members are the {@link UserLogins} of that user. */
   static String ofLogins(String user) {
     return name("LOGIN", user);
   }
@@ -84,8 +89,8 @@ final class Carriers {
   }
 
   /**
-   * Gives the carriers of a database what they lack there. Default privileges come first, so that
-   * the second look finds a table that was made meanwhile.
+   * Grants the roles of a database the privileges that they lack there. Default privileges come
+   * first, so that the second pass finds a table that was created in the meantime.
    */
   static void supply(PostgresProvisioning server, String database) throws SQLException {
     try (PostgresSession inside = server.open(database)) {

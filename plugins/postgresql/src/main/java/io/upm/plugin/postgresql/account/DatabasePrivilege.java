@@ -3,7 +3,7 @@ package io.upm.plugin.postgresql.account;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a user may do in a database, with all that is in it now and later. */
+/** A user's privilege in a database. It applies to all current and future objects in it. */
 public enum DatabasePrivilege {
   ALL(""),
   CONNECT("DATABASE CONNECT,SCHEMA USAGE"),
@@ -24,7 +24,10 @@ public enum DatabasePrivilege {
     this.own = own;
   }
 
-  /** Kinds of objects with a privilege each, between commas. None is of use without CONNECT. */
+  /**
+   * Returns comma-separated pairs of an object type and a privilege. They always include CONNECT,
+   * without which the others are useless.
+   */
   String grants() {
     return Stream.of(values())
         .filter(one -> one != ALL && (this == ALL || one == this || one == CONNECT))

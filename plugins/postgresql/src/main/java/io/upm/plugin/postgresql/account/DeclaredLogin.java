@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what differs at one user, and changes all of it in one transaction. */
+/** Collects the changes to one user, and applies them in one transaction. */
 final class DeclaredLogin {
   private final PostgresProvisioning server;
   private final String name;
@@ -26,7 +26,10 @@ final class DeclaredLogin {
     }
   }
 
-  /** The server gets SCRAM's verifier, and never the password. Says whether it had that login. */
+  /**
+   * Sends the server a SCRAM verifier, never the password. Returns whether the role could already
+   * log in with it.
+   */
   boolean password(Password password) {
     int before = changes.size();
     String verifier = OwnRoles.verifier(password);
@@ -49,12 +52,12 @@ final class DeclaredLogin {
     }
   }
 
-  /** Leaves it as a role that nobody logs in with. */
+  /** Keeps the role, but without a login. */
   void close() {
     alter("NOLOGIN PASSWORD NULL");
   }
 
-  /** Of these {@link Carriers}, and no others. */
+  /** Makes the role a member of exactly these {@link GrantRoles}. */
   void memberOf(Set<String> carriers, @Nullable String actsAs) throws SQLException {
     Set<String> present = server.memberships(name);
     for (String carrier : carriers) {
@@ -75,7 +78,7 @@ final class DeclaredLogin {
     }
   }
 
-  /** Changes it, and says whether the role is new. */
+  /** Applies the changes, and returns whether the role is new. */
   boolean commit() throws SQLException {
     server.change(server.session(), changes);
     return found.isEmpty();

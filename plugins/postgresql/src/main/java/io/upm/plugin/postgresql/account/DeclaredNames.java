@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Names as users declare them: any that the server takes, exactly as they are written. */
+/** Validates declared names. Any name that the server accepts is used exactly as written. */
 final class DeclaredNames {
   static final String DATABASE = "(?s)(?!(template0|template1|postgres)\\z)[^\\x00]{1,63}";
-  static final String DATABASE_WORDS = "1 to 63 bytes, and none of the server's own databases";
+  static final String DATABASE_WORDS = "1 to 63 bytes, and not one of the server's own databases";
   static final String ROLE = "(?s)(?!pg_|upm:|(public|none)\\z)[^\\x00]{1,63}";
   static final String ROLE_WORDS =
-      "1 to 63 bytes, not public or none, and not beginning with pg_ or upm:";
+      "1 to 63 bytes, not public or none, and not starting with pg_ or upm:";
   static final String LIMIT = "-1|[0-9]{1,9}";
   static final String LIMIT_WORDS = "a number of connections, or -1 for no limit";
 
@@ -25,15 +25,18 @@ final class DeclaredNames {
 
   private DeclaredNames() {}
 
-  /** Whether the server keeps it whole. It cuts a longer one off, which may then be another's. */
+  /**
+   * Whether the server stores the name in full. It truncates a longer one, which may then collide
+   * with another name.
+   */
   static boolean fits(String name) {
     return name.getBytes(StandardCharsets.UTF_8).length <= LONGEST && name.indexOf(0) < 0;
   }
 
   /**
-   * The name itself.
+   * Returns the name.
    *
-   * @throws PluginException of kind USER when it doesn't fit
+   * @throws PluginException of kind USER if it is too long
    */
   static String checked(String field, String name) {
     if (!fits(name)) {
@@ -42,7 +45,10 @@ final class DeclaredNames {
     return name;
   }
 
-  /** Names between commas; one with a comma or a quote is in double quotes, as in SQL. */
+  /**
+   * Parses comma-separated names. A name with a comma or a quote must be in double quotes, as in
+   * SQL.
+   */
   static List<String> list(String field, @Nullable String text) {
     if (text == null) {
       return List.of();
@@ -51,7 +57,7 @@ final class DeclaredNames {
     Matcher item = ITEM.matcher(text);
     for (int end = 0; end < text.length(); end = item.end()) {
       if (!item.find()) {
-        throw refused(field, text, "names between commas, each plain or in double quotes");
+        throw refused(field, text, "comma-separated names, each plain or in double quotes");
       }
       String name = item.group(1) == null ? item.group(2) : item.group(1).replace("\"\"", "\"");
       names.add(checked(field, name));

@@ -11,7 +11,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
 
-/** Drops a database. Its {@link Carriers} stay, for the users who still declare it. */
+/** Drops a database. Its {@link GrantRoles} are kept for the users that still declare it. */
 public final class DropPostgresDatabase implements AgentAction<DropPostgresDatabase.Wanted> {
   static final String NAME = "drop-database";
 
@@ -29,7 +29,7 @@ public final class DropPostgresDatabase implements AgentAction<DropPostgresDatab
 
   @Override
   public String description() {
-    return "Drops a database with all its data, and ends its connections.";
+    return "Drops a database with all its data, and terminates its connections.";
   }
 
   @Override
@@ -41,7 +41,7 @@ public final class DropPostgresDatabase implements AgentAction<DropPostgresDatab
             server.change(
                 "DROP DATABASE IF EXISTS " + Quoted.identifier(wanted.name()) + " WITH (FORCE)");
           }
-          return new ActionResult("there is no database " + wanted.name(), Map.of());
+          return new ActionResult("database " + wanted.name() + " no longer exists", Map.of());
         });
   }
 }

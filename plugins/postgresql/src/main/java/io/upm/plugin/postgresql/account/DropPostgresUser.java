@@ -15,15 +15,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Drops a user. One that something depends on only loses its login: DROP OWNED would take data, and
- * REASSIGN OWNED would have its functions and views run with another's rights.
+ * Drops a user. If something depends on it, it only loses its login: DROP OWNED would delete data,
+ * and REASSIGN OWNED would make its functions and views run with another role's privileges.
  */
 public final class DropPostgresUser implements AgentAction<DropPostgresUser.Wanted> {
   static final String NAME = "drop-user";
 
   private static final String DEPENDED_ON = "2BP01";
 
-  /** Default privileges that it was given for {@link Carriers}, unless it owns something. */
+  /**
+   * Selects statements that revoke the user's default privileges for {@link GrantRoles}, unless the
+   * user owns something.
+   */
   private static final String DEFAULTS =
       """
       SELECT DISTINCT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I REVOKE ALL ON %s FROM %I',
@@ -49,7 +52,7 @@ public final class DropPostgresUser implements AgentAction<DropPostgresUser.Want
 
   @Override
   public String description() {
-    return "Drops a user; one that owns something stays as a role without a login.";
+    return "Drops a user. A user that owns objects is kept as a role without a login.";
   }
 
   @Override
@@ -66,8 +69,9 @@ public final class DropPostgresUser implements AgentAction<DropPostgresUser.Want
                   || drop(server, name);
           String sentence =
               gone
-                  ? "there is no user %s"
-                  : "user %s can't log in any more; the role stays, as objects or users depend on it";
+                  ? "user %s no longer exists"
+                  : "user %s can no longer log in; the role is kept, because objects or users"
+                      + " depend on it";
           return new ActionResult(sentence.formatted(name), Map.of());
         });
   }

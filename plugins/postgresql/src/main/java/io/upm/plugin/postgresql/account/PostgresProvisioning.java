@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One action's work at the server that takes writes. It remembers whether anything was changed. */
+/** One provisioning action's session on the primary. It tracks whether anything was changed. */
 final class PostgresProvisioning {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   /**
-   * A verifier is as good as a password to whoever has time to guess, so no statement is kept. The
-   * owner of a database may have set a role for all sessions in it.
+   * No statement is logged, because a verifier allows offline guessing of the password. The role is
+   * reset, because a database's owner may have set one for all sessions in it.
    */
   private static final String SESSION =
       """
@@ -40,7 +40,7 @@ final class PostgresProvisioning {
       FROM pg_authid a WHERE rolname = ?\
       """;
 
-  /** Roles that lead to the server's files, and so to the UnitSet's own passwords. */
+  /** Selects a row if the role can reach the server's files, and so the UnitSet's own passwords. */
   private static final String MIGHTY =
       """
       SELECT 1 FROM pg_roles asked, pg_roles r WHERE asked.rolname = ?
@@ -48,14 +48,14 @@ final class PostgresProvisioning {
         AND pg_has_role(asked.oid, r.oid, 'MEMBER')\
       """;
 
-  /** Classes of SQLSTATE for which another attempt is in vain. */
+  /** The SQLSTATE classes for which a retry is useless. */
   private static final String REFUSAL = "(0A|0L|22|2B|3F|42|P0)...";
 
   private final ActionContext context;
   private final PostgresSession session;
   private boolean changed;
 
-  /** What an action does there. */
+  /** What an action does on the primary. */
   interface Work {
     ActionResult at(PostgresProvisioning server) throws SQLException;
   }
@@ -68,12 +68,12 @@ final class PostgresProvisioning {
   static ActionResult use(ActionContext context, Work work) {
     try (PostgresSession session = open(context, PostgresLogin.MAINTENANCE)) {
       if (session.inRecovery()) {
-        throw PluginException.retryable("this unit is a standby, and takes no writes", null);
+        throw PluginException.retryable("this unit is a standby, and is read-only", null);
       }
       return work.at(new PostgresProvisioning(context, session));
     } catch (SQLException e) {
       throw String.valueOf(e.getSQLState()).matches(REFUSAL)
-          ? PluginException.user("the server refuses it: " + PostgresFailure.sentence(e))
+          ? PluginException.user("the server rejected the change: " + PostgresFailure.sentence(e))
           : PostgresFailure.unanswered(e);
     }
   }
@@ -90,7 +90,7 @@ final class PostgresProvisioning {
     }
   }
 
-  /** Another session, which the caller closes. */
+  /** Opens another session, which the caller must close. */
   PostgresSession open(String database) throws SQLException {
     return open(context, database);
   }
@@ -99,7 +99,7 @@ final class PostgresProvisioning {
     return session;
   }
 
-  /** Those that can be entered. */
+  /** Returns the databases that allow connections. */
   List<String> databases() throws SQLException {
     String sql = "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2";
     return column(session.rows(sql), "datname");
@@ -109,7 +109,7 @@ final class PostgresProvisioning {
     return session.rows(ROLE, name).stream().findFirst();
   }
 
-  /** The roles that one is a direct member of. */
+  /** Returns the roles that a role is a direct member of. */
   Set<String> memberships(String name) throws SQLException {
     String sql =
         "SELECT pg_get_userbyid(roleid) AS name FROM pg_auth_members"
@@ -117,7 +117,10 @@ final class PostgresProvisioning {
     return new TreeSet<>(column(session.rows(sql, name), "name"));
   }
 
-  /** Also the first superuser, whatever the UnitSet calls its own by now. */
+  /**
+   * Refuses UPM's accounts, and also the bootstrap superuser, even if the UnitSet now names another
+   * one.
+   */
   void refuseOwn(String name) throws SQLException {
     DeclaredUsers.refuseOwn(name, PostgresEngine.DESCRIPTOR, context.instance());
     if (session.value("SELECT pg_get_userbyid(10)").equals(name)) {
@@ -125,7 +128,10 @@ final class PostgresProvisioning {
     }
   }
 
-  /** Whoever declares a user gets no power that was given by hand. Carriers are UPM's to revoke. */
+  /**
+   * Declaring a user must not give access to privileges that were granted manually. {@link
+   * GrantRoles} are exempt, because UPM revokes them.
+   */
   void refuseMighty(String user) throws SQLException {
     String own = "SELECT 1 FROM pg_roles WHERE rolname = ? AND (rolsuper OR rolreplication)";
     boolean mighty = !session.rows(own, user).isEmpty();
@@ -136,23 +142,26 @@ final class PostgresProvisioning {
       throw DeclaredNames.refused(
           "name",
           user,
-          "a new name, or a role that is no superuser, doesn't replicate and can't reach the server's files");
+          "a new name, or a role that is not a superuser, has no REPLICATION"
+              + " attribute and can't access the server's files");
     }
   }
 
-  /** Sees that a role is there which an object names, and which gives no power over the server. */
+  /**
+   * Ensures that a role which an object names exists, and that it gives no control over the server.
+   */
   void group(String field, String name) throws SQLException {
     refuseOwn(DeclaredNames.checked(field, name));
     if (name.startsWith(Carriers.PREFIX) || !session.rows(MIGHTY, name).isEmpty()) {
       throw DeclaredNames.refused(
           field,
           name,
-          "a role of your own that is no superuser and can't reach the server's files");
+          "a role of your own that is not a superuser and can't access the server's files");
     }
     make(name);
   }
 
-  /** A role without a login, unless there is one of that name. */
+  /** Creates a role without a login, unless one of that name exists. */
   void make(String role) throws SQLException {
     if (role(role).isEmpty()) {
       change("CREATE ROLE " + Quoted.identifier(role));
@@ -170,7 +179,7 @@ final class PostgresProvisioning {
     change(session, List.of(statement));
   }
 
-  /** In one transaction. */
+  /** Runs the statements in one transaction. */
   void change(PostgresSession where, List<String> statements) throws SQLException {
     if (!statements.isEmpty()) {
       changed = true;
@@ -181,7 +190,7 @@ final class PostgresProvisioning {
   }
 
   ActionResult result(String subject, boolean made) {
-    String state = made ? " is made" : changed ? " is changed" : " is as it is declared";
+    String state = made ? " was created" : changed ? " was updated" : " is up to date";
     return new ActionResult(subject + state, Map.of());
   }
 

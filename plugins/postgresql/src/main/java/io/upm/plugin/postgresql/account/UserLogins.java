@@ -10,11 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that one user logs in with. A role has one password, so two passwords take two roles:
- * each further one is a member of the user, and its sessions work as the user.
+ * The names that one user logs in with. A role has only one password, so two valid passwords need
+ * two roles. Each extra login is a member of the user, and its sessions run as the user.
  */
 record UserLogins(PostgresProvisioning server, String user) {
-  /** The one in the Secret. A refusal doesn't show it, as the key may be that of a password. */
+  /**
+   * Returns the login name in the Secret. An error doesn't quote it, because the key may hold a
+   * password.
+   */
   static String wanted(String user, @Nullable String key, ActionContext context) {
     if (key == null) {
       return user;
@@ -28,37 +31,37 @@ record UserLogins(PostgresProvisioning server, String user) {
             DeclaredNames.refused(
                 "options.usernameKey",
                 key,
-                "a key of the Secret with a name that begins with \"%s\" and has at most 63 bytes"
+                "a key of the Secret with a name that starts with \"%s\" and has at most 63 bytes"
                     .formatted(user)));
   }
 
-  /** Those beside the user's own name, also the ones that were closed. */
+  /** Returns the logins other than the user's own name, including disabled ones. */
   List<String> further() throws SQLException {
     String sql =
         "SELECT pg_get_userbyid(member) AS name FROM pg_auth_members WHERE pg_get_userbyid(roleid) = ?";
     return PostgresProvisioning.column(server.session().rows(sql, Carriers.ofLogins(user)), "name");
   }
 
-  /** Whether the user's name is a further one of another user. */
+  /** Whether the user's name is an extra login of another user. */
   boolean isAnothers() throws SQLException {
     return server.memberships(user).stream().anyMatch(Carriers::isOfLogins);
   }
 
-  /** Whoever may write the Secret doesn't get another's role by that. */
+  /** Write access to the Secret must not allow taking over another role. */
   void refuseTaken(String name) throws SQLException {
     server.refuseOwn(name);
     if (isAnothers()) {
       throw DeclaredNames.refused(
-          "name", user, "a name that no other user has got by options.usernameKey");
+          "name", user, "a name that no other user has taken through options.usernameKey");
     }
     if (!name.equals(user) && server.role(name).isPresent() && !further().contains(name)) {
       throw PluginException.user(
-          "the role \"%s\" is no login of %s: put another name into the Secret"
+          "role \"%s\" is not a login of %s. Put another name into the Secret"
               .formatted(name, user));
     }
   }
 
-  /** Gives a further one the password, and says whether it had that. */
+  /** Sets the password of an extra login, and returns whether it already had it. */
   boolean open(String name, Password password, ApplyPostgresUser.Options options)
       throws SQLException {
     String carrier = Carriers.ofLogins(user);
@@ -71,7 +74,7 @@ record UserLogins(PostgresProvisioning server, String user) {
     return had;
   }
 
-  /** Closes the other ones if that is due, and says whether one of them is still open. */
+  /** Disables the other logins if requested, and returns whether one of them is still enabled. */
   boolean keepsOthers(String present, boolean due) throws SQLException {
     var others = new ArrayList<>(further());
     others.add(user);

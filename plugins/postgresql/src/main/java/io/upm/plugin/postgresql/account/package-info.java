@@ -1,4 +1,4 @@
-/** Databases and users as objects declare them. */
+/** Provisioning of declared databases and users. */
 @NullMarked
 package io.upm.plugin.postgresql.account;
 

@@ -8,12 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks on a primary that the newest base backup and the archive can restore the present. */
+/**
+ * Checks on a primary that the newest base backup and the WAL archive can restore the current
+ * state.
+ */
 record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
-  private static final String NOT_RESTORABLE = "the present can't be restored, as %s: %s";
-  private static final String BACK_UP = "make a physical-backup";
+  private static final String NOT_RESTORABLE =
+      "the current state can't be restored, because %s. To fix this, %s";
+  private static final String BACK_UP = "take a physical-backup";
 
-  /** Returns what is wrong and what to do, or empty text. */
+  /** Returns what is wrong and what to do, or an empty string. */
   String run(ReadyWal ready) {
     ReleasedWal released = ReleasedWal.of(ready);
     String life = DatabaseLife.of(ready.data());
@@ -21,7 +25,7 @@ record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
     Place set = settings.set(store);
     Optional<BaseBackups.Listed> newest = BaseBackups.of(set, life, store).findFirst();
     if (newest.isEmpty()) {
-      return NOT_RESTORABLE.formatted(set + " has no base backup of these data", BACK_UP);
+      return NOT_RESTORABLE.formatted(set + " has no base backup of this data", BACK_UP);
     }
     var shelf = new WalShelf(set, life, store);
     WalRoute route = shelf.route(newest.get().point());
@@ -33,7 +37,9 @@ record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
         .orElse("");
   }
 
-  /** If no WAL is encrypted, only the backup's Secret needs a key, and that one isn't mounted. */
+  /**
+   * If no WAL is encrypted, only the backup's Secret needs a key, and that Secret isn't mounted.
+   */
   private Optional<String> missingKey(BaseBackups.Listed base, Set<String> walKeys) {
     if (walKeys.isEmpty() && settings.encoding(agent).keyId().isEmpty()) {
       return Optional.empty();
@@ -49,20 +55,23 @@ record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
   private static String adviceForGap(String gap) {
     return NOT_RESTORABLE.formatted(
         gap,
-        gap.endsWith(WalShelf.STRAY) ? "make a switchover, and then a physical-backup" : BACK_UP);
+        gap.endsWith(WalShelf.STRAY)
+            ? "do a switchover, and then take a physical-backup"
+            : BACK_UP);
   }
 
   private static String adviceForEarlyEnd(String missing) {
     return NOT_RESTORABLE.formatted(
         missing,
-        "if archive_command or archive_library is set, run ALTER SYSTEM RESET for it and SELECT"
-            + " pg_reload_conf(); then "
+        "run ALTER SYSTEM RESET for archive_command or archive_library if one is"
+            + " set, and SELECT pg_reload_conf(); then "
             + BACK_UP);
   }
 
   private static String adviceForKey(String id) {
     return NOT_RESTORABLE.formatted(
-        "the newest base backup or its WAL is encrypted with the key %s, which the Secret lacks"
+        ("the newest base backup or its WAL is encrypted with key %s, which is not"
+                + " in the Secret")
             .formatted(id),
         "add that key as %s, or %s".formatted(Place.PREVIOUS_KEYS, BACK_UP));
   }

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
  * Removes the archived WAL of a set that no base backup needs. An archive that may still be in use
  * is never removed as a whole. It is listed as having no backup, and checked again on later calls.
  *
- * @param set where the set's backups are
- * @param inUse whether a server or a running backup may still use the archive of a life
+ * @param set the location of the set's backups
+ * @param inUse whether a server or a running backup may still use the archive of a generation
  */
 public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUse) {
   private static final String LIFE = "\\d+(-\\p{XDigit}+)?";

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where and how a set wants its WAL archived, by the variables of {@code spec.env}. The keys are in
- * a Secret that is mounted: each unit needs them at any time, also when no runtime is there.
+ * The WAL archiving settings of a set, from the variables in {@code spec.env}. The keys are in a
+ * mounted Secret, because each unit needs them at all times, even when the runtime is down.
  */
 public record ArchiveSettings(Instance instance) {
   public static final String DESTINATION = "WAL_DESTINATION";
@@ -34,7 +34,7 @@ public record ArchiveSettings(Instance instance) {
     return !value(DESTINATION).isEmpty();
   }
 
-  /** What is wrong with them. Pure. */
+  /** Validates the settings. Pure. */
   public List<Problem> problems() {
     boolean others =
         Stream.of(ENDPOINT, REGION, COMPRESSION, ENCRYPTION, SECRET)
@@ -48,7 +48,7 @@ public record ArchiveSettings(Instance instance) {
             check(
                 SECRET,
                 encrypted ? "/.+" : "/.+|",
-                "the path at which spec.extraVolume mounts the store's Secret"))
+                "the path at which spec.extraVolume mounts the object store's Secret"))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -59,12 +59,15 @@ public record ArchiveSettings(Instance instance) {
         : Optional.of(new Problem("spec.env." + name, value(name), allowed));
   }
 
-  /** Where the base backups are that the WAL goes on from. */
+  /** Returns the location of the base backups that the WAL continues. */
   public Place set() {
     return Place.of("destination", value(DESTINATION)).of(instance.identity());
   }
 
-  /** The same, or the place with doubled slashes where the set already has backups. */
+  /**
+   * Returns the same location, or its variant with doubled slashes if the set already has backups
+   * there.
+   */
   public Place set(ObjectStore store) {
     return Place.ofSet("destination", value(DESTINATION), instance.identity(), store);
   }
@@ -73,7 +76,7 @@ public record ArchiveSettings(Instance instance) {
     try {
       return agent.store(set().location(value(ENDPOINT), value(REGION), new Mounted(this, agent)));
     } catch (NoSuchMethodError older) {
-      throw PluginException.user("this unit's agent is too old: see its condition AgentCurrent");
+      throw PluginException.user("this unit's agent is too old; see its condition AgentCurrent");
     }
   }
 
@@ -85,7 +88,7 @@ public record ArchiveSettings(Instance instance) {
     return new Mounted(this, agent);
   }
 
-  /** The kit's sentences name the Secret as a call does. */
+  /** The kit's messages name the Secret by a GrpcCall's field, so that name is replaced. */
   static String reworded(String message) {
     return message.replace("spec.secretRef", "spec.env." + SECRET);
   }
@@ -94,7 +97,7 @@ public record ArchiveSettings(Instance instance) {
     return instance.settings().getOrDefault(name, "").strip();
   }
 
-  /** Read at each use, so that changed keys are seen. */
+  /** Reads the key at each use, so that changes are picked up. */
   private Optional<Password> secret(String key) {
     if (value(SECRET).isEmpty()) {
       return Optional.empty();
@@ -109,7 +112,7 @@ public record ArchiveSettings(Instance instance) {
             Password.of(FileWork.get(key + " can't be read", () -> Files.readString(file))));
   }
 
-  /** The mounted Secret, as the kit asks for that of an action. */
+  /** Presents the mounted Secret as an action's Secret, which is what the kit expects. */
   private record Mounted(ArchiveSettings settings, AgentContext agent) implements ActionContext {
     @Override
     public Optional<Password> secret(String key) {

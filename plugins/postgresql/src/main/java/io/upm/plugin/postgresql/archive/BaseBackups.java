@@ -6,23 +6,25 @@ import io.upm.spi.store.ObjectStore;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The base backups of a set. The store is asked what there is; nothing else keeps a list. */
+/**
+ * The base backups of a set. They are listed from the object store; there is no separate catalog.
+ */
 public final class BaseBackups {
-  /** Name of the action that makes them, and of their method. */
+  /** The name of the action that takes them, which is also the method in their manifests. */
   public static final String METHOD = "physical-backup";
 
   private static final String MANIFEST = "/" + BackupManifest.NAME;
 
   private BaseBackups() {}
 
-  /** One of them. */
+  /** One base backup. */
   public record Listed(Place place, BackupManifest manifest) {
     public BasePoint point() {
       return BasePoint.of(manifest.position());
     }
   }
 
-  /** Those of a life, the newest first; each is read when it is asked for. */
+  /** Returns the backups of an archive generation, newest first. Manifests are read lazily. */
   public static Stream<Listed> of(Place set, String life, ObjectStore store) {
     return published(set, store.list(set.prefix())).reversed().stream()
         .map(set::below)
@@ -31,7 +33,9 @@ public final class BaseBackups {
         .filter(one -> life.equals(one.manifest().position().get("life")));
   }
 
-  /** Names of the folders directly below a place that have a manifest, in the order of the keys. */
+  /**
+   * Returns the names of the folders directly below a location that have a manifest, in key order.
+   */
   static List<String> published(Place below, List<String> keys) {
     return keys.stream()
         .filter(key -> key.endsWith(MANIFEST))

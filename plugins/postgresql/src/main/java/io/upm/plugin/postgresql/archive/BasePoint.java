@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Where a base backup ends: the earliest point that it can be restored to. Pure.
+ * The end of a base backup, which is the earliest point that it can be restored to. Pure.
  *
- * @param life its {@link DatabaseLife}
- * @param lsn position in the WAL
- * @param time not before its last commit
- * @param segmentBytes size of the server's WAL files
+ * @param generation its {@link ArchiveGeneration}
+ * @param lsn the position in the WAL
+ * @param time a time that is not before its last commit
+ * @param segmentBytes the size of the server's WAL segments
  */
 public record BasePoint(String life, long timeline, long lsn, Instant time, long segmentBytes) {
-  /** Of a manifest's position. */
+  /** Parses the position in a manifest. */
   public static BasePoint of(Map<String, String> position) {
     return new BasePoint(
         Objects.requireNonNull(position.get("life")),
@@ -33,7 +33,7 @@ public record BasePoint(String life, long timeline, long lsn, Instant time, long
         "segmentBytes", String.valueOf(segmentBytes));
   }
 
-  /** Reads a position as PostgreSQL writes it, such as {@code 0/3000060}. */
+  /** Parses an LSN in PostgreSQL's notation, such as {@code 0/3000060}. */
   public static long lsn(String text) {
     int slash = text.indexOf('/');
     return (Long.parseLong(text, 0, slash, 16) << 32)

@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Names the history that a data directory belongs to. Each life writes WAL files of the same names,
- * so each has an archive of its own. initdb and pg_upgrade begin one by a new system identifier. A
- * restore keeps that, so it leaves a note, which replicas get with their copy.
+ * Names the WAL history that a data directory belongs to. Different generations write WAL files
+ * with the same names, so each has its own archive. initdb and pg_upgrade start a generation with a
+ * new system identifier. A restore keeps the identifier, so it writes a file with a restore id,
+ * which standbys get with their clone.
+ *
+ * <p>Manifests and file names call a generation {@code life}.
  */
 public final class DatabaseLife {
   public static final String NOTE = "upm.life";
@@ -34,17 +37,23 @@ public final class DatabaseLife {
         FileWork.get(UNREADABLE, () -> Files.exists(note) ? Files.readString(note) : ""));
   }
 
-  /** The name for a system identifier and the content of {@link #NOTE}, which may be empty. */
+  /**
+   * Returns the name for a system identifier and the content of {@link #RESTORE_ID_FILE}, which may
+   * be empty.
+   */
   public static String name(long systemIdentifier, String note) {
     return Long.toUnsignedString(systemIdentifier) + (note.isBlank() ? "" : "-" + note.strip());
   }
 
-  /** Begins another one, in data that nobody uses yet. */
+  /** Starts a new generation in a data directory that is not in use yet. */
   public static void begin(Path data) throws IOException {
     Directories.write(data.resolve(NOTE), UUID.randomUUID().toString().substring(0, 8) + "\n");
   }
 
-  /** The first field of ControlFileData in pg_control.h, in every series. */
+  /**
+   * Reads the first field of ControlFileData (pg_control.h), which is the same in every major
+   * version.
+   */
   private static long identifier(Path data) throws IOException {
     try (InputStream control = Files.newInputStream(data.resolve(CONTROL))) {
       byte[] first = control.readNBytes(Long.BYTES);

@@ -26,7 +26,8 @@ public record DiscardOnceArchived(DiscardReplaced discard) implements AgentActio
     List<ReadyWal> owed = ReadyWal.aside(context.instance());
     if (!owed.isEmpty()) {
       throw PluginException.user(
-          "%s has WAL that is not archived yet: call this again when it is; upm status says if archiving fails"
+          ("%s has WAL that is not archived yet. Run this action again when it is"
+                  + " archived; upm status shows whether archiving fails")
               .formatted(context.instance().layout().data().relativize(owed.getFirst().data())));
     }
     return discard.run(wanted, context);

@@ -19,7 +19,7 @@ record LocalWal(Path data) {
   static final String SEGMENT = "\\p{XDigit}{24}";
   static final String PARTIAL = ".partial";
 
-  // Offsets in XLogLongPageHeaderData, which starts each segment; xlog_internal.h.
+  // Offsets in XLogLongPageHeaderData (xlog_internal.h), which starts each segment.
   private static final int TIMELINE = 4;
   private static final int PAGE_ADDRESS = 8;
   private static final int SYSTEM_IDENTIFIER = 24;
@@ -70,18 +70,20 @@ record LocalWal(Path data) {
     return written;
   }
 
-  /** The newest segment that is marked as archived, or empty text. */
+  /** Returns the newest segment that is marked as archived, or an empty string. */
   String newestDone() {
     List<String> marks = list(file("archive_status"), SEGMENT + "\\" + DONE);
     return marks.isEmpty() ? "" : marks.getLast().replace(DONE, "");
   }
 
-  /** The {@link DatabaseLife} of a segment. It is known even if pg_control is damaged. */
+  /**
+   * Returns the {@link ArchiveGeneration} of a segment. It is known even if pg_control is damaged.
+   */
   Optional<String> life(String name) {
     return header(name).map(header -> DatabaseLife.of(data, header.getLong(SYSTEM_IDENTIFIER)));
   }
 
-  /** Empty for the first timeline, which has no history file. */
+  /** Returns empty for the first timeline, which has no history file. */
   Optional<TimelineHistory> history(long timeline) throws IOException {
     Path file = file(new TimelineHistory(timeline, "").name());
     return Files.exists(file)

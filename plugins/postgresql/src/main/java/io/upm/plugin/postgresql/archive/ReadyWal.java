@@ -18,9 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The WAL files of a data directory that wait to be archived. The server marks each as ready, and
- * keeps it until it is marked as done (xlogarchive.c). It has no {@code archive_command}: one that
- * waits for a store would hold up its shutdown, and with that a switchover.
+ * The WAL files of a data directory that are waiting to be archived. The server marks each as
+ * ready, and keeps it until it is marked as done (xlogarchive.c). The server has no {@code
+ * archive_command}, because a command that waits for the object store would delay a shutdown, and
+ * with it a switchover.
  */
 public record ReadyWal(Path data) {
   private static final String READY = ".ready";
@@ -31,8 +32,8 @@ public record ReadyWal(Path data) {
   }
 
   /**
-   * Those of data that were moved aside while some waited. They are archived from there, so neither
-   * a rewind nor a new copy has to wait for the store.
+   * Returns the data directories that were moved aside with unarchived WAL. It is archived from
+   * there, so neither a rewind nor a re-clone has to wait for the object store.
    */
   public static List<ReadyWal> aside(Instance instance) {
     return new ArchiveSettings(instance).isOn()
@@ -40,7 +41,7 @@ public record ReadyWal(Path data) {
         : List.of();
   }
 
-  /** Those of all data that were moved aside, the oldest first. */
+  /** Returns all data directories that were moved aside, oldest first. */
   static List<ReadyWal> replaced(Instance instance) {
     return FileWork.get(
         "the volume can't be read",
@@ -55,17 +56,20 @@ public record ReadyWal(Path data) {
         });
   }
 
-  /** Those of the unit's data first, then those {@link #aside}. */
+  /** Returns the unit's data directory first, then {@link #pendingInReplacedData}. */
   public static List<ReadyWal> all(Instance instance) {
     return Stream.concat(Stream.of(of(instance)), aside(instance).stream()).toList();
   }
 
-  /** As they are when their data directory is moved into a folder. */
+  /** Returns the same WAL files after their data directory was moved into a folder. */
   public ReadyWal within(Path folder) {
     return new ReadyWal(folder.resolve(data.getFileName()));
   }
 
-  /** Copies them into a folder, with what tells whose they are. The server is stopped. */
+  /**
+   * Copies the files into a folder, together with the files that identify their generation. The
+   * server must be stopped.
+   */
   public void copyInto(Path folder) throws IOException {
     List<String> names = names().stream().filter(name -> Files.exists(file(name))).toList();
     if (names.isEmpty()) {
@@ -80,13 +84,13 @@ public record ReadyWal(Path data) {
         Files.copy(data.resolve(name), copy.data.resolve(name));
       }
     }
-    // The history files say which life a timeline belongs to.
+    // The history files record which generation a timeline belongs to.
     var needed = new TreeSet<>(new LocalWal(data).historyFiles());
     needed.addAll(names);
     for (String name : needed) {
       Files.copy(file(name), copy.file(name));
     }
-    // A mark says that its file is whole.
+    // Flush first, because a ready mark promises that its file is complete.
     Directories.flushFiles(folder);
     for (String name : names) {
       Files.createFile(copy.mark(name, READY));
@@ -94,14 +98,14 @@ public record ReadyWal(Path data) {
     Directories.flushAll(folder);
   }
 
-  /** For those that an interrupted rewind may have written by half. */
+  /** Gives up files that an interrupted rewind may have left half written. */
   public void forget() throws IOException {
     for (String name : names()) {
       Files.deleteIfExists(mark(name, READY));
     }
   }
 
-  /** In the order in which they were written. */
+  /** Returns the file names in the order in which the files were written. */
   public List<String> names() {
     return FileWork.get(
         "pg_wal can't be read",
@@ -131,7 +135,10 @@ public record ReadyWal(Path data) {
     }
   }
 
-  /** Lets the server recycle it. If a crash undoes this, it is found in the store next time. */
+  /**
+   * Lets the server recycle the file. If a crash undoes this, the file is found in the object store
+   * next time.
+   */
   void release(String name) throws IOException {
     if (Files.exists(file(name))) {
       Files.move(mark(name, READY), mark(name, ".done"), StandardCopyOption.ATOMIC_MOVE);
@@ -144,7 +151,10 @@ public record ReadyWal(Path data) {
     return Files.exists(data.resolve(STANDBY));
   }
 
-  /** UPM takes it away before it promotes a server, so one that was promoted by hand has it. */
+  /**
+   * UPM clears the setting before it promotes a server, so a primary that has it was promoted
+   * manually.
+   */
   boolean hasUpstream() throws IOException {
     Path settings = data.resolve("postgresql.auto.conf");
     return Files.exists(settings)

@@ -7,13 +7,16 @@ import java.util.Optional;
  * The WAL that a primary considers archived. An archive without a gap can still end too early, for
  * example when an {@code archive_command} marks the files as done before the agent sees them.
  *
- * @param newestWritten the segment that the server has last written to, or empty text
- * @param newestDone the newest segment that is marked as archived, or empty text
+ * @param newestWritten the segment that the server has last written to, or an empty string
+ * @param newestDone the newest segment that is marked as archived, or an empty string
  */
 public record ReleasedWal(String newestWritten, String newestDone) {
   private static final ReleasedWal UNKNOWN = new ReleasedWal("", "");
 
-  /** Call this before listing the archive. While files wait to be archived, nothing is claimed. */
+  /**
+   * Call this before listing the archive. While files are waiting to be archived, the result
+   * reports nothing as missing.
+   */
   public static ReleasedWal of(ReadyWal ready) {
     var local = new LocalWal(ready.data());
     List<String> written = local.writtenSegments();
@@ -23,7 +26,10 @@ public record ReleasedWal(String newestWritten, String newestDone) {
         : new ReleasedWal(written.getLast(), done);
   }
 
-  /** Says what the archive lacks at its end, if the route stops before the released WAL does. */
+  /**
+   * Describes what is missing at the end of the archive, if the replay path ends before the
+   * released WAL does.
+   */
   public Optional<String> missingAfter(WalRoute route) {
     String next = route.nameAfterEnd(0);
     return next.compareTo(newestWritten) < 0 || next.compareTo(newestDone) <= 0

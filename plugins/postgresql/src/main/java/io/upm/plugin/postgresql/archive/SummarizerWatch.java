@@ -44,9 +44,9 @@ public final class SummarizerWatch implements AutoCloseable {
       """;
 
   private static final String ADVICE =
-      "the WAL summarizer keeps failing, so no WAL is removed and the volume fills up: the server's"
-          + " log has the error; re-clone this unit, after a switchover if it is the primary, or"
-          + " make a physical-backup and restore that";
+      "the WAL summarizer keeps failing, so no WAL is removed and the volume is"
+          + " filling up. The server's log has the error. Re-clone this unit, after a"
+          + " switchover if it is the primary, or take a physical-backup and restore it";
 
   private final AgentContext agent;
   private @Nullable Thread checking;
@@ -57,7 +57,10 @@ public final class SummarizerWatch implements AutoCloseable {
     this.agent = agent;
   }
 
-  /** Adds the result of the last check. Checks run in the background, as a probe must not wait. */
+  /**
+   * Adds the result of the last check. Checks run in the background, because a probe must not
+   * block.
+   */
   public synchronized Health report(Instance instance, Health health) {
     Instant now = agent.clock().instant();
     if (health.ready()
@@ -75,7 +78,7 @@ public final class SummarizerWatch implements AutoCloseable {
   private void check(Instance instance) {
     try (var session = PostgresSession.beside(instance, agent.accounts(), QUERY_TIMEOUT)) {
       String timeline = session.value(TIMELINE_IF_FAILING);
-      // After a backend's crash the summarizer starts again without the agent.
+      // After a backend crashes, the summarizer restarts without the agent's preparation.
       renamePartialSegments(instance);
       int before = failures;
       failures = timeline.isEmpty() ? 0 : before + 1;
@@ -90,9 +93,9 @@ public final class SummarizerWatch implements AutoCloseable {
   /**
    * Gives {@code .partial} segments their plain names, which they have on standbys too.
    *
-   * <p>A promotion adds that suffix to the old timeline's last segment if the server archives. At
-   * each start the summarizer rereads all timelines in pg_wal but the oldest, and that of 17.10
-   * fails at a renamed segment. A promotion waits for the summarizer, so it would never succeed.
+   * <p>If archiving is on, a promotion adds that suffix to the old timeline's last segment. At each
+   * start the summarizer rereads all timelines in pg_wal except the oldest, and in PostgreSQL 17.10
+   * it fails at a renamed segment. A promotion waits for the summarizer, so it would never finish.
    */
   public static void renamePartialSegments(Instance instance) throws IOException {
     if (PostgresEngine.major(instance) < 17) {
@@ -102,7 +105,8 @@ public final class SummarizerWatch implements AutoCloseable {
     Path marks = local.file("archive_status");
     for (String name : local.partialSegments()) {
       if (Files.notExists(local.file(name))) {
-        // The mark comes first: an incomplete segment must not be archived as a complete one.
+        // Mark it as done first, because an incomplete segment must not be archived as a complete
+        // one.
         Files.write(marks.resolve(name + ".done"), new byte[0]);
         Directories.flush(marks);
         Files.move(local.file(name + LocalWal.PARTIAL), local.file(name));
@@ -112,8 +116,8 @@ public final class SummarizerWatch implements AutoCloseable {
   }
 
   /**
-   * Crash recovery starts on the timeline of the last checkpoint, so it needs none of these. They
-   * stay while one of them waits to be archived.
+   * Crash recovery starts on the timeline of the last checkpoint, so it needs none of these
+   * segments. They are kept while one of them is waiting to be archived.
    */
   static void deleteSegmentsFromBeforeRestore(ReadyWal ready, long checkpointTimeline)
       throws IOException {

@@ -9,18 +9,22 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A file such as {@code 00000003.history}, whose form timeline.c describes. Pure.
+ * A timeline history file such as {@code 00000003.history}, in the format that timeline.c
+ * describes. Pure.
  *
- * @param timeline whose ancestors it lists
+ * @param timeline the timeline whose ancestors it lists
  * @param text its content
  */
 public record TimelineHistory(long timeline, String text) {
   public static final String SUFFIX = ".history";
 
-  /** Starts the reason in the entry that a restore adds. The life of the restored data follows. */
+  /**
+   * The prefix of the reason in the entry that a restore adds. The archive generation of the
+   * restored data follows it.
+   */
   private static final String RESTORED_AS = "upm.life=";
 
-  /** Where an ancestor was left. */
+  /** The switch point at which an ancestor timeline was left. */
   public record Fork(long parent, long lsn) {}
 
   public static TimelineHistory of(String name, String text) {
@@ -31,15 +35,16 @@ public record TimelineHistory(long timeline, String text) {
     return String.format(Locale.ROOT, "%08X%s", timeline, SUFFIX);
   }
 
-  /** The oldest first. */
+  /** Returns the switch points, oldest first. */
   public List<Fork> forks() {
     return entries().stream().map(Entry::fork).toList();
   }
 
   /**
-   * Corrects the history that a point-in-time recovery has just written, and records the new life
-   * in it. PostgreSQL names the target timeline as the parent, even if the recovery stopped before
-   * that timeline began. The WAL summarizer and pg_rewind then look for WAL that never existed.
+   * Corrects the history that a point-in-time recovery has just written, and records the new
+   * archive generation in it. PostgreSQL names the target timeline as the parent, even if the
+   * recovery stopped before that timeline began. The WAL summarizer and pg_rewind then look for WAL
+   * that never existed.
    */
   public TimelineHistory afterRestore(String life) {
     var entries = new ArrayList<>(entries());
@@ -54,7 +59,7 @@ public record TimelineHistory(long timeline, String text) {
         timeline, entries.stream().map(Entry::line).collect(Collectors.joining()));
   }
 
-  /** The {@link DatabaseLife} that the last restore among its ancestors recorded. */
+  /** Returns the {@link ArchiveGeneration} that the last restore among its ancestors recorded. */
   Optional<String> restoredLife() {
     return entries().reversed().stream()
         .map(Entry::reason)
@@ -63,7 +68,7 @@ public record TimelineHistory(long timeline, String text) {
         .findFirst();
   }
 
-  /** In a history that was not corrected: the last ancestor that ends before it begins. */
+  /** In a history that was not corrected, returns the last ancestor that ends before it begins. */
   OptionalLong lastUnreachedTimeline() {
     List<Fork> forks = forks();
     return IntStream.range(1, forks.size())

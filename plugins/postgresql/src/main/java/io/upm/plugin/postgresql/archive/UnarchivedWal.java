@@ -16,7 +16,7 @@ import java.util.Optional;
 public record UnarchivedWal(List<Path> files, Optional<String> gap) {
   public static final UnarchivedWal NONE = new UnarchivedWal(List.of(), Optional.empty());
 
-  /** Looks in the unit's data directory, then in the replaced ones, starting with the newest. */
+  /** Searches the unit's data directory, then the replaced ones, starting with the newest. */
   public static UnarchivedWal after(WalRoute route, Instance instance) {
     if (route.gap().isPresent() || !new ArchiveSettings(instance).isOn()) {
       return NONE;

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Archives a unit's WAL on a thread of its own, also while the server is stopped, and looks now and
- * then whether the archive still leads from the newest base backup to the present.
+ * Archives a unit's WAL on its own thread, also while the server is stopped. It periodically checks
+ * that the archive still leads from the newest base backup to the current state.
  */
 public final class WalArchiver implements AutoCloseable {
-  /** Fact of a unit's health: what is wrong with archiving, and what to do. */
+  /** The health fact that says what is wrong with archiving, and what to do. */
   public static final String FACT = Health.ADVICE + "walArchive";
 
   private static final Logger LOG = LoggerFactory.getLogger(WalArchiver.class);
@@ -47,7 +47,7 @@ public final class WalArchiver implements AutoCloseable {
   private volatile @Nullable Instance instance;
   private volatile String failure = "";
 
-  /** What the last audit has found; null before the first, and on a replica. */
+  /** The result of the last audit; null before the first one, and on a standby. */
   private volatile @Nullable String finding;
 
   private Instant nextAttempt = Instant.MIN;
@@ -62,7 +62,7 @@ public final class WalArchiver implements AutoCloseable {
     this.agent = agent;
   }
 
-  /** Says what the instance is now, and begins if it wants its WAL archived. */
+  /** Records the current instance, and starts archiving if it is enabled. */
   public synchronized void follow(Instance current) {
     instance = current;
     if (thread == null && !closed && new ArchiveSettings(current).isOn()) {
@@ -93,7 +93,8 @@ public final class WalArchiver implements AutoCloseable {
     } catch (RuntimeException e) {
       failures.incrementAndGet();
       String why = e instanceof PluginException ? String.valueOf(e.getMessage()) : e.toString();
-      failure = "WAL can't be archived, and fills the volume: " + ArchiveSettings.reworded(why);
+      failure =
+          "WAL can't be archived, and is filling the volume: " + ArchiveSettings.reworded(why);
       nextAttempt = agent.clock().instant().plus(RETRY);
     }
   }
@@ -105,7 +106,7 @@ public final class WalArchiver implements AutoCloseable {
     }
     var shipment = new WalShipment(settings, ready, agent);
     for (String name : names) {
-      if (!FileWork.get("a file of pg_wal can't be read", () -> shipment.ship(name))) {
+      if (!FileWork.get("a file in pg_wal can't be read", () -> shipment.ship(name))) {
         return false;
       }
       failure = "";
@@ -116,7 +117,7 @@ public final class WalArchiver implements AutoCloseable {
     return true;
   }
 
-  /** Another key, or a segment that somebody else has released, calls for an audit at once. */
+  /** A changed key, or a segment that something else has released, requires an immediate audit. */
   private boolean hasChanged(ArchiveSettings settings, ReadyWal ready) {
     Instant now = agent.clock().instant();
     if (!"".equals(finding) || now.isBefore(nextChangeCheck)) {
@@ -137,13 +138,16 @@ public final class WalArchiver implements AutoCloseable {
     finding = found;
   }
 
-  /** With {@link #FACT} where something is wrong. */
+  /** Adds {@link #FACT} if something is wrong. */
   public Health tell(Health health) {
     String wrong = failure.isEmpty() ? Objects.requireNonNullElse(finding, "") : failure;
     return wrong.isEmpty() ? health : health.withFact(FACT, wrong);
   }
 
-  /** For monitoring; none where nothing is archived. They move also while the store hangs. */
+  /**
+   * Returns the values for metrics, or none if archiving is off. They keep changing while the
+   * object store hangs.
+   */
   public Map<String, String> figures(Instance current) {
     if (!new ArchiveSettings(current).isOn()) {
       return Map.of();
@@ -171,7 +175,8 @@ public final class WalArchiver implements AutoCloseable {
 
   /**
    * A server completes its last WAL file when it shuts down, and the volume may be deleted next. So
-   * a stopped server's files get a last attempt. Whatever is given up stays ready.
+   * the files of a stopped server get a last attempt. Files that aren't uploaded stay marked as
+   * ready.
    */
   @Override
   public synchronized void close() {
@@ -193,8 +198,7 @@ public final class WalArchiver implements AutoCloseable {
           .submit(() -> ship(settings, ready))
           .get(FINAL_SHIPMENT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn(
-          "the last WAL files stay on the volume, as they were not archived: {}", e.toString());
+      LOG.warn("the last WAL files were not archived, and stay on the volume: {}", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

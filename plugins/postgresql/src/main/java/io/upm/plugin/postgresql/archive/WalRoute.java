@@ -8,22 +8,22 @@ import java.util.function.ToIntFunction;
 import java.util.stream.LongStream;
 
 /**
- * The archived WAL files that lead from a base backup towards the present, through all failovers.
- * Recovery gets no others: left to itself it would take a missing file for the end, or go on with
- * that of a former primary. Pure.
+ * The archived WAL files that lead from a base backup towards the current state, through all
+ * failovers. Recovery is given no other files. On its own it would take a missing file for the end
+ * of the WAL, or continue with an old primary's file. Pure.
  *
- * @param history of the timeline that it leads to; empty when that is the backup's
- * @param files how many there are in a row
- * @param gap why they end before the archive does
+ * @param history the history of the target timeline; empty if that is the backup's timeline
+ * @param files the number of consecutive files
+ * @param gap why the files end before the archive does
  */
 public record WalRoute(
     BasePoint base, Optional<TimelineHistory> history, long files, Optional<String> gap) {
   /**
-   * Finds it.
+   * Finds the replay path from a base backup.
    *
-   * @param latest the archive's histories of the highest timeline that a primary has opened
-   * @param newest the highest name of its WAL files; empty text for none
-   * @param variants how many files of different content it has under a name
+   * @param latest the archive's histories of the highest timeline that a primary has started
+   * @param newest the highest name of the archive's WAL files, or an empty string
+   * @param variants how many files with different content the archive has under a name
    */
   static WalRoute find(
       BasePoint base, List<TimelineHistory> latest, String newest, ToIntFunction<String> variants) {
@@ -33,7 +33,8 @@ public record WalRoute(
         later.stream()
             .filter(one -> descends(one, base))
             .min(Comparator.comparingLong(one -> one.forks().getLast().lsn()));
-    // Nobody can tell whose the files of such a timeline are, so the route ends before the first.
+    // The files of such a timeline can't be attributed to one server, so the path ends before the
+    // first of them.
     long disputed = later.size() > 1 ? later.getFirst().timeline() : Long.MAX_VALUE;
     var way = new WalRoute(base, history, 0, Optional.empty());
     long files = 0;
@@ -43,14 +44,13 @@ public record WalRoute(
     String next = way.name(files);
     String gap = null;
     if (later.size() > 1) {
-      gap = "two servers have each begun a timeline " + disputed;
+      gap = "two servers have each started a timeline " + disputed;
     } else if (!later.isEmpty() && history.isEmpty()) {
-      gap =
-          "timeline " + later.getFirst().timeline() + " took over without all that the backup has";
+      gap = "timeline " + later.getFirst().timeline() + " does not contain all WAL of the backup";
     } else if (variants.applyAsInt(next) > 1) {
       gap = "two servers have archived different WAL as " + next;
     } else if (newest.compareTo(next) > 0 || way.timeline(files) < way.lastTimeline()) {
-      gap = "the WAL file %s is missing in the archive".formatted(next);
+      gap = "the WAL file %s is missing from the archive".formatted(next);
     }
     return new WalRoute(base, history, files, Optional.ofNullable(gap));
   }
@@ -60,39 +60,39 @@ public record WalRoute(
         .anyMatch(fork -> fork.parent() == base.timeline() && fork.lsn() >= base.lsn());
   }
 
-  /** Of a backup by itself. */
+  /** Returns the path for a backup without any archived WAL. */
   public static WalRoute none(BasePoint base) {
     return new WalRoute(base, Optional.empty(), 0, Optional.empty());
   }
 
-  /** In the order in which recovery reads them. */
+  /** Returns the file names in the order in which recovery reads them. */
   public Iterable<String> names() {
     return () -> LongStream.range(0, files).mapToObj(this::name).iterator();
   }
 
-  /** Of a route that has files. */
+  /** Returns the name of the last file. The path must not be empty. */
   public String lastName() {
     return name(files - 1);
   }
 
-  /** A position that a recovery has passed which has read them all. */
+  /** Returns a position that a recovery has passed if it has read all files. */
   public long lastFileBegins() {
     return segment(Math.max(0, files - 1)) * base.segmentBytes();
   }
 
-  /** The name of a segment after the last one of the route, counted from 0. */
+  /** Returns the name of a segment after the end of the path, counted from 0. */
   public String nameAfterEnd(long distance) {
     return name(files + distance);
   }
 
-  /** The file name for a segment's number. */
+  /** Returns the file name for a segment number. */
   public static String segmentName(long timeline, long segment, long segmentBytes) {
     long perHigh = (1L << 32) / segmentBytes;
     return String.format(
         Locale.ROOT, "%08X%08X%08X", timeline, segment / perHigh, segment % perHigh);
   }
 
-  /** The name of a segment, counted from the one in which the backup ends. */
+  /** Returns the name of a segment, counted from the one in which the backup ends. */
   public String name(long index) {
     return segmentName(timeline(index), segment(index), base.segmentBytes());
   }
@@ -102,8 +102,9 @@ public record WalRoute(
   }
 
   /**
-   * The file in which a timeline begins has a copy of its parent's part. The history is read from
-   * its end, as the server does: after a restore, its earlier entries may have later positions.
+   * The segment in which a timeline begins has a copy of its parent's part. The history is read
+   * from its end, as the server does, because after a restore its earlier entries may have later
+   * positions.
    */
   private long timeline(long index) {
     return history.map(TimelineHistory::forks).orElse(List.of()).reversed().stream()

@@ -16,20 +16,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The archived WAL of one life. Each file is an object with a manifest, whose folder is named after
- * the file's name and content: no file ever replaces another, whoever archives. They are grouped by
- * 4 GiB of WAL, and an index lists the groups, as an agent has no memory for all keys. For one
- * thread.
+ * The archived WAL of one generation. Each file is an object with a manifest, in a folder that is
+ * named after the file's name and content. So no file ever replaces another, whichever server
+ * archives it. Files are grouped by 4 GiB of WAL, and an index lists the groups, because all keys
+ * don't fit in an agent's memory. Not thread-safe.
  */
 public final class WalShelf {
-  /** In the position of a history file's manifest: its content. */
+  /** The key of a history file's content in its manifest's position. */
   static final String HISTORY = "history";
 
-  /** In that of a WAL file: see {@link #backlog}. */
+  /** The key of the {@link #backlog} in the position of a WAL file's manifest. */
   static final String BACKLOG = "backlog";
 
-  /** How the gap ends that no backup closes, as long as the primary is on a lower timeline. */
-  static final String STRAY = "is not known as a primary's, as when a standby is promoted by hand";
+  /**
+   * The end of the message for a gap that no new backup closes while the primary is on a lower
+   * timeline.
+   */
+  static final String STRAY = "was not started by UPM, and probably comes from a manual promotion";
 
   private static final int GROUP_DIGITS = 16;
   private static final String TIMELINES = "timelines";
@@ -45,17 +48,18 @@ public final class WalShelf {
   private final Set<String> recordedKeys = new HashSet<>(Set.of(""));
 
   /**
-   * Of a life of a set. It is beside the set's backups, which are listed often; no set has an
-   * underscore in its name.
+   * Opens the archive of one generation of a set. It is next to the set's backups and not among
+   * them, because they are listed often. The name can't collide, since no set has an underscore in
+   * its name.
    *
-   * @param set place of those backups
+   * @param set the location of the set's backups
    */
   public WalShelf(Place set, String life, ObjectStore store) {
     this.place = archives(set).below(life);
     this.store = store;
   }
 
-  /** The folder with all archives of a set. */
+  /** Returns the folder with all archives of a set. */
   static Place archives(Place set) {
     return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_wal/"));
   }
@@ -65,12 +69,12 @@ public final class WalShelf {
   }
 
   /**
-   * What goes on from a backup of this life, along the timelines that were {@link #opened}. Any
-   * higher one with WAL is a gap: the archive can't tell whether that or its parent has the
-   * present.
+   * Returns the WAL that continues a backup of this generation, along the timelines that were
+   * {@linkplain #markPrimaryTimeline marked as a primary's}. A higher timeline with WAL is a gap,
+   * because the archive doesn't show whether that one or its parent has the current state.
    */
   public WalRoute route(BasePoint base) {
-    // First: what is archived meanwhile must not look as if it lay beyond a gap.
+    // Read this first, so that files archived in the meantime don't appear to be beyond a gap.
     String newest =
         published(place.below(INDEX), "").reversed().stream()
             .flatMap(group -> published(place.below(group), "").reversed().stream().limit(1))
@@ -95,7 +99,7 @@ public final class WalShelf {
         .orElse(0);
   }
 
-  /** Several, if two servers have taken the same number for their timelines. */
+  /** Returns several histories if two servers have used the same timeline number. */
   private List<TimelineHistory> histories(long timeline) {
     return published(place.below(TIMELINES), "").stream()
         .filter(folder -> Long.parseLong(folder, 0, 8, 16) == timeline)
@@ -106,12 +110,12 @@ public final class WalShelf {
         .toList();
   }
 
-  /** How many later files waited to be archived when a file of a route was. */
+  /** Returns how many later files were waiting to be archived when this file was archived. */
   public long backlog(String name) {
     return Long.parseLong(manifest(folder(name)).position().getOrDefault(BACKLOG, "0"));
   }
 
-  /** The ids of the keys that the files of a route are encrypted with. */
+  /** Returns the ids of the keys that the files of a replay path are encrypted with. */
   Set<String> keyIds(WalRoute route) {
     var ids = new TreeSet<String>();
     if (route.files() == 0) {
@@ -133,7 +137,7 @@ public final class WalShelf {
     return published(place.below(INDEX), "").isEmpty() && highest(TIMELINES) == 0;
   }
 
-  /** When a server last began to archive WAL files here. */
+  /** Returns when a server last started to archive WAL files here. */
   public Optional<Instant> lastWrite() {
     return published(place.below(INDEX), "").reversed().stream()
         .findFirst()
@@ -144,7 +148,7 @@ public final class WalShelf {
     return group(name).below(variants(name).stream().findFirst().orElseThrow(() -> removed(name)));
   }
 
-  /** A file of a route, as a backup of one object. */
+  /** Returns a file of a replay path, as a backup with one object. */
   public FoundBackup file(String name, ActionContext context) {
     return FoundBackup.of(group(name), manifest(folder(name)), store, context);
   }
@@ -159,12 +163,12 @@ public final class WalShelf {
     }
   }
 
-  /** Whether a file of that name is there now. */
+  /** Whether the archive currently has a file of that name. */
   boolean has(String name) {
     return !published(group(name), name + "-").isEmpty();
   }
 
-  /** Makes an archived file of an object that was put into its group. */
+  /** Publishes an object that was uploaded to its group as an archived file. */
   void publish(String name, BackupManifest manifest) {
     if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
       store.publish(place.below(INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
@@ -177,7 +181,7 @@ public final class WalShelf {
     store.publish(group(name).below(name + "-" + content).prefix(), manifest);
   }
 
-  /** Notes that an archived history file is that of a rightful primary. */
+  /** Records that an archived history file comes from a legitimate primary. */
   void opened(String name, BackupManifest manifest) {
     store.publish(place.below(OPENED).below(name).prefix(), manifest);
   }
@@ -204,6 +208,6 @@ public final class WalShelf {
   }
 
   private static PluginException removed(String what) {
-    return PluginException.retryable(what + " was removed from the archive meanwhile", null);
+    return PluginException.retryable(what + " was removed from the archive in the meantime", null);
   }
 }

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Brings WAL files into the store, and only then lets the server have them back. A replica keeps
- * its copy of each until it has seen it there, so what a lost primary still owed is archived by
- * those that are left.
+ * Uploads WAL files to the object store, and only then lets the server recycle them. A standby
+ * keeps its copy of each file until it has seen the file in the archive. So the remaining servers
+ * archive what a lost primary had not archived yet.
  */
 final class WalShipment {
-  /** How long a replica leaves a file to its primary. */
+  /** How long a standby waits for its primary to archive a file. */
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final Instance instance;
@@ -47,12 +47,13 @@ final class WalShipment {
     this.shelf = new WalShelf(settings.set(store), life, store);
   }
 
-  /** Returns false when it is left for later, with all that follow it. */
+  /** Returns false if the file, and all that follow it, must wait until later. */
   boolean ship(String name) throws IOException {
     if (isRewinding()) {
       return false;
     }
-    // Recovery reads neither .backup nor .partial, whose content the next timeline begins with.
+    // Recovery reads neither .backup nor .partial files. The next timeline starts with a .partial
+    // file's content.
     if (name.matches("\\p{XDigit}{24}|\\p{XDigit}{8}\\.history")
         && Files.exists(ready.file(name))) {
       if (!ready.isStandby()) {
@@ -86,7 +87,7 @@ final class WalShipment {
   private void store(String name) throws IOException {
     Path file = ready.file(name);
     FileTime written = Files.getLastModifiedTime(file);
-    // Two that store the same at once each have their object, so either manifest is right.
+    // Concurrent uploads of the same file use different objects, so either manifest is valid.
     String object = name + "." + UUID.randomUUID().toString().substring(0, 8);
     var cat = new ProcessSpec(List.of("cat", file.toString()), Map.of(), instance.layout().data());
     var feed = new Feed(cat, new byte[0], Files.size(file));
@@ -95,7 +96,7 @@ final class WalShipment {
             .put(shelf.group(name).prefix() + object, encoding.of(object), feed, bytes -> {})
             .object();
     if (!Files.getLastModifiedTime(file).equals(written)) {
-      throw new IOException(name + " changed while it was stored");
+      throw new IOException(name + " changed during its upload");
     }
     Map<String, String> position =
         name.endsWith(TimelineHistory.SUFFIX)
@@ -110,7 +111,10 @@ final class WalShipment {
     }
   }
 
-  /** Data that were moved aside are nobody's primary, and a unit without a mode is its own. */
+  /**
+   * Data that was moved aside never belongs to a primary. A standalone unit is always its own
+   * primary.
+   */
   private boolean isRightful() throws IOException {
     return ready.equals(ReadyWal.of(instance))
         && !ready.isStandby()
@@ -123,14 +127,16 @@ final class WalShipment {
         .count();
   }
 
-  /** pg_rewind empties each WAL file at once and fills it later, while it is marked as ready. */
+  /**
+   * pg_rewind truncates each WAL file first and fills it later, while it is still marked as ready.
+   */
   private boolean isRewinding() {
     return Files.exists(PostgresLayout.of(instance).rewinding());
   }
 
   private void checkLife() throws IOException {
     if (isRewinding() || !DatabaseLife.of(ready.data()).equals(life)) {
-      throw new IOException("the data were replaced meanwhile");
+      throw new IOException("the data was replaced in the meantime");
     }
   }
 

@@ -1,3 +1,3 @@
-/** The WAL on its way into an object store, and what can be restored with what is there. */
+/** WAL archiving to an object store, and what can be restored from the archive. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.postgresql.archive;

@@ -21,16 +21,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether a WAL archive is still in use. Any unit may be asked to discard a backup, also
- * one with other data than the primary or one of another set. In doubt, the archive is in use.
+ * Determines whether a WAL archive is still in use. Any unit may be asked to discard a backup,
+ * including one with other data than the primary, or one of another set. If in doubt, the archive
+ * counts as in use.
  *
- * @param set where the backups of the archive's set are
+ * @param set the location of the backups of the archive's set
  */
 record ArchiveUsers(Place set, ObjectStore store, ActionContext context, Instant now) {
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * A unit of another set can't ask the servers, and goes by the time of the last archived file.
+   * A unit of another set can't query the servers, so it uses the time of the last archived file.
    */
   private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 

@@ -10,12 +10,13 @@ import io.upm.spi.instance.ProcessSpec;
 import java.util.HashMap;
 import java.util.List;
 
-/** Programs that log in at the server beside, as the superuser. */
+/** Builds the commands of client programs that log in to the local server as the superuser. */
 final class BackupClient {
   private BackupClient() {}
 
   /**
-   * By variables, which take any name as it is: an argument might be read as a connection string.
+   * Passes names in environment variables, which take them literally. An argument might be parsed
+   * as a connection string.
    */
   static ProcessSpec spec(
       ActionContext context, String program, String database, List<String> arguments) {

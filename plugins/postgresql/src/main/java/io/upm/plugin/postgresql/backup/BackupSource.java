@@ -26,7 +26,7 @@ final class BackupSource {
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** It has no row on a primary. */
+  /** Returns no row on a primary. */
   private static final String STANDBY =
       """
       SELECT current_setting('%s', true) AS standing, %s AS streaming,
@@ -91,7 +91,7 @@ final class BackupSource {
       } else if (System.nanoTime() - lastProgress > REPLAY_STALL_TIMEOUT.toNanos()) {
         throw refusal(context, "is behind its primary and has replayed nothing for a minute");
       }
-      context.progress(new Progress(0, target - now, "waits for this standby to replay its WAL"));
+      context.progress(new Progress(0, target - now, "waiting for this standby to replay its WAL"));
       session.pause(POLL);
     }
   }
@@ -103,7 +103,8 @@ final class BackupSource {
 
   private static PluginException refusal(ActionContext context, String state) {
     return PluginException.user(
-        "standby %s %s, so its backup would lack current data: back up the primary or a streaming standby"
+        ("standby %s %s, so its backup would lack current data. Back up the primary"
+                + " or a streaming standby")
             .formatted(context.instance().identity().unit(), state));
   }
 }

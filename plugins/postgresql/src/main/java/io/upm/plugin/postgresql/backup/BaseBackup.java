@@ -47,19 +47,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the server's files into the store, with the WAL that makes them consistent: such a backup
- * needs no archive. An incremental one has the blocks that changed since the last full one.
+ * Streams the server's files to the object store, with the WAL that makes them consistent, so the
+ * backup needs no archive. An incremental backup has the blocks that changed since the last full
+ * one.
  */
 public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
   static final String DATA = "data.tar";
   static final String FILES = "backup_manifest";
 
-  /** With the name of a full backup: the first object of one that may go on from that. */
+  /**
+   * Followed by the name of a full backup, this names the first object of a backup that may depend
+   * on it.
+   */
   static final String CLAIM = "from-";
 
   /**
-   * The server's list of files ends the stream, and is taken out on the way: it tells where the
-   * backup ends, and an incremental one needs it without all the rest. Values are arguments.
+   * The server's backup_manifest ends the stream, and is extracted on the way. It says where the
+   * backup ends, and an incremental backup needs it without the other files. Values are passed as
+   * arguments.
    */
   private static final String TAP =
       "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -b 256 -xif - "
@@ -68,11 +73,14 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
   private static final java.util.regex.Pattern RANGE =
       java.util.regex.Pattern.compile("^\\{ \"Timeline\": (\\d+),.* \"End-LSN\": \"([^\"]+)\"");
 
-  /** How the server says that it can't tell what has changed; basebackup_incremental.c. */
+  /**
+   * Matches the server's errors when it can't determine what has changed
+   * (basebackup_incremental.c).
+   */
   private static final String NO_INCREMENT =
       "(?s).*(WAL summar|manifest requires|found in manifest).*";
 
-  /** Those of {@link BackupParameters}, and the kind. */
+  /** The {@link BackupParameters}, and the backup type. */
   public record Wanted(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
@@ -91,10 +99,11 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
           @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
           @Nullable String encryption,
       @JsonPropertyDescription(
-              "full (without it), or from PostgreSQL 17 on incremental: what changed since the last full one.")
+              "full (the default), or incremental, which has the changes since the last"
+                  + " full backup and needs PostgreSQL 17 or later.")
           @Pattern(regexp = "(full|incremental)?", message = "full or incremental")
           @Nullable String backupType) {
-    /** Manifests for unit-operator say whether to compress. */
+    /** Manifests for unit-operator give the compression as true or false. */
     private BackupParameters common() {
       String how =
           "true".equals(compression) ? "zstd" : "false".equals(compression) ? "none" : compression;
@@ -108,7 +117,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
 
   @Override
   public String description() {
-    return "Stores the server's files in an object store, while it serves.";
+    return "Takes an online base backup and uploads it to an object store.";
   }
 
   @Override
@@ -124,7 +133,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
             PostgresSession.beside(instance, context.accounts(), Duration.ofMinutes(1))) {
       long segmentBytes = prepare(session);
       return FileWork.get(
-          "the backup's list of files can't be kept",
+          "the backup_manifest can't be saved",
           () -> {
             try (StagingFolder staging = StagingFolder.make(instance.layout().data(), ".backup-")) {
               return new Making(backup, staging.path(), context, clock())
@@ -140,12 +149,16 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
     return CLAIM + full.prefix().replaceFirst(".*/([^/]+)/$", "$1");
   }
 
-  /** The WAL is fetched last; a slot that ends with the session keeps it until then. */
+  /**
+   * The WAL is fetched last, so a temporary slot retains it until then. Returns the WAL segment
+   * size.
+   */
   private static long prepare(PostgresSession session) throws SQLException {
     String outside = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
     if (!outside.isEmpty()) {
       throw PluginException.user(
-          "the tablespace %s can't be part of a physical-backup: move its tables to pg_default and drop it"
+          ("tablespace %s can't be part of a physical-backup. Move its tables to"
+                  + " pg_default and drop it")
               .formatted(outside));
     }
     session.run(
@@ -171,7 +184,10 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
       return backup.result(position);
     }
 
-    /** Returns what it goes on from. A full backup is better than none. */
+    /**
+     * Returns the full backup that the increment is based on, or empty if the caller must take a
+     * full backup instead.
+     */
     private Optional<Place> increment(String life) throws IOException {
       Optional<BaseBackups.Listed> full =
           BaseBackups.of(backup.place().parent(), life, backup.store())
@@ -179,7 +195,8 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
               .findFirst();
       String key = Place.encryptionKey(context).map(EncryptionKey::id).orElse("");
       if (full.isEmpty() || !List.of("", key).contains(full.get().manifest().keyId())) {
-        context.log("it is a full backup: there is none of these data that this Secret opens");
+        context.log(
+            "taking a full backup, because this data has none that this Secret can decrypt");
         return Optional.empty();
       }
       Place base = full.get().place();
@@ -194,13 +211,15 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
         if (!String.valueOf(e.getMessage()).matches(NO_INCREMENT)) {
           throw e;
         }
-        context.log("it is a full backup: this server can't tell what changed since " + base);
+        context.log(
+            "taking a full backup, because this server can't determine what changed since " + base);
         return Optional.empty();
       }
-      // Whoever removed it has looked for claims before this one was made.
+      // A concurrent discard may have checked for markers before this one was written.
       if (backup.store().manifest(base.prefix()).isEmpty()) {
         throw PluginException.retryable(
-            base + ", which it goes on from, was removed meanwhile", null);
+            "the full backup " + base + " that this one depends on was removed in the meantime",
+            null);
       }
       return Optional.of(base);
     }
@@ -221,10 +240,13 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
               List.of("bash", "-o", "pipefail", "-c", TAP, "backup", staging.toString()));
       command.addAll(program.command());
       Feed feed = Feed.of(new ProcessSpec(command, program.environment(), program.directory()));
-      backup.put(DATA, feed, bytes -> context.progress(new Progress(bytes, 0, "stores")));
+      backup.put(DATA, feed, bytes -> context.progress(new Progress(bytes, 0, "uploading")));
     }
 
-    /** A replica may change its timeline meanwhile; the list then has a range for each. */
+    /**
+     * A standby may switch timelines during the backup. The manifest then has a WAL range for each
+     * timeline.
+     */
     private BasePoint end(String life, long segmentBytes) throws IOException {
       try (Stream<String> lines =
           Files.lines(staging.resolve(FILES), StandardCharsets.ISO_8859_1)) {
@@ -238,7 +260,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
                     clock.instant().truncatedTo(ChronoUnit.MICROS),
                     segmentBytes))
             .max(Comparator.comparing(BasePoint::timeline))
-            .orElseThrow(() -> new IOException("it names no WAL"));
+            .orElseThrow(() -> new IOException("it lists no WAL range"));
       }
     }
 
@@ -249,7 +271,8 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
         return new WalShelf(set, life, backup.store()).place().toString();
       }
       context.log(
-          "it can be restored only as it is: spec.env.%s of the UnitSet is not this destination"
+          ("point-in-time recovery from this backup is not possible, because"
+                  + " spec.env.%s of the UnitSet is not this destination")
               .formatted(ArchiveSettings.DESTINATION));
       return "none";
     }

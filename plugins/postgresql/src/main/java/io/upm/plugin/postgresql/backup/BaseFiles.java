@@ -27,7 +27,7 @@ import java.util.Optional;
 /**
  * A stored base backup.
  *
- * @param full what an incremental one goes on from
+ * @param full the full backup that an incremental one depends on
  */
 record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
   static BaseFiles find(SourceParameters wanted, ActionContext context) {
@@ -47,14 +47,17 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
                       .manifest(at.prefix())
                       .orElseThrow(() ->
                           PluginException.user(
-                              "the backup %s goes on from %s, which is not there"
+                              "backup %s depends on %s, which doesn't exist"
                                   .formatted(backup.place(), at)));
               return FoundBackup.of(at, manifest, backup.store(), context);
             });
     return new BaseFiles(backup, full);
   }
 
-  /** It is looked for beside, so that a set's backups can be copied to another bucket. */
+  /**
+   * The full backup is looked up in the same parent folder, so that a set's backups can be copied
+   * to another bucket.
+   */
   static Optional<Place> base(Place place, BackupManifest manifest) {
     return Optional.ofNullable(manifest.position().get(BackupDescriptor.BASE))
         .map(base -> place.parent().below(base.replaceFirst(".*/([^/]+)/$", "$1")));
@@ -68,12 +71,15 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     return new WalShelf(backup.place().parent(), point().life(), backup.store());
   }
 
-  /** The two parts of an incremental one lie beside what is made of them. */
+  /** An incremental backup needs space for its two parts and for the combined result. */
   long room() {
     return full.map(base -> 2 * (base.bytes() + backup.bytes())).orElse(backup.bytes());
   }
 
-  /** Makes a data directory without what belonged to the server that it was taken from. */
+  /**
+   * Creates a data directory, without the settings and signal file of the server that was backed
+   * up.
+   */
   void unpack(Path made, Path staging, ActionContext context) throws IOException {
     if (full.isEmpty()) {
       unpack(backup, made, context);
@@ -109,7 +115,7 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     one.get(
         BaseBackup.DATA,
         Feed.of(tar),
-        bytes -> context.progress(new Progress(bytes, one.bytes(), "loads")));
+        bytes -> context.progress(new Progress(bytes, one.bytes(), "downloading")));
     return folder;
   }
 }

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The action {@code check-data}, which proves a backup that was restored for trial. */
+/** The action {@code check-data}, which verifies the data of a test restore. */
 public final class CheckRelations implements AgentAction<CheckRelations.Wanted> {
   private static final Pattern PROGRESS =
       Pattern.compile("\\d+/(\\d+) relations .*?\\d+/(\\d+) pages");
 
-  /** It takes none. */
+  /** The action has no parameters. */
   public record Wanted() {}
 
   @Override
@@ -31,7 +31,8 @@ public final class CheckRelations implements AgentAction<CheckRelations.Wanted> 
 
   @Override
   public String description() {
-    return "Checks all tables and B-tree indexes with pg_amcheck; adds the extension amcheck to each database.";
+    return "Checks all tables and B-tree indexes with pg_amcheck. Installs the"
+        + " extension amcheck in each database.";
   }
 
   @Override
@@ -62,6 +63,6 @@ public final class CheckRelations implements AgentAction<CheckRelations.Wanted> 
             .map(found -> Map.of("relations", found.group(1), "pages", found.group(2)))
             .findFirst()
             .orElse(Map.of());
-    return new ActionResult("all tables and B-tree indexes are sound", values);
+    return new ActionResult("all tables and B-tree indexes are intact", values);
   }
 }

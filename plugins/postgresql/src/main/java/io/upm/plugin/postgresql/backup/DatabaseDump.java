@@ -23,19 +23,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The action {@code logical-backup}: one database, in the custom format of pg_dump. */
+/** The action {@code logical-backup}, which dumps one database in pg_dump's custom format. */
 public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
 
-  /** What it is made with; the column of a provider's locale was renamed in 17. */
+  /**
+   * Selects the options that the database was created with. The column with a provider's locale was
+   * renamed in PostgreSQL 17.
+   */
   private static final String DESCRIBE =
       "SELECT datname AS database, pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding,"
           + " datcollate AS lc_collate, datctype AS lc_ctype, datlocprovider AS provider,"
           + " coalesce(to_jsonb(d) ->> 'datlocale', to_jsonb(d) ->> 'daticulocale') AS locale,"
           + " to_jsonb(d) ->> 'daticurules' AS icu_rules FROM pg_database d WHERE datallowconn AND datname::text = ?";
 
-  /** Those of {@link BackupParameters}, and the database. */
+  /** The {@link BackupParameters}, and the database. */
   public record Wanted(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
@@ -59,7 +62,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
 
   @Override
   public String description() {
-    return "Stores a dump of one database in an object store, while the server serves.";
+    return "Dumps one database to an object store while the server is running.";
   }
 
   @Override
@@ -77,7 +80,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
     try (NewBackup backup = begin(NAME, set -> set.below("databases"), common, context)) {
       List<String> arguments = List.of("--format=custom", "--compress=0", "--no-subscriptions");
       Feed dump = Feed.of(BackupClient.spec(context, "pg_dump", wanted.database(), arguments));
-      backup.put(DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumps")));
+      backup.put(DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumping")));
       backup.publish(database);
       if (omitted.equals("0")) {
         return backup.result(Map.of("database", wanted.database()));
@@ -91,7 +94,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
     }
   }
 
-  /** On a standby, pg_dump leaves out their rows without a warning. */
+  /** On a standby, pg_dump omits the rows of unlogged tables without a warning. */
   private static String unloggedTablesOnStandby(String database, ActionContext context) {
     PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
     try (PostgresSession session =

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Removes a backup, and with a base backup the WAL that none of the others goes on through. */
+/** Removes a backup. With a base backup it also removes the WAL that no remaining backup needs. */
 public final class DiscardBase implements AgentAction<SourceParameters> {
   private final DiscardBackup discard =
       new DiscardBackup(
@@ -36,7 +36,8 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
 
   @Override
   public String description() {
-    return "Removes a backup from its store, with the WAL that no other backup needs.";
+    return "Removes a backup from its object store, together with the WAL that no"
+        + " other backup needs.";
   }
 
   @Override
@@ -54,7 +55,7 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
             .orElse(false)
         ? new ActionResult(
             result.message()
-                + "; its WAL archive has no base backup left, but is kept as it may be in use",
+                + "; its WAL archive has no base backup left, but is kept because it may be in use",
             result.values())
         : result;
   }
@@ -64,7 +65,10 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
         || name.matches(BaseBackup.CLAIM + "[^/]+");
   }
 
-  /** An incremental one under way. Asked first: if it ends in between, it is found as complete. */
+  /**
+   * Finds an incremental backup in progress. This is checked first, so that one that finishes in
+   * between is found as completed.
+   */
   private static Optional<Place> claimant(Place full, ObjectStore store) {
     List<String> keys = store.list(full.parent().prefix());
     return keys.stream()

@@ -27,17 +27,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The action {@code restore-database}. A dump is loaded into a database of UPM's, which gets its
- * name when all is there: whatever fails, nobody sees half of it.
+ * The action {@code restore-database}. The dump is loaded into a temporary database, which is
+ * renamed when it is complete. So clients never see a partial restore, whatever fails.
  */
 public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
   private static final String LOADING = "upm_restore_in_progress";
   private static final String DROP = "DROP DATABASE IF EXISTS " + LOADING + " WITH (FORCE)";
   private static final int NAME_BYTES = 63;
 
-  /** Those that name the backup, and the new database. */
+  /** The location of the backup, and the name of the new database. */
   public record Wanted(
-      @JsonPropertyDescription("Place of the backup, as logical-backup told it.")
+      @JsonPropertyDescription("Location of the backup, as logical-backup reported it.")
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
           String source,
@@ -45,7 +45,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
           @Nullable String endpoint,
       @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
-      @JsonPropertyDescription("Name of the database to make; the original one without it.")
+      @JsonPropertyDescription("Name of the database to create. The default is the original name.")
           @Nullable String targetDatabase) {}
 
   @Override
@@ -55,7 +55,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
 
   @Override
   public String description() {
-    return "Makes a new database of a logical-backup, while the server serves.";
+    return "Creates a new database from a logical-backup while the server is running.";
   }
 
   @Override
@@ -73,7 +73,8 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
       throw Place.wrong(
           "source",
           wanted.source(),
-          "a dump of PostgreSQL %d or earlier; that is of %s".formatted(major, dump.version()));
+          "a dump of PostgreSQL %d or earlier; this one is from %s"
+              .formatted(major, dump.version()));
     }
     String given = wanted.targetDatabase();
     String name =
@@ -86,11 +87,11 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
       load(dump, name, session, context);
     } catch (SQLException e) {
       throw PostgresFailure.isAnswer(e)
-          ? PluginException.user("the database can't be made: " + PostgresFailure.sentence(e), e)
+          ? PluginException.user("the database can't be created: " + PostgresFailure.sentence(e), e)
           : PostgresFailure.unanswered(e);
     }
     return new ActionResult(
-        "backup %s is restored as the database %s".formatted(dump.place(), name),
+        "backup %s is restored as database %s".formatted(dump.place(), name),
         Map.of("database", name));
   }
 
@@ -98,12 +99,12 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
       throws SQLException {
     if (session.inRecovery()) {
       throw PluginException.user(
-          "spec.targetUnit: %s is a replica; name the unit that takes writes"
+          "spec.targetUnit: %s is a standby; name the primary instead"
               .formatted(context.instance().identity().unit()));
     }
     if (name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES
         || !session.rows("SELECT 1 FROM pg_database WHERE datname::text = ?", name).isEmpty()) {
-      throw Place.wrong("targetDatabase", name, "a name of at most 63 bytes that no database has");
+      throw Place.wrong("targetDatabase", name, "an unused database name of at most 63 bytes");
     }
   }
 
@@ -113,18 +114,18 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
     session.run(DROP);
     session.run(creation(dump.manifest().position()));
     try {
-      // Not in one transaction, which would need a lock for each table at once.
+      // A single transaction would need a lock on every table at once.
       List<String> arguments =
           List.of("--dbname=" + LOADING, "--exit-on-error", "--no-tablespaces");
       Feed restore = Feed.of(BackupClient.spec(context, "pg_restore", LOADING, arguments));
       dump.get(
           DatabaseDump.DATA,
           restore,
-          bytes -> context.progress(new Progress(bytes, dump.bytes(), "loads")));
+          bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
       session.run("ALTER DATABASE " + LOADING + " CONNECTION LIMIT -1");
       session.run("ALTER DATABASE " + LOADING + " RENAME TO " + Quoted.identifier(name));
     } finally {
-      // A cancel has interrupted this thread, which would close the connection.
+      // A cancellation has interrupted this thread, which would close the connection.
       boolean interrupted = Thread.interrupted();
       session.within(Duration.ofMinutes(5));
       session.run(DROP);
@@ -134,7 +135,10 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
     }
   }
 
-  /** It sorts as the original did. Only superusers get in while it is loaded. */
+  /**
+   * The database gets the original's collation. Only superusers can connect while it is being
+   * loaded.
+   */
   private static String creation(Map<String, String> was) {
     var sql =
         new StringBuilder("CREATE DATABASE " + LOADING + " TEMPLATE template0 CONNECTION LIMIT 0");

@@ -19,19 +19,22 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the last commit or abort record before a WAL position. It reads the segments backwards with
- * {@code pg_waldump}, and keeps two at a time, as a record may continue in the next one.
+ * {@code pg_waldump}, and keeps two at a time, because a record may continue in the next segment.
  */
 record LastTransaction(WalRoute route, WalShelf shelf, UnarchivedWal own, ActionContext context) {
-  /** A segment can have many thousands of records. Values are arguments. */
+  /**
+   * Filters in the shell, because a segment can have many thousands of records. Values are passed
+   * as arguments.
+   */
   private static final String LAST_RECORD =
       "\"$@\" 2>/dev/null | grep -aE 'desc: (COMMIT|ABORT)' | tail -n 1 | cut -c 1-200";
 
   private static final Pattern POSITION = Pattern.compile("lsn: (\\p{XDigit}+/\\p{XDigit}+)");
 
   /**
-   * Returns where that record starts, or nothing if no transaction ended after the backup.
+   * Returns where that record starts, or empty if no transaction ended after the backup.
    *
-   * @param folder an empty one for the segments
+   * @param folder an empty folder for the segments
    */
   OptionalLong before(long end, Path folder) throws IOException {
     long bytes = route.base().segmentBytes();

@@ -33,21 +33,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a base backup, up to a point in the archived WAL. All happens beside the present data,
- * which are moved aside when the new ones have reached that point and have been started once more.
+ * Restores a base backup, optionally up to a point in the archived WAL. The restore runs next to
+ * the current data directory. That is moved aside only when the new data has reached the target and
+ * has been started once more.
  */
 public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted> {
   /**
-   * For each WAL file of a server that was just stopped; a replica leaves it alone for a minute.
+   * How long to wait for each WAL file of a server that was just stopped. A standby waits a minute
+   * before it archives a file.
    */
   private static final Duration ARCHIVING = Duration.ofSeconds(90);
 
   private final InstantSource clock;
   private final Consumer<Instance> initialize;
 
-  /** Those that name the backup, and the point to go on to. */
+  /** The location of the backup, and the recovery target. */
   public record Wanted(
-      @JsonPropertyDescription("Place of the backup, as physical-backup told it.")
+      @JsonPropertyDescription("Location of the backup, as physical-backup reported it.")
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
           String source,
@@ -59,12 +61,16 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String overwrite,
       @JsonPropertyDescription(
-              "Up to where it goes on through the archived WAL: "
+              "Target of a point-in-time recovery from the archived WAL: "
                   + RecoveryTarget.FORMS
-                  + ". Without it, the backup is all.")
+                  + ". Without it, only the backup is restored.")
           @Nullable String until) {}
 
-  /** With what the life cycle does to an empty volume. */
+  /**
+   * Creates the action.
+   *
+   * @param initialize how the lifecycle initializes an empty volume
+   */
   public PostgresRestore(InstantSource clock, Consumer<Instance> initialize) {
     this.initialize = initialize;
     this.clock = clock;
@@ -77,7 +83,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
 
   @Override
   public String description() {
-    return "Restores a physical-backup in place of the unit's data, which are moved aside.";
+    return "Restores a physical-backup in place of the unit's data, which is moved aside.";
   }
 
   @Override
@@ -94,7 +100,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     }
     BaseFiles files = find(wanted, context);
     RecoveryTarget target = target(wanted, files);
-    // What the archive lacks now may be on its way, and is waited for.
+    // WAL that the archive lacks now may still be uploading, and the restore waits for it.
     if (owed(files, context.instance()) == 0) {
       route(files, target, context.instance());
     }
@@ -109,7 +115,10 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
         .orElseGet(() -> restore(wanted, exchange, context));
   }
 
-  /** Each restore begins a history of its own, so only the first unit of a new set makes one. */
+  /**
+   * Each restore starts its own archive generation, so only the first unit of a new set restores.
+   * The others are cloned from it.
+   */
   private static boolean follows(Instance instance) {
     return PostgresEngine.replicates(instance.mode())
         && !PostgresLayout.of(instance).exchange().hasData()
@@ -121,7 +130,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     if (follows(context.instance())) {
       initialize.accept(context.instance());
       return new ActionResult(
-          "nothing is restored here: this unit gets the data of the set's primary", Map.of());
+          "nothing is restored here, because this unit is cloned from the set's primary", Map.of());
     }
     BaseFiles files = find(wanted, context);
     RecoveryTarget target = target(wanted, files);
@@ -162,7 +171,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
         + outcome.reached().lastCommit().map(time -> " (last commit: " + time + ")").orElse("")
         + (outcome.invalidDatabases().isEmpty()
             ? ""
-            : "; DROP DATABASE had already begun for %s, which can't be used"
+            : "; DROP DATABASE had already started for %s, which can't be used"
                 .formatted(String.join(", ", outcome.invalidDatabases())))
         + (backlog == 0
             ? ""
@@ -186,11 +195,11 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
         && PostgresEngine.replicates(instance.mode())
         && instance.peers().size() > 1) {
       throw PluginException.user(
-          "UnitSet %s has %d units that replicate: scale it to 1%s, or restore into another set"
+          ("UnitSet %s has %d replicating units. Scale it to 1%s, or restore into" + " another set")
               .formatted(
                   instance.identity().set(),
                   instance.peers().size(),
-                  instance.mode().equals(PostgresEngine.SYNC) ? " in the mode rpl_async" : ""));
+                  instance.mode().equals(PostgresEngine.SYNC) ? " in mode rpl_async" : ""));
     }
     BaseFiles files =
         BaseFiles.find(
@@ -199,7 +208,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
       throw Place.wrong(
           "source",
           wanted.source(),
-          "a backup of PostgreSQL %d; that is of %s"
+          "a backup of PostgreSQL %d; this one is from %s"
               .formatted(PostgresEngine.major(instance), files.backup().version()));
     }
     return files;
@@ -226,12 +235,12 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
       throw Place.wrong(
           "until",
           target.text(),
-          "none, as %s has no WAL since this backup".formatted(files.shelf().place()));
+          "none, because %s has no WAL since this backup".formatted(files.shelf().place()));
     }
     return route;
   }
 
-  /** How many WAL files of the backup's life this unit has yet to archive. */
+  /** Returns how many WAL files of the backup's generation this unit has yet to archive. */
   private static int owed(BaseFiles files, Instance instance) {
     return ReadyWal.all(instance).stream()
         .filter(ready -> new ArchiveSettings(instance).isOn() && !ready.names().isEmpty())
@@ -240,18 +249,18 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
         .sum();
   }
 
-  /** The data that are replaced may be the only ones with the newest WAL. */
+  /** The data that is being replaced may have the only copy of the newest WAL. */
   private static void awaitOwnWal(BaseFiles files, RecoveryTarget target, ActionContext context) {
     int left = owed(files, context.instance());
     long moved = System.nanoTime();
     while (left > 0 && System.nanoTime() - moved < ARCHIVING.toNanos()) {
-      context.progress(new Progress(0, left, "waits until this unit's WAL files are archived"));
+      context.progress(new Progress(0, left, "waiting until this unit's WAL files are archived"));
       PrivateRecovery.pause();
       int now = owed(files, context.instance());
       moved = now < left ? System.nanoTime() : moved;
       left = now;
     }
-    // Any other target is missed aloud.
+    // With any other target, the recovery itself fails if WAL is missing.
     if (target.isLatest() && left > 0) {
       throw PluginException.retryable(
           "this unit has WAL that is not archived yet, which a restore until latest would lack",

@@ -32,11 +32,11 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * Replays WAL in a server that nobody can reach, until it is promoted at the target. Files are
- * fetched a few ahead of it, so the volume needs no room for all. The server waits for each that is
- * due: a store that fails never looks like the end of the WAL.
+ * Replays WAL in a server that no client can reach, until it is promoted at the target. Only a few
+ * files are prefetched, so the volume needs no space for all of them. The server waits for each
+ * expected file, so a failure of the object store is never mistaken for the end of the WAL.
  *
- * @param made the data directory
+ * @param data the data directory
  * @param staging its parent
  */
 record PrivateRecovery(Path made, Path staging, ActionContext context) {
@@ -47,15 +47,17 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
   /** The WAL may need more replication origins than the set does today, and they cost little. */
   private static final int MINIMUM_ORIGINS = 1024;
 
-  /** Run in the data directory. Failing tells the server that the archive has no such file. */
+  /**
+   * Runs in the data directory. A failure means to the server that the archive has no such file.
+   */
   private static final String RESTORE_COMMAND =
       "while test -e ../due/%f; do sleep 0.02; done; test -e ../fetched/%f && mv ../fetched/%f %p";
 
   /**
-   * Where it ended.
+   * Where the recovery ended.
    *
-   * @param history of the timeline that it has begun there
-   * @param lastCommit time of the last one that it has replayed, in UTC
+   * @param history the history of the timeline that starts there
+   * @param lastCommit the time of the last replayed commit, in UTC
    */
   record Reached(TimelineHistory history, Optional<String> lastCommit) {
     long lsn() {
@@ -88,10 +90,11 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
       }
     }
     var reached = new Reached(newHistory(), lastCommit);
-    // Without a target the server takes a record that it can't read for the end.
+    // Without a target, the server treats an unreadable record as the end of the WAL.
     if (target.isLatest() && reached.lsn() < route.lastFileBegins()) {
       throw PluginException.user(
-          "the archived WAL can't be read beyond %s, though there is more: restore until that position"
+          ("the archived WAL can't be read beyond %s, although there is more. Restore"
+                  + " until that position")
               .formatted(BasePoint.text(reached.lsn())));
     }
     Directories.delete(staging.resolve("fetched"));
@@ -129,14 +132,14 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     settings.put("ident_file", "/dev/null");
     settings.put("listen_addresses", "");
     settings.put("unix_socket_directories", "@upm" + staging.getFileName());
-    // Only a server that answers queries needs as many connections as the WAL's writer had.
+    // Only a hot standby needs as many connections as the server that wrote the WAL.
     settings.put("hot_standby", "off");
     settings.put("huge_pages", "off");
     settings.put("dynamic_shared_memory_type", "sysv");
     settings.put("max_logical_replication_workers", "0");
     settings.put("autovacuum", "off");
     settings.put("log_checkpoints", "off");
-    // All is flushed before it takes the place of the present data.
+    // Everything is flushed before it replaces the current data.
     settings.put("fsync", "off");
     settings.put("max_wal_size", Math.max(256, 4 * route.base().segmentBytes() >> 20) + "MB");
     settings.put("restore_command", RESTORE_COMMAND);
@@ -147,7 +150,10 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     return settings;
   }
 
-  /** Too few replication origins make the server panic. Commit times are dropped unless tracked. */
+  /**
+   * Too few replication origins make the server panic. Commit timestamps are dropped unless they
+   * are tracked.
+   */
   private Map<String, String> settingsOfSet() {
     Map<String, String> configured =
         SettingsFile.read(PostgresLayout.of(context.instance()).configuration());
@@ -163,7 +169,10 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
         configured.getOrDefault("track_commit_timestamp", "off"));
   }
 
-  /** Where the WAL raises a limit, the server notes that in its control file before it fails. */
+  /**
+   * Runs the server, and restarts it if the WAL raises a limit. The server records the new limit in
+   * its control file before it fails.
+   */
   private Result serve(Map<String, String> settings) {
     List<String> limits = limits();
     while (true) {
@@ -180,7 +189,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     }
   }
 
-  /** What prepared transactions need. */
+  /** Returns the limits that prepared transactions need. */
   private List<String> limits() {
     Map<String, String> control = programs().controlData(context.processes(), made);
     return List.of(
@@ -196,7 +205,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
       if (server.isDone() || isPromoted()) {
         return;
       }
-      context.progress(new Progress(done++, route.files(), "replays WAL files"));
+      context.progress(new Progress(done++, route.files(), "replaying WAL files"));
       FoundBackup file = shelf.file(name, context);
       file.getFile(file.manifest().objects().getFirst().key(), fetched.resolve(name), bytes -> {});
       Files.delete(staging.resolve("due").resolve(name));
@@ -222,7 +231,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     }
   }
 
-  /** The last line of the lock file, as pg_ctl reads it; pidfile.h. */
+  /** Reads the last line of the lock file, as pg_ctl does (pidfile.h). */
   private boolean isPromoted() throws IOException {
     try {
       return Files.readString(made.resolve("postmaster.pid"), StandardCharsets.ISO_8859_1)
@@ -243,11 +252,14 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     if (log.contains("recovery ended before configured recovery target was reached")) {
       String last = lastCommit(log).map(time -> " (last commit: " + time + ")").orElse("");
       String why =
-          route.gap().map(gap -> ", as " + gap).orElse("; or latest, for all that is archived");
+          route
+              .gap()
+              .map(gap -> ", because " + gap)
+              .orElse("; or latest, for all that is archived");
       return Place.wrong(
           "until",
           target.text(),
-          "a point between the end of this backup and that of the archived WAL" + last + why);
+          "a point between the end of this backup and the end of the archived WAL" + last + why);
     }
     String fatal =
         log.lines()

@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Where a recovery is to end. Pure.
+ * The point at which a recovery ends. Pure.
  *
- * @param text as the user wrote it; empty for the end of the backup
- * @param settings that say so to the server, which fails unless it gets there
+ * @param text the target as the user wrote it; empty for the end of the backup
+ * @param settings the server's recovery settings; the server fails unless it reaches the target
  */
 record RecoveryTarget(String text, Map<String, String> settings) {
   static final String LATEST = "latest";
@@ -26,15 +26,16 @@ record RecoveryTarget(String text, Map<String, String> settings) {
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT);
 
   /**
-   * Reads the parameter {@code until}. A time or position before the backup's end is refused here,
-   * as the server would stop at the first commit after that end and call it the target.
+   * Parses the parameter {@code until}. A time or position before the backup's end is refused here,
+   * because the server would stop at the first commit after that end and report the target as
+   * reached.
    */
   static RecoveryTarget of(String text, BasePoint base) {
     if (text.isEmpty() || text.equalsIgnoreCase(LATEST)) {
       return new RecoveryTarget(text.toLowerCase(Locale.ROOT), Map.of());
     }
     if (text.matches("xid: *\\d{1,18}")) {
-      // To the server a leading zero means octal.
+      // The server would read a leading zero as octal.
       long xid = Long.parseLong(text.substring(4).strip());
       return new RecoveryTarget(text, Map.of("recovery_target_xid", String.valueOf(xid)));
     }
@@ -49,7 +50,7 @@ record RecoveryTarget(String text, Map<String, String> settings) {
     if (text.matches("\\p{XDigit}{1,8}/\\p{XDigit}{1,8}")) {
       boolean after = Long.compareUnsigned(BasePoint.lsn(text), base.lsn()) >= 0;
       require(after, text, BasePoint.text(base.lsn()) + " or later, where this backup ends");
-      // What pg_current_wal_lsn() tells is where the next record begins, which is not wanted.
+      // pg_current_wal_lsn() returns the start of the next record, which must be excluded.
       return new RecoveryTarget(text, Map.of()).beforeRecordAt(BasePoint.lsn(text));
     }
     OffsetDateTime time = TargetTime.parse(text).withOffsetSameInstant(ZoneOffset.UTC);
@@ -66,7 +67,7 @@ record RecoveryTarget(String text, Map<String, String> settings) {
     }
   }
 
-  /** The same request, to end just before the WAL record at a position. */
+  /** Returns the same request, ending just before the WAL record at a position. */
   RecoveryTarget beforeRecordAt(long lsn) {
     return new RecoveryTarget(
         text,
@@ -74,8 +75,8 @@ record RecoveryTarget(String text, Map<String, String> settings) {
   }
 
   /**
-   * The same request, to end just after the WAL record at a position. With an inclusive target, the
-   * server would not log that record's time as that of the last completed transaction.
+   * Returns the same request, ending just after the WAL record at a position. With an inclusive
+   * target, the server would not log that record's time as that of the last completed transaction.
    */
   RecoveryTarget throughRecordAt(long lsn) {
     return beforeRecordAt(lsn + 1);

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * {@code DROP DATABASE} invalidates the database and deletes its files before it commits. If the
  * result has such a database, the recovery is repeated up to the last transaction before the time.
  *
- * @param own the WAL on this unit's volume that follows the route
+ * @param unarchived the WAL on this unit's volume that continues the replay path
  */
 record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionContext context) {
   private static final String INVALID_DATABASES =
@@ -47,7 +47,7 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
   /**
    * What the data directory contains.
    *
-   * @param invalidDatabases those that were being dropped where the recovery ended
+   * @param invalidDatabases the databases that were being dropped where the recovery ended
    */
   record Outcome(PrivateRecovery.Reached reached, List<String> invalidDatabases) {}
 
@@ -76,7 +76,8 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
       throw Place.wrong(
           "until",
           target.text(),
-          "an earlier time, as DROP DATABASE had already begun for %s; or %s to restore without it"
+          ("an earlier time, because DROP DATABASE had already started for %s; or %s"
+                  + " to restore without it")
               .formatted(invalid, BasePoint.text(atTime.reached().lsn())));
     }
     return earlier;
@@ -98,13 +99,15 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
   }
 
   /**
-   * Makes the data this set's, and returns the names of their invalid databases. That start also
-   * proves that the set's parameters allow for their prepared transactions and replication origins.
+   * Adapts the data to this set, and returns the names of its invalid databases. That start also
+   * proves that the set's parameters allow for the data's prepared transactions and replication
+   * origins.
    */
   private List<String> adopt(Path made, Path answer) throws IOException {
     Instance instance = context.instance();
     var statements = new ArrayList<>(OwnRoles.statements(instance, context.accounts()));
-    // They would take changes from a slot that the original's subscription still needs.
+    // The subscriptions would consume changes from slots that the original's subscriptions still
+    // need.
     statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
     statements.add(INVALID_DATABASES.formatted(Quoted.literal(answer.toString())));
     Map<String, String> configured = SettingsFile.read(PostgresLayout.of(instance).configuration());

@@ -72,7 +72,7 @@ final class TargetTime {
       throw Place.wrong(
           "until",
           parts.group(),
-          "a time with an offset such as +08:00, as %s is unknown or ambiguous here"
+          "a time with an offset such as +08:00, because %s is unknown or ambiguous here"
               .formatted(zone));
     }
     return meanings.getFirst();

@@ -22,7 +22,10 @@ import io.upm.spi.instance.Instance;
 import java.util.HashMap;
 import java.util.Optional;
 
-/** Reads a backup, and of a base backup all else that a restore would. */
+/**
+ * Verifies a backup by reading it. For a base backup it also reads everything else that a restore
+ * would need.
+ */
 public final class VerifyBase implements AgentAction<SourceParameters> {
   private final VerifyBackup verify = new VerifyBackup(PostgresEngine.DESCRIPTOR);
 
@@ -33,7 +36,8 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
 
   @Override
   public String description() {
-    return "Reads a backup and the WAL since, and checks that all is there as it was stored.";
+    return "Reads a backup and the WAL archived since, and checks that both are"
+        + " complete and intact.";
   }
 
   @Override
@@ -50,20 +54,21 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
     WalRoute route = shelf.route(files.point());
     long done = 0;
     for (String name : route.names()) {
-      context.progress(new Progress(done++, route.files(), "reads WAL files"));
+      context.progress(new Progress(done++, route.files(), "reading WAL files"));
       shelf.file(name, context).check(bytes -> {});
     }
     Optional<String> gap = route.gap().or(() -> released.flatMap(wal -> wal.missingAfter(route)));
     if (gap.isPresent()) {
       throw PluginException.user(
-          "%s, but doesn't lead to the present: %s".formatted(result.message(), gap.get()));
+          "%s, but it can't be recovered to the current state: %s"
+              .formatted(result.message(), gap.get()));
     }
     var values = new HashMap<>(result.values());
     values.put("walFiles", String.valueOf(route.files()));
     return new ActionResult(result.message(), values);
   }
 
-  /** Known only if this unit's server archives into the backup's archive. */
+  /** The released WAL is known only if this unit's server archives into the backup's archive. */
   private static Optional<ReleasedWal> releasedInto(BaseFiles files, Instance instance) {
     var settings = new ArchiveSettings(instance);
     ReadyWal ready = ReadyWal.of(instance);

@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
-/** The superuser's connection to the server beside, for probes or metrics. */
+/** The superuser's cached connection to the local server, for probes or metrics. */
 public final class KeptSession extends KeptConnection<PostgresSession, SQLException> {
   public KeptSession(Accounts accounts) {
     super(SQLException.class, accounts, List.of(PostgresEngine.ADMIN));

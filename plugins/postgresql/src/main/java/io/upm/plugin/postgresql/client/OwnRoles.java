@@ -16,17 +16,20 @@ import org.postgresql.util.PasswordUtil;
 
 /** The roles of UPM's accounts. */
 public final class OwnRoles {
-  /** Rounds and salt. Whoever sets more rounds doesn't keep the agent busy with them. */
+  /**
+   * Captures the iteration count and the salt. The count is limited, so that a huge one can't keep
+   * the agent busy.
+   */
   private static final Pattern VERIFIER =
       Pattern.compile("SCRAM-SHA-256\\$([1-9]\\d{0,5}):([\\w+/=]+)\\$.*");
 
   private OwnRoles() {}
 
   /**
-   * Statements, each on one line, that make the roles that are missing and give all their rights
-   * and passwords. They can be repeated, and hold no password in clear.
+   * Returns single-line statements that create the missing roles and set all their privileges and
+   * passwords. They are idempotent, and contain no plaintext password.
    *
-   * @throws PluginException of kind USER when a password is missing or can't be used
+   * @throws PluginException of kind USER if a password is missing or can't be used
    */
   public static List<String> statements(Instance instance, Accounts accounts) {
     var statements = new ArrayList<String>();
@@ -47,7 +50,8 @@ public final class OwnRoles {
             "ALTER ROLE %s LOGIN %s VALID UNTIL 'infinity' PASSWORD %s"
                 .formatted(role, rights, Quoted.literal(verifier)));
         if (!account.equals(PostgresEngine.ADMIN)) {
-          // Standbys copy logical slots through this database, and users may close it to PUBLIC.
+          // Standbys synchronize logical slots through this database, and users may revoke it from
+          // PUBLIC.
           statements.add("GRANT CONNECT ON DATABASE " + PostgresLogin.MAINTENANCE + " TO " + role);
         }
         if (account.equals(PostgresEngine.MONITOR)) {
@@ -59,8 +63,8 @@ public final class OwnRoles {
   }
 
   /**
-   * The {@link #statements} as one transaction that isn't logged. It waits for no standby, as that
-   * may be waiting for just this password.
+   * Returns the {@link #statements} as one transaction that isn't logged. It waits for no standby,
+   * because the standby may be waiting for this very password.
    */
   public static String transaction(Instance instance, Accounts accounts) {
     return "BEGIN; SET LOCAL synchronous_commit = local; SET LOCAL log_statement = none;"
@@ -69,7 +73,7 @@ public final class OwnRoles {
         + "; COMMIT";
   }
 
-  /** The passwords that the Secret has now; with an older agent, those in use. */
+  /** Returns the passwords that the Secret has now. With an older agent, returns those in use. */
   public static Accounts desired(Accounts accounts) {
     return user -> desired(accounts, user);
   }
@@ -98,7 +102,8 @@ public final class OwnRoles {
   }
 
   /**
-   * What the server keeps of a password, with a new salt. It takes that in place of the password.
+   * Returns the SCRAM verifier of a password, with a new salt. The server accepts it in place of
+   * the password.
    */
   public static String verifier(Password password) {
     try {
@@ -110,11 +115,12 @@ public final class OwnRoles {
     }
   }
 
-  /** A line of a {@link Passfile} can't hold all. */
+  /** A line of a {@link Passfile} can't hold every character. */
   private static Password usable(String user, Password password) {
     if (password.isEmpty() || password.reveal().chars().anyMatch(Character::isISOControl)) {
       throw PluginException.user(
-          "the Secret's key \"%s\" is empty or has a control character, such as a line's end; a password is text on one line"
+          ("the Secret's key \"%s\" is empty or contains a control character, such as"
+                  + " a line break. A password must be a single line of text")
               .formatted(user));
     }
     return password;

@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Passwords for libpq, which reads the file anew for each connection. */
+/** The password file for libpq, which rereads it for each connection. */
 public final class Passfile {
   private Passfile() {}
 
   /**
-   * Writes the accounts' into {@link PostgresLayout#passfile}, as each start of the server does.
+   * Writes the accounts' passwords to {@link PostgresLayout#passfile}, as each start of the server
+   * does.
    */
   public static Path write(Instance instance, Accounts accounts) {
     var passwords = new TreeMap<String, Password>();
@@ -35,7 +36,7 @@ public final class Passfile {
         passwords.entrySet().stream()
             .map(one -> "*:*:*:" + escaped(one.getKey()) + ":" + escaped(one.getValue().reveal()))
             .toList();
-    FileWork.run("the file of passwords can't be written", () -> OwnerOnly.write(file, lines));
+    FileWork.run("the password file can't be written", () -> OwnerOnly.write(file, lines));
     return file;
   }
 

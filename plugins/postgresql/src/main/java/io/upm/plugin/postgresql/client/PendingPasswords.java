@@ -14,13 +14,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The passwords that a unit was last asked to change to. They are noted in its run directory for
- * actions, which the agent gives only the passwords in force.
+ * The passwords that a unit was last asked to change to. They are saved in its run directory for
+ * actions, because the agent gives actions only the passwords in effect.
  */
 public final class PendingPasswords {
   private PendingPasswords() {}
 
-  /** Notes those of the superuser and the replication user. They must have no line breaks. */
+  /**
+   * Saves the passwords of the superuser and the replication user. They must have no line breaks.
+   */
   public static void write(Instance instance, Accounts pending) {
     List<String> lines =
         Stream.of(PostgresEngine.ADMIN, PostgresEngine.REPLICATION)
@@ -28,10 +30,12 @@ public final class PendingPasswords {
             .flatMap(user -> pending.password(user).map(one -> user + ":" + one.reveal()).stream())
             .toList();
     FileWork.run(
-        "the Secret's passwords can't be noted", () -> OwnerOnly.write(file(instance), lines));
+        "the Secret's passwords can't be saved", () -> OwnerOnly.write(file(instance), lines));
   }
 
-  /** By user; none if no change was asked for since the container started. */
+  /**
+   * Returns the passwords by user, or none if no change was requested since the container started.
+   */
   public static Map<String, Password> read(Instance instance) {
     Path file = file(instance);
     var passwords = new HashMap<String, Password>();

@@ -4,43 +4,49 @@ import io.upm.plugin.kit.client.NetworkFailure;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
 
-/** What an exception of the driver means. The codes are those of the manual's appendix A. */
+/** Classifies the driver's exceptions. The codes are those of appendix A of PostgreSQL's manual. */
 public final class PostgresFailure {
   private PostgresFailure() {}
 
-  /** Also for a role that isn't there: the server doesn't tell which. */
+  /** Also true for a role that doesn't exist, because the server doesn't distinguish the two. */
   public static boolean isWrongPassword(SQLException failure) {
     return "28P01".equals(failure.getSQLState());
   }
 
-  /** The server runs, and starts, recovers or shuts down. */
+  /** Whether the server is starting, recovering or shutting down. */
   public static boolean isNotYetOpen(SQLException failure) {
     return "57P03".equals(failure.getSQLState());
   }
 
-  /** The server serves its clients, and has no connection left for another. */
+  /** Whether the server is up, but has no free connection. */
   public static boolean isOutOfConnections(SQLException failure) {
     return "53300".equals(failure.getSQLState());
   }
 
-  /** Whether the server itself said no, as opposed to a connection that failed. */
+  /** Whether the server itself returned the error, as opposed to a failed connection. */
   public static boolean isAnswer(SQLException failure) {
     return failure.getSQLState() != null && !failure.getSQLState().startsWith("08");
   }
 
-  /** The server refuses sessions for now: it starts or stops, or all connections are in use. */
+  /**
+   * Whether the server refuses sessions for now: it is starting or stopping, or all connections are
+   * in use.
+   */
   public static boolean isTemporary(SQLException failure) {
     return String.valueOf(failure.getSQLState()).matches("(53|57)...");
   }
 
-  /** A library that fails to load may refuse a login with any code but those of other causes. */
+  /**
+   * A library that fails to load may refuse a login with any code except those that have other
+   * causes.
+   */
   public static boolean mayBeCausedByLibrary(SQLException failure) {
     return isAnswer(failure)
         && !isTemporary(failure)
         && !String.valueOf(failure.getSQLState()).matches("(28|3D)...");
   }
 
-  /** For users, on one line. */
+  /** Returns a single-line message for users. */
   public static String sentence(SQLException failure) {
     return NetworkFailure.sentence(failure)
         .orElseGet(() ->
@@ -51,8 +57,8 @@ public final class PostgresFailure {
                 .replaceFirst("^(ERROR|FATAL): ", ""));
   }
 
-  /** To throw where it is worth another attempt. */
+  /** Returns the exception to throw when a retry may succeed. */
   public static PluginException unanswered(SQLException failure) {
-    return PluginException.retryable("the server can't be asked: " + sentence(failure), failure);
+    return PluginException.retryable("the server can't be queried: " + sentence(failure), failure);
   }
 }

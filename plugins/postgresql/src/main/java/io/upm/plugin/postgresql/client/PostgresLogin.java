@@ -17,7 +17,7 @@ public record PostgresLogin(
     this(host, port, user, password, MAINTENANCE);
   }
 
-  /** The superuser at the server beside. */
+  /** Returns the superuser's login at the local server. */
   public static PostgresLogin administrator(Instance instance, Accounts accounts) {
     String user = instance.user(PostgresEngine.ADMIN);
     return beside(instance, user, password(accounts, user));
@@ -28,9 +28,9 @@ public record PostgresLogin(
   }
 
   /**
-   * A password that has to be there.
+   * Returns a required password.
    *
-   * @throws PluginException of kind USER when it isn't
+   * @throws PluginException of kind USER if it is missing
    */
   public static Password password(Accounts accounts, String user) {
     return accounts
@@ -40,12 +40,12 @@ public record PostgresLogin(
                 "the Secret has no key \"%s\" with that user's password".formatted(user)));
   }
 
-  /** The same in another database. */
+  /** Returns the same login for another database. */
   public PostgresLogin in(String other) {
     return new PostgresLogin(host, port, user, password, other);
   }
 
-  /** A connection string for libpq, which takes the password from that file. */
+  /** Returns a connection string for libpq, which reads the password from that file. */
   public String conninfo(Path passfile) {
     return "host=%s port=%s user=%s dbname=%s passfile=%s"
         .formatted(

@@ -20,19 +20,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * PostgreSQL's programs beside a server. They get passwords from a file that a connection string
- * names, never by arguments or environment.
+ * Runs PostgreSQL's programs in the server's container. They get passwords from a file that a
+ * connection string names, never from arguments or the environment.
  *
- * @param folder where they are
+ * @param folder the folder of the programs
  */
 public record PostgresPrograms(Instance instance, Path folder) {
-  /** Variable of a UnitSet whose image has the programs elsewhere than the official one. */
+  /**
+   * The variable of a UnitSet whose image has the programs in another folder than the official
+   * image.
+   */
   private static final String FOLDER = "PG_BIN";
 
   private static final int TOLD_LINES = 4;
   private static final Duration LOCAL_LIMIT = Duration.ofSeconds(10);
 
-  /** Those of the series that the instance is to run. */
+  /** Returns the programs of the instance's major version. */
   public static PostgresPrograms of(Instance instance) {
     String given = instance.settings().get(FOLDER);
     return given == null
@@ -40,19 +43,20 @@ public record PostgresPrograms(Instance instance, Path folder) {
         : new PostgresPrograms(instance, Path.of(given));
   }
 
-  /** Those of any series, where an image has them. */
+  /** Returns the programs of any major version, in the official image's folder. */
   public static PostgresPrograms of(Instance instance, int major) {
     return new PostgresPrograms(instance, Path.of("/usr/lib/postgresql/" + major + "/bin"));
   }
 
-  /** A program, with messages in English. */
+  /** Returns the command for a program, with messages in English. */
   public ProcessSpec spec(String program, List<String> arguments) {
     var command = new ArrayList<>(List.of(folder.resolve(program).toString()));
     command.addAll(arguments);
     var environment = new HashMap<>(Map.of("LC_MESSAGES", "C"));
-    // So Java calls a user that /etc/passwd doesn't have.
+    // Java uses this name for a user that isn't in /etc/passwd.
     if ("?".equals(System.getProperty("user.name"))) {
-      environment.putAll(FileWork.get("the user can't be given a name", this::nameOwnUser));
+      environment.putAll(
+          FileWork.get("the process's user id can't be given a name", this::nameOwnUser));
     }
     return new ProcessSpec(command, environment, instance.layout().run());
   }
@@ -63,8 +67,8 @@ public record PostgresPrograms(Instance instance, Path folder) {
   }
 
   /**
-   * The environment in which a user, given as {@code UID:GID}, has a name: initdb and the server in
-   * single-user mode insist on one. The official image has nss_wrapper for that.
+   * Returns the environment in which a user, given as {@code UID:GID}, has a name. initdb and the
+   * server in single-user mode require one. The official image has nss_wrapper for that.
    */
   public static synchronized Map<String, String> nameUser(Path folder, String ids)
       throws IOException {
@@ -82,11 +86,11 @@ public record PostgresPrograms(Instance instance, Path folder) {
   }
 
   /**
-   * Runs a program to its end.
+   * Runs a program until it exits.
    *
-   * @param input for its standard input
-   * @return what it wrote
-   * @throws PluginException of kind TRANSIENT, with its last lines, when it fails
+   * @param input its standard input
+   * @return its output
+   * @throws PluginException of kind TRANSIENT, with its last lines, if it fails
    */
   public String run(
       ProcessRunner processes,
@@ -129,7 +133,10 @@ public record PostgresPrograms(Instance instance, Path folder) {
     run(processes, "psql", arguments, sql + ";\n", LOCAL_LIMIT);
   }
 
-  /** The end of a program's output on one line, without statements, which may hold secrets. */
+  /**
+   * Returns the end of a program's output on one line, without statements, which may contain
+   * secrets.
+   */
   public static String lastWords(String output) {
     List<String> lines =
         output
@@ -140,7 +147,7 @@ public record PostgresPrograms(Instance instance, Path folder) {
     return String.join("; ", lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
   }
 
-  /** What {@code pg_controldata} says of a data directory, such as "Database cluster state". */
+  /** Returns the output of {@code pg_controldata} by label, such as "Database cluster state". */
   public Map<String, String> controlData(ProcessRunner processes, Path data) {
     var values = new LinkedHashMap<String, String>();
     run(processes, "pg_controldata", List.of(data.toString()), "", Duration.ofMinutes(1))

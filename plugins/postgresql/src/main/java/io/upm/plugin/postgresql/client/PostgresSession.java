@@ -15,13 +15,15 @@ import org.postgresql.Driver;
 
 /**
  * A connection to one database. Booleans are read as {@code t} and {@code f}. Names are looked up
- * in {@code pg_catalog} only, so that nothing of a user's runs as the superuser.
+ * only in {@code pg_catalog}, so that no user-defined code runs as the superuser.
  */
 public final class PostgresSession extends SqlSession {
   /** The {@code application_name} of UPM's own sessions. */
   public static final String APPLICATION = "upm";
 
-  /** What users set for their own sessions must not end or hinder these. */
+  /**
+   * Overrides what users may have set for their own sessions, which must not end or block UPM's.
+   */
   private static final String OPTIONS =
       "-c search_path=pg_catalog -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0"
           + " -c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed"
@@ -40,7 +42,10 @@ public final class PostgresSession extends SqlSession {
     super(connection, limit);
   }
 
-  /** Loading it has registered it with DriverManager, which would hold the plugin for ever. */
+  /**
+   * Loading the driver has registered it with DriverManager, which would keep the plugin from being
+   * unloaded.
+   */
   private static Driver unregistered() {
     try {
       if (Driver.isRegistered()) {
@@ -53,10 +58,10 @@ public final class PostgresSession extends SqlSession {
   }
 
   /**
-   * Logs in, with TLS if the server has it. A superuser also gets in while a library that sessions
-   * preload is broken, so that UPM can still revert that setting and fail over.
+   * Logs in, with TLS if the server offers it. A superuser can log in even while a preloaded
+   * session library is broken, so that UPM can still revert that setting and fail over.
    *
-   * @param limit for that and all exchanges together, until {@link #within} says otherwise
+   * @param timeout for the login and all statements together, until {@link #within} changes it
    */
   public static PostgresSession open(PostgresLogin login, Duration limit) throws SQLException {
     long deadline = System.nanoTime() + limit.toNanos();
@@ -75,7 +80,9 @@ public final class PostgresSession extends SqlSession {
     }
   }
 
-  /** Logs in and out with settings that apply to this login alone, to see whether they allow it. */
+  /**
+   * Logs in and out with settings that apply only to this login, to check that they allow logins.
+   */
   public static void tryLogin(PostgresLogin login, Map<String, String> settings, Duration limit)
       throws SQLException {
     var options = new StringBuilder(OPTIONS);
@@ -104,11 +111,11 @@ public final class PostgresSession extends SqlSession {
         DRIVER.connect(
             "jdbc:postgresql://" + host + ":" + login.port() + "/" + database, properties);
     if (connection == null) {
-      throw new SQLException("\"%s\" is no host name".formatted(login.host()));
+      throw new SQLException("\"%s\" is not a valid host name".formatted(login.host()));
     }
     var session = new PostgresSession(connection, Duration.ofNanos(deadline - System.nanoTime()));
     try {
-      // Older servers would refuse it among the options of the login.
+      // Older servers would reject this setting among the login options.
       if (connection.getMetaData().getDatabaseMajorVersion() >= 17) {
         session.run("SET transaction_timeout = 0");
       }
@@ -119,7 +126,7 @@ public final class PostgresSession extends SqlSession {
     }
   }
 
-  /** As the superuser, at the server beside. */
+  /** Logs in to the local server as the superuser. */
   public static PostgresSession beside(Instance instance, Accounts accounts, Duration limit)
       throws SQLException {
     return open(PostgresLogin.administrator(instance, accounts), limit);

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The lines of {@code pg_hba.conf}. Whoever logs in proves a password by SCRAM. Pure. */
+/** The lines of {@code pg_hba.conf}. Every login is authenticated with SCRAM. Pure. */
 public final class HostRules {
   private static final Pattern NETWORK =
       Pattern.compile(
@@ -21,8 +21,8 @@ public final class HostRules {
   private HostRules() {}
 
   /**
-   * The rules for these settings. UPM's own accounts come from any address, as those of Pods
-   * change.
+   * Returns the rules for these settings. UPM's own accounts may connect from any address, because
+   * Pod addresses change.
    */
   public static List<String> lines(Instance instance, Map<String, String> settings) {
     String host = "on".equals(settings.get(PostgresParameters.REQUIRE_TLS)) ? "hostssl" : "host";
@@ -46,7 +46,7 @@ public final class HostRules {
     return Stream.concat(fixed, clients).map(rule -> rule + " scram-sha-256").toList();
   }
 
-  /** The rule that is there only while the agent restores the superuser's password. */
+  /** Returns the rule that exists only while the agent restores the superuser's password. */
   public static String trust(Instance instance) {
     return "local postgres \"%s\" trust".formatted(instance.user(PostgresEngine.ADMIN));
   }
@@ -59,7 +59,7 @@ public final class HostRules {
   private static boolean isNetwork(String text) {
     Matcher network = NETWORK.matcher(text);
     try {
-      // To the server a leading zero means octal.
+      // The server would read a leading zero as octal.
       return network.matches()
           && !text.matches("(.*\\.|)0\\d+[./].*|.*\\.0\\d+")
           && InetAddress.ofLiteral(network.group(1)).getAddress().length * 8

@@ -17,13 +17,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * {@code postgresql.conf}: UPM's defaults, the sizing, the user's parameters, and what is fixed.
+ * Renders {@code postgresql.conf} from UPM's defaults, the sizing, the user's parameters, and the
+ * fixed settings.
  */
 public final class PostgresConfig implements ConfigRenderer {
-  /** Where UPM's defaults differ from the server's. Users may set these. */
+  /** UPM's defaults that differ from the server's. Users may override them. */
   static final Map<String, String> DEFAULTS =
       Map.of(
-          // The server sees the node's huge pages, and dies of SIGBUS when its Pod may use none.
+          // The server sees the node's huge pages, and crashes with SIGBUS if its Pod may not use
+          // any.
           "huge_pages", "off",
           // A Pod's /dev/shm has 64 MiB, which parallel queries exceed.
           "dynamic_shared_memory_type", "sysv",
@@ -93,7 +95,8 @@ public final class PostgresConfig implements ConfigRenderer {
     settings.put("lc_messages", "C");
     // pg_rewind needs it where there are no checksums.
     settings.put("wal_log_hints", "on");
-    // A replica keeps its WAL, too, until that is archived: its primary may be lost before.
+    // A standby also keeps its WAL until it is archived, because its primary may be lost before
+    // that.
     settings.put("archive_mode", new ArchiveSettings(instance).isOn() ? "always" : "off");
     if (PostgresEngine.major(instance) >= 17) {
       // For incremental backups.
@@ -105,7 +108,7 @@ public final class PostgresConfig implements ConfigRenderer {
   @Override
   public List<ConfigFile> render(ConfigInput input) {
     PostgresLayout layout = PostgresLayout.of(input.instance());
-    // Of two lines for one setting the later holds.
+    // If a setting appears twice, the later line wins.
     String text =
         "# Written by UPM: change spec.parameters instead.\n"
             + "include_if_exists "

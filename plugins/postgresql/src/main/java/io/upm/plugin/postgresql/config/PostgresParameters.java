@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What users may set, by series: the table that is made from real servers, and UPM's own. */
+/**
+ * The parameters that users may set, by major version: a table generated from real servers, and
+ * UPM's own parameters.
+ */
 public final class PostgresParameters {
   public static final String NETWORKS = "client_networks";
   public static final String REQUIRE_TLS = "require_tls";
@@ -18,7 +21,9 @@ public final class PostgresParameters {
   private static final Set<String> OF_UPM =
       Set.of(NETWORKS, REQUIRE_TLS, "encoding", "locale", "locale_provider", "data_checksums");
 
-  /** Settings that files, replication, backups or logins depend on. */
+  /**
+   * The settings that UPM reserves, because files, replication, backups or logins depend on them.
+   */
   private static final Pattern KEPT =
       Pattern.compile(
           "(config|hba|ident|external_pid|promote_trigger)_file|data_directory|listen_addresses|port|unix_socket_.*"
@@ -39,11 +44,11 @@ public final class PostgresParameters {
   }
 
   public static Optional<String> insteadOf(String name) {
-    return Optional.of("leave it out, as UPM sets it")
+    return Optional.of("leave it out, because UPM sets it")
         .filter(_ -> KEPT.matcher(name.toLowerCase(Locale.ROOT)).matches());
   }
 
-  /** Whether it is no setting of the server's, but one that UPM acts on. */
+  /** Whether UPM interprets the parameter, and it is not a setting of the server. */
   public static boolean isOfUpm(String name) {
     return OF_UPM.contains(name);
   }

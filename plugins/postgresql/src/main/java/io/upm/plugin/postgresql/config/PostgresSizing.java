@@ -4,8 +4,8 @@ import io.upm.spi.engine.Limits;
 import java.util.Map;
 
 /**
- * Settings that follow from a unit's memory and CPUs. None of them is one that a standby must have
- * as large as its primary, so units can be resized in any order. Pure.
+ * The settings that are derived from a unit's memory and CPUs. None of them must be as high on a
+ * standby as on its primary, so units can be resized in any order. Pure.
  */
 final class PostgresSizing {
   private static final long AGENT_MIB = 192;
@@ -13,7 +13,7 @@ final class PostgresSizing {
 
   private PostgresSizing() {}
 
-  /** What the agent leaves to the server. */
+  /** Returns the memory that remains for the server after the agent's share. */
   static long memoryMiB(Limits limits) {
     return (limits.memoryBytes() == 0 ? WITHOUT_LIMIT_MIB : limits.memoryMiB()) - AGENT_MIB;
   }

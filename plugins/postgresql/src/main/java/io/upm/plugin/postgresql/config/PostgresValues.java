@@ -17,9 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the catalogue can't say about values. Sizes and times are text to it, as PostgreSQL has
- * units of its own, and counts a bare number in each setting's: 8 kB for {@code shared_buffers}.
- * Pure.
+ * Validates and normalizes what the catalog can't. The catalog treats sizes and times as text,
+ * because PostgreSQL has its own units, and reads a bare number in each setting's unit, such as 8
+ * kB for {@code shared_buffers}. Pure.
  */
 public final class PostgresValues {
   private static final Pattern AMOUNT =
@@ -44,7 +44,7 @@ public final class PostgresValues {
 
   private PostgresValues() {}
 
-  /** What is wrong with values that the catalogue takes. */
+  /** Returns the problems of values that the catalog accepts. */
   public static List<Problem> check(ParameterCatalog catalog, Map<String, String> values) {
     var problems = new ArrayList<Problem>();
     new TreeMap<>(values)
@@ -59,7 +59,7 @@ public final class PostgresValues {
 
   private static Optional<String> allowed(Parameter parameter, String value) {
     if (parameter.name().equals(PostgresParameters.NETWORKS) && !HostRules.areNetworks(value)) {
-      return Optional.of("all, or networks with commas between, such as 10.0.0.0/8, fd00::/8");
+      return Optional.of("all, or comma-separated networks, such as 10.0.0.0/8, fd00::/8");
     }
     Parameter.Range range = parameter.range();
     if (units(parameter).isEmpty()
@@ -71,10 +71,11 @@ public final class PostgresValues {
     }
     String others = SIZES.containsKey(parameter.unit()) ? "kB, MB, GB or TB" : "ms, s, min, h or d";
     return Optional.of(
-        "from %s in units of %s, or as much with %s".formatted(range, parameter.unit(), others));
+        "from %s in units of %s, or the equivalent in %s"
+            .formatted(range, parameter.unit(), others));
   }
 
-  /** Checked values as the server reads them, by its names: 512Mi is 512MB. */
+  /** Converts validated names and values to the server's spelling: 512Mi becomes 512MB. */
   public static Map<String, String> normalize(
       ParameterCatalog catalog, Map<String, String> values) {
     var normal = new TreeMap<String, String>();
@@ -100,7 +101,7 @@ public final class PostgresValues {
         .orElse(value);
   }
 
-  /** A size or a time in the parameter's own unit; empty for other text. */
+  /** Returns a size or a time in the parameter's own unit, or empty for other text. */
   public static Optional<BigDecimal> amount(Parameter parameter, String value) {
     Matcher amount = AMOUNT.matcher(value);
     Long own = units(parameter).get(parameter.unit());
@@ -116,7 +117,7 @@ public final class PostgresValues {
                 .divide(BigDecimal.valueOf(own), 6, RoundingMode.HALF_EVEN));
   }
 
-  /** A checked size in bytes. */
+  /** Returns a validated size in bytes. */
   static long bytes(Parameter parameter, String value) {
     return amount(parameter, value).orElseThrow().longValue()
         * SIZES.getOrDefault(parameter.unit(), 1L);

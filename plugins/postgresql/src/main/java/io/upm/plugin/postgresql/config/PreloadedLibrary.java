@@ -18,7 +18,7 @@ public record PreloadedLibrary(String setting, String name) {
   /** An item of a list: in double quotes, or up to the next comma. */
   private static final Pattern ITEM = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^,\\s][^,]*");
 
-  /** All that these settings name. */
+  /** Returns all libraries that these settings name. */
   public static List<PreloadedLibrary> in(Map<String, String> settings) {
     return Stream.of("shared_preload_libraries", "session_preload_libraries", LOCAL)
         .flatMap(setting ->
@@ -32,7 +32,7 @@ public record PreloadedLibrary(String setting, String name) {
         .toList();
   }
 
-  /** The files of which one has to exist; none for a name that the server refuses. */
+  /** Returns the files of which one must exist, or none for a name that the server refuses. */
   public List<String> files(String libdir, String searchPath) {
     return places(searchPath)
         .map(place -> place.startsWith(LIBDIR) ? libdir + place.substring(LIBDIR.length()) : place)
@@ -53,7 +53,8 @@ public record PreloadedLibrary(String setting, String name) {
   /** What the setting accepts, for a message. */
   public String allowed(String libdir, String searchPath) {
     return setting.equals(LOCAL)
-        ? "libraries that the image has in %s/plugins; session_preload_libraries takes the others"
+        ? ("libraries that the image has in %s/plugins; use session_preload_libraries"
+                + " for the others")
             .formatted(libdir)
         : "libraries that the image has in " + searchPath.replace(LIBDIR, libdir);
   }

@@ -11,9 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Values that are each in their range, and with which a server doesn't start or serve. Pure. */
+/**
+ * Finds values that are each within their range, but with which a server doesn't start or work.
+ * Pure.
+ */
 record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, String> settings) {
-  /** For the agent's probe, metrics and actions, and the runtime. */
+  /** Connections for the agent's probe, metrics and actions, and for the runtime. */
   private static final int OWN_CONNECTIONS = 10;
 
   private static final List<String> WAL_SIZES =
@@ -29,7 +32,7 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
 
   private record Rule(boolean holds, String name, String allowed) {}
 
-  /** Whether standbys keep copies of the logical slots that were made for a failover. */
+  /** Whether standbys synchronize the logical failover slots. */
   static boolean syncsSlots(Instance instance, Map<String, String> settings) {
     return PostgresEngine.replicates(instance.mode())
         && instance.version().atLeast("17")
@@ -69,12 +72,12 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
         new Rule(
             !syncsSlots(instance, settings) || value("hot_standby_feedback").equals("on"),
             "hot_standby_feedback",
-            "on with wal_level logical, as standbys then keep logical slots"),
+            "on with wal_level logical, because standbys then synchronize logical slots"),
         new Rule(
             !instance.mode().equals(PostgresEngine.SYNC)
                 || value("synchronous_commit").matches("on|remote_apply"),
             "synchronous_commit",
-            "on or remote_apply in the mode " + PostgresEngine.SYNC),
+            "on or remote_apply in mode " + PostgresEngine.SYNC),
         new Rule(
             !value("locale_provider").equals("builtin") || instance.version().atLeast("17"),
             "locale_provider",
@@ -82,19 +85,19 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
         new Rule(
             value("locale").matches("[\\w.@=;-]+"),
             "locale",
-            "a locale's name, such as en_US.utf8 or de-DE"),
+            "a locale name, such as en_US.utf8 or de-DE"),
         new Rule(
             !value(PostgresParameters.REQUIRE_TLS).equals("on")
                 || instance.layout().volumes().containsKey("certificate"),
             PostgresParameters.REQUIRE_TLS,
-            "off, as the UnitSet has no certificate"));
+            "off, because the UnitSet has no certificate"));
   }
 
   /**
-   * Values that a server starts with, and that can end in an outage.
+   * Returns warnings about values that a server starts with, but that can cause an outage.
    *
-   * @param given names that the user set
-   * @param volumeBytes size of the data volume; 0 when it is unknown
+   * @param given the names that the user set
+   * @param volumeBytes the size of the data volume; 0 if it is unknown
    */
   List<String> warnings(Set<String> given, long volumeBytes) {
     var warnings = new TreeMap<String, String>();
@@ -157,7 +160,7 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
 
   private long bytes(String name) {
     Parameter parameter = catalog.find(name).orElseThrow();
-    // A default in words is one that UPM finds, and fits.
+    // A default that isn't a number is derived by UPM, and always fits.
     return PostgresValues.amount(parameter, value(name)).isEmpty()
         ? Long.MAX_VALUE
         : PostgresValues.bytes(parameter, value(name));

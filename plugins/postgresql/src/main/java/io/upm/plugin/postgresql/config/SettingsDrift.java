@@ -29,7 +29,7 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
   private static final Set<String> PROTECT_DATA = Set.of("fsync", "full_page_writes");
 
   /**
-   * One message for each setting that differs.
+   * Returns one message for each setting that differs.
    *
    * @param live what UPM has set since the server's start
    * @param altered what ALTER SYSTEM has set
@@ -50,24 +50,26 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
       String wanted = declared.getOrDefault(known.get().name(), known.get().defaultValue());
       if (!PostgresValues.same(known.get(), value, wanted)) {
         String remedy =
-            byHand ? "ALTER SYSTEM RESET %s takes that back".formatted(name) : remedy(known.get());
+            byHand ? "ALTER SYSTEM RESET %s reverts it".formatted(name) : remedy(known.get());
         messages.add("%s is \"%s\" instead of \"%s\": %s".formatted(name, value, wanted, remedy));
       }
     });
     return messages;
   }
 
-  /** Only a start overrides a setting that needs a restart, and only for replication slots. */
+  /**
+   * A setting that needs a restart is overridden only at the start, and only for replication slots.
+   */
   private String remedy(Parameter parameter) {
     return parameter.impact() == Impact.DYNAMIC
-        ? "set-variable, or a restart, takes that back"
+        ? "set-variable, or a restart, reverts it"
         : ("the server's replication slots need that. Drop those that you don't need with"
                 + " pg_drop_replication_slot, and restart it. If a standby can't drop its copy of a"
                 + " slot, run upm rebuild %s -n %s")
             .formatted(instance.identity().unit(), instance.identity().namespace());
   }
 
-  /** Only on and off are quoted, as a value such as archive_command may hold a password. */
+  /** Only on and off are quoted, because a value such as archive_command may contain a password. */
   private Optional<String> ofReserved(String name, String value) {
     if (PostgresParameters.insteadOf(name).isEmpty() || OF_TOPOLOGY.contains(name)) {
       return Optional.empty();
@@ -78,7 +80,7 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
       return Optional.empty();
     }
     return Optional.of(
-        "%s is %s by ALTER SYSTEM, but UPM depends on it%s: ALTER SYSTEM RESET %s takes that back"
+        ("%s is %s by ALTER SYSTEM, but UPM depends on it%s: ALTER SYSTEM RESET %s" + " reverts it")
             .formatted(
                 name,
                 actual.matches("on|off") && !value.isEmpty() ? "turned " + actual : "changed",

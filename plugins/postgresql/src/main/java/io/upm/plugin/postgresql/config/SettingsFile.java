@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Files like {@code postgresql.conf}, as UPM writes them. */
+/** Reads and writes files in the format of {@code postgresql.conf}, as UPM writes it. */
 public final class SettingsFile {
-  /** The server keeps settings with a dot for whoever knows them, and does nothing with them. */
+  /** The server accepts settings with a dot as custom options, and otherwise ignores them. */
   private static final String OWN = "upm.";
 
   private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
@@ -21,7 +21,7 @@ public final class SettingsFile {
 
   private SettingsFile() {}
 
-  /** The lines, in the map's order. */
+  /** Returns the lines, in the map's order. */
   public static String text(Map<String, String> settings) {
     return settings.entrySet().stream()
         .map(one ->
@@ -33,7 +33,7 @@ public final class SettingsFile {
         .collect(Collectors.joining());
   }
 
-  /** Replaces a file as a whole. A running server reads it when it is told to reload. */
+  /** Replaces a file atomically. A running server reads it at its next reload. */
   public static void write(Path file, Map<String, String> settings) {
     FileWork.run(
         file.getFileName() + " can't be written",
@@ -43,7 +43,7 @@ public final class SettingsFile {
         });
   }
 
-  /** The settings of a file, without those that it includes; none if it isn't there. */
+  /** Returns the settings of a file, without those of included files. A missing file has none. */
   public static Map<String, String> read(Path file) {
     return parse(
         Files.exists(file)

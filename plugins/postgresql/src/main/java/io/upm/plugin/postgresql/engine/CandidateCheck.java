@@ -27,9 +27,10 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   /**
-   * Returns the server's own check: to print one setting it reads all, and neither data nor locks.
+   * Returns the command for the server's own check. To print one setting, the server parses all of
+   * them, without touching data or locks.
    *
-   * @throws PluginException when logins or the next start would fail with this configuration
+   * @throws PluginException if logins or the next start would fail with this configuration
    */
   ProcessSpec prepare(Path candidate) {
     Path file = candidate.resolve(PostgresLayout.MAIN);
@@ -77,7 +78,7 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
     }
   }
 
-  /** Empty for an image without pg_config. */
+  /** Returns empty for an image without pg_config. */
   private Optional<String> libraryDirectory() {
     try {
       return Optional.of(
@@ -89,7 +90,7 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
     }
   }
 
-  /** As the server's user sees it; a relative name starts at the data directory. */
+  /** Whether the server's user can see the file. A relative name starts at the data directory. */
   private boolean exists(String file) {
     String path = PostgresLayout.of(instance).data().resolve(file).toString();
     var test = new ProcessSpec(List.of("test", "-f", path), Map.of(), instance.layout().run());
@@ -97,8 +98,9 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
   }
 
   /**
-   * The change also stops standbys from syncing slots, so their copies could never be dropped. The
-   * failure is retryable, because dropping the slots is all that it takes.
+   * Refuses to lower wal_level while logical slots exist. The change also stops standbys from
+   * synchronizing slots, so their copies could never be dropped. The failure is retryable, because
+   * dropping the slots resolves it.
    */
   private void refuseStrandedSlots(Map<String, String> settings) {
     PostgresLayout layout = PostgresLayout.of(instance);
@@ -109,8 +111,10 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
     List<String> logical = SavedSlots.in(layout.data()).logical();
     if (!logical.isEmpty()) {
       throw PluginException.retryable(
-          ("spec.parameters.wal_level must stay logical while this server has logical replication slots (%s)."
-                  + " Run SELECT pg_drop_replication_slot('%s') for each where it was created. The change is applied after that")
+          ("spec.parameters.wal_level must stay logical while this server has logical"
+                  + " replication slots (%s). Run SELECT pg_drop_replication_slot('%s') for"
+                  + " each slot, on the server where it was created. The change is applied"
+                  + " after that")
               .formatted(String.join(", ", logical), logical.getFirst()),
           null);
     }

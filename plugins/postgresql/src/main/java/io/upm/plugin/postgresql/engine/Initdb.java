@@ -14,13 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Makes a new data directory. */
+/** Creates a new data directory. */
 public final class Initdb {
   private static final Duration LIMIT = Duration.ofMinutes(30);
 
   private Initdb() {}
 
-  /** With the unit's locale, encoding, checksums and accounts, at a place that is not there yet. */
+  /**
+   * Creates it with the unit's locale, encoding, checksums and accounts. The directory must not
+   * exist yet.
+   */
   public static void make(
       Instance instance, ProcessRunner processes, Accounts accounts, Path made) {
     String roles = String.join("\n", OwnRoles.statements(instance, accounts)) + "\n";
@@ -28,7 +31,7 @@ public final class Initdb {
     var arguments =
         new ArrayList<>(
             List.of("--pgdata=" + made, "--username=" + instance.user(PostgresEngine.ADMIN)));
-    // Its own pg_hba.conf is never used; whoever does use it lets nobody in.
+    // The generated pg_hba.conf is never used. If something does use it, it rejects all logins.
     arguments.addAll(List.of("--auth=reject", "--no-sync", "--no-instructions"));
     arguments.addAll(
         options(instance, SettingsFile.read(PostgresLayout.of(instance).configuration())));

@@ -25,19 +25,23 @@ import java.util.List;
 record LogicalSenders(Instance instance, AgentContext context) {
   private static final Duration LOOKUP = Duration.ofSeconds(2);
 
-  /** For clients that keep up to get the last changes. */
+  /** The time in which clients that keep up can receive the last changes. */
   private static final Duration GRACE = Duration.ofMillis(1500);
 
   private static final Duration POLL = Duration.ofMillis(100);
   private static final int MOST_POLLS = 600;
 
-  /** A walsender whose client doesn't read blocks on its own error message, until the next one. */
+  /**
+   * A walsender whose client doesn't read blocks on its own error message until the next signal.
+   */
   private static final int SIGNALS = 5;
 
   private static final Duration BETWEEN_SIGNALS = Duration.ofMillis(300);
   private static final Duration SIGNALLING = Duration.ofSeconds(10);
 
-  /** Lines of postmaster.pid: process id, data directory and start time come first. */
+  /**
+   * The first lines of postmaster.pid are the process id, the data directory and the start time.
+   */
   private static final int IDENTITY_LINES = 3;
 
   /** Call it just before the shutdown signal. It returns at once, and never prevents a stop. */
@@ -82,7 +86,7 @@ record LogicalSenders(Instance instance, AgentContext context) {
     }
   }
 
-  /** False if the process has exited. */
+  /** Returns false if the process has exited. */
   private boolean signal(String pid) {
     try {
       var kill = PostgresPrograms.of(instance).spec("pg_ctl", List.of("kill", "TERM", pid));

@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a PostgreSQL server is initialised, started, stopped and probed. */
+/** Initializes, starts, stops and probes a PostgreSQL server. */
 public final class PostgresLifecycle implements EngineLifecycle {
   private final AgentContext context;
   private final PostgresProbe probe;
@@ -60,7 +60,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     }
   }
 
-  /** Present data are moved aside. */
+  /** Existing data is moved aside. */
   private void beginAnew(Instance instance) {
     PostgresLayout.of(instance)
         .exchange()
@@ -84,7 +84,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     boolean hasData = isInitialized(instance);
     ProcessSpec server = ServerStart.prepare(instance, context.accounts());
     if (!hasData) {
-      // It ends at once, and says why.
+      // The server exits at once, and logs the reason.
       return server;
     }
     new DataFitting(instance, context, () -> beginAnew(instance)).run();
@@ -96,7 +96,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     return StandbyStart.awaits(instance);
   }
 
-  /** The fast shutdown: TERM would wait until the last client has left. */
+  /** Requests a fast shutdown. SIGTERM would wait until the last client has disconnected. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
     probe.repairRolesBeforeStop(instance);

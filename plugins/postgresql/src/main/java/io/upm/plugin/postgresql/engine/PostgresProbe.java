@@ -15,7 +15,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 
-/** Asks the server beside how it is. */
+/** Checks the health of the local server. */
 final class PostgresProbe implements AutoCloseable {
   private static final Duration CONNECTING = Duration.ofMillis(1500);
   private static final Duration ASKING = Duration.ofMillis(700);
@@ -50,8 +50,8 @@ final class PostgresProbe implements AutoCloseable {
   private static Health outOfConnections(Instance instance) {
     boolean standby = Files.exists(PostgresLayout.of(instance).data().resolve(StandbyStart.SIGNAL));
     String advice =
-        "All connections are in use, so UPM can't log in. Close sessions, above all those of"
-            + " superusers, or raise max_connections";
+        "All connections are in use, so UPM can't log in. Close sessions,"
+            + " especially those of superusers, or raise max_connections";
     return new Health(
         true,
         true,
@@ -62,12 +62,13 @@ final class PostgresProbe implements AutoCloseable {
   }
 
   private static String refusalAdvice(Instance instance) {
-    return (". The server has another password than the Secret, and the primary's agent resets it."
-            + " If the set has no primary, set the Secret's key \"%s\" to the server's password")
+    return (". The server's password differs from the Secret's, and the primary's agent"
+            + " resets it. If the set has no primary, set the Secret's key \"%s\" to the"
+            + " server's password")
         .formatted(instance.user(PostgresEngine.ADMIN));
   }
 
-  /** A primary restarts as a standby, and can't restore a changed password then. */
+  /** A primary restarts as a standby, and can't reset a changed password after that. */
   void repairRolesBeforeStop(Instance instance) {
     if (PostgresEngine.replicates(instance.mode())) {
       roles.check(instance);

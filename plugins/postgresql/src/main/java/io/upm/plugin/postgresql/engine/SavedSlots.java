@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * The persistent replication slots in a data directory. A server refuses to start unless its
  * settings allow all of them, and only a running server can drop one.
  *
- * @param count of all slots
- * @param logical names of the logical ones
+ * @param count the number of all slots
+ * @param logical the names of the logical slots
  */
 record SavedSlots(int count, List<String> logical) {
   /**
@@ -55,7 +55,7 @@ record SavedSlots(int count, List<String> logical) {
     return new SavedSlots(count, List.copyOf(logical));
   }
 
-  /** Empty for a slot that a running server has just dropped. */
+  /** Returns an empty buffer for a slot that a running server has just dropped. */
   private static ByteBuffer state(Path slot) throws IOException {
     try {
       return ByteBuffer.wrap(Files.readAllBytes(slot.resolve("state")))
@@ -69,7 +69,7 @@ record SavedSlots(int count, List<String> logical) {
     return "logical".equals(settings.get("wal_level"));
   }
 
-  /** The values that a start needs in place of the configured ones. */
+  /** Returns the values that must override the configured ones for the server to start. */
   Map<String, String> requiredOverrides(Map<String, String> configured) {
     var overrides = new TreeMap<String, String>();
     if (!logical.isEmpty() && !allowsLogical(configured)) {

@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/** What has to be in place before the server starts. */
+/** Prepares the files that the server needs before it starts. */
 public final class ServerStart {
   private static final Duration ORPHANS_EXIT = Duration.ofSeconds(5);
 
   private ServerStart() {}
 
-  /** Writes the files that the configuration names, and gives the server's process. */
+  /** Writes the files that the configuration includes, and returns the server's command. */
   public static ProcessSpec prepare(Instance instance, Accounts accounts) {
     PostgresLayout layout = PostgresLayout.of(instance);
     Passfile.write(instance, accounts);
@@ -46,7 +46,8 @@ public final class ServerStart {
           SettingsFile.write(layout.awaitedSlots(), Map.of());
           FoundSettings.write(instance);
           PostgresLiveSettings.writeHostRules(instance);
-          // Kubernetes opens a volume's files to its fsGroup, which the server doesn't stand for.
+          // Kubernetes makes a volume's files accessible to its fsGroup, and the server refuses
+          // such permissions.
           if (Files.exists(layout.data())) {
             Files.setPosixFilePermissions(
                 layout.data(), PosixFilePermissions.fromString("rwx------"));
@@ -61,7 +62,7 @@ public final class ServerStart {
     return PostgresPrograms.of(instance).spec("postgres", arguments);
   }
 
-  /** Settings on the command line, which ALTER SYSTEM can't override. */
+  /** Returns the settings for the command line, which ALTER SYSTEM can't override. */
   private static List<String> pinnedSettings(Instance instance) {
     var options = new ArrayList<String>();
     if (new ArchiveSettings(instance).isOn()) {
@@ -76,9 +77,9 @@ public final class ServerStart {
   }
 
   /**
-   * After a crash the lock files name a process id that may be another's by now, such as a thread
-   * of the agent. That id alone is struck: the server still looks whether backends of the former
-   * one hold its shared memory, and doesn't start beside them.
+   * After a crash, the lock files name a process id that may have been reused, for example by a
+   * thread of the agent. Only that id is replaced. So the server still checks whether backends of
+   * the previous run hold its shared memory, and refuses to start if they do.
    */
   public static void removeStaleLocks(Instance instance) throws IOException {
     PostgresLayout layout = PostgresLayout.of(instance);
@@ -92,7 +93,7 @@ public final class ServerStart {
       return;
     } else {
       killOrphans(layout.data());
-      // Above the highest that Linux gives.
+      // This is above the highest process id on Linux.
       lines.set(0, "4194305");
       Files.write(lock, lines, StandardCharsets.ISO_8859_1);
     }
@@ -101,14 +102,14 @@ public final class ServerStart {
 
   /**
    * A backend notices that its postmaster has died only when it next waits, and until then it
-   * blocks the start. All of a server's processes work in its data directory.
+   * blocks the start. All processes of a server have its data directory as their working directory.
    */
   private static void killOrphans(Path data) {
     List<ProcessHandle> orphans =
         ProcessHandle.allProcesses().filter(process -> isBackend(process, data)).toList();
     orphans.forEach(ProcessHandle::destroyForcibly);
     long deadline = System.nanoTime() + ORPHANS_EXIT.toNanos();
-    // If one is still there after that, the server refuses to start, and is started again.
+    // If one survives the timeout, the server refuses to start, and is started again.
     while (orphans.stream().anyMatch(process -> isServer(Long.toString(process.pid()), data))
         && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());

@@ -8,9 +8,12 @@ import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import java.io.File;
 
-/** What is looked after with each probe: certificate, volume, and the server's figures. */
+/**
+ * The checks that run with each probe: the certificate, free disk space, and warnings from the
+ * server's metrics.
+ */
 final class ServerUpkeep {
-  /** A file of WAL, and as much again. */
+  /** Two WAL segments. */
   private static final long FULL = 32 << 20;
 
   private final FoundSettings.Follower found;
@@ -31,7 +34,8 @@ final class ServerUpkeep {
               health.alive(),
               false,
               health.role(),
-              "the data volume is full: raise its size in spec.storages, and delete nothing in pg_wal",
+              "the data volume is full. Increase its size in spec.storages, and don't"
+                  + " delete anything in pg_wal",
               health.facts(),
               health.gauges());
     }

@@ -32,44 +32,53 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A server of a set that replicates always starts as a standby: it doesn't know whether another one
- * took over while it was away. Only the topology promotes it.
+ * Starts a server of a replicated set as a standby, because the server can't know whether another
+ * one was promoted while it was down. Only the topology promotes it.
  */
 public record StandbyStart(Instance instance, ProcessRunner processes) {
 
-  /** Setting: the epoch of the topology's last step on this server. */
+  /** The setting with the epoch of the topology's last step on this server. */
   public static final String EPOCH = "upm.epoch";
 
-  /** Setting: {@link #BLANK}, {@link #COPY}, {@link #whole}, or none for data from anybody else. */
+  /**
+   * The setting that says where the data comes from: {@link #EMPTY}, {@link #CLONED} or {@link
+   * #inSyncMarker}. It is empty for data from any other source.
+   */
   public static final String STANDING = "upm.standing";
 
-  /** Data that were initialised, and never took a write. */
+  /** Marks data that was initialized and never accepted a write. */
   public static final String BLANK = "blank";
 
-  /** Data from another server, which may lack what this one has acknowledged. */
+  /**
+   * Marks data that was cloned from another server, and may lack commits that this server has
+   * acknowledged.
+   */
   public static final String COPY = "copy";
 
-  /** Fact of a standby that is told to follow a server, and doesn't hear it. */
+  /**
+   * The health fact of a standby that is configured to follow a server, but receives nothing from
+   * it.
+   */
   public static final String DEAF = "missesPrimary";
 
-  /** Fact of a server whose rewind was interrupted. */
+  /** The health fact of a server whose rewind was interrupted. */
   public static final String TORN = "rewindInterrupted";
 
   /**
-   * Whether a standby hears its primary: it asks that for a word after half of
-   * wal_receiver_timeout.
+   * The SQL condition that a standby is connected to its primary. The standby requests a reply
+   * after half of wal_receiver_timeout.
    */
   public static final String HEARS =
       "EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND (clock_timestamp() - last_msg_receipt_time"
           + " < current_setting('wal_receiver_timeout')::interval * 0.75) IS NOT FALSE"
           + " OR status = 'streaming' AND current_setting('wal_receiver_timeout') = '0')";
 
-  /** Whether a standby's replay waits for a query to end. */
+  /** The SQL condition that a standby's replay is waiting for a query to end. */
   public static final String REPLAY_CONFLICT =
       "EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'"
           + " AND (wait_event_type IN ('Lock', 'BufferPin') OR starts_with(wait_event, 'RecoveryConflict')))";
 
-  /** Each column is a fact, unless it is empty. */
+  /** Each column that is not empty becomes a health fact. */
   private static final String FACTS =
       """
       SELECT CASE WHEN standby AND current_setting('primary_conninfo') <> '' AND NOT %s THEN 'true' END AS deaf,
@@ -81,13 +90,14 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
       """
           .formatted(HEARS, REPLAY_CONFLICT, STANDING);
 
-  /** All that is in the history file of a timeline that a promotion is to leave out. */
+  /** The whole content of the history file of a timeline that a promotion must skip. */
   public static final String SKIPPED = "# skipped: another server may have had this timeline";
 
   public static final String SIGNAL = "standby.signal";
 
   /**
-   * Settings that a standby can't have smaller than its primary, with their names in pg_control.
+   * The settings that must not be lower on a standby than on its primary, with their names in
+   * pg_control.
    */
   public static final Map<String, String> CAPACITY =
       Map.of(
@@ -106,24 +116,29 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
       Set.of(STANDING, "primary_conninfo", "primary_slot_name", "synchronous_standby_names");
   private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
   private static final String AUTO = "postgresql.auto.conf";
-  private static final String FAILED = "the server can't be made a standby";
+  private static final String FAILED = "the server can't be configured as a standby";
   private static final Set<String> CRASHED =
       Set.of("in production", "shutting down", "in crash recovery");
 
-  /** Enough for any crash recovery. */
+  /** Long enough for any crash recovery. */
   private static final Duration LIMIT = Duration.ofDays(1);
 
-  /** The standing of a server that has all that it ever acknowledged; void in a copy on another. */
+  /**
+   * Returns the marker of a server that has every commit that it ever acknowledged. It includes the
+   * name, so it is invalid in a clone on another server.
+   */
   public static String whole(String server) {
     return "whole:" + server;
   }
 
-  /** The note that is there while a rewind changes the data. */
+  /** Returns the marker file that exists while a rewind changes the data. */
   public static Path torn(PostgresLayout layout) {
     return layout.rewinding();
   }
 
-  /** A change of any of these has the topology check the servers at once. */
+  /**
+   * Returns the health facts. When one of them changes, the topology checks the servers at once.
+   */
   static Map<String, String> facts(PostgresSession session) throws SQLException {
     Map<String, String> row = session.row(FACTS).orElseThrow();
     var facts = new HashMap<String, String>();
@@ -133,16 +148,20 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     return facts;
   }
 
-  /** What a server waits for whose data can't be started. */
+  /** Returns what the server waits for, if its data can't be started. */
   static Optional<Health> awaits(Instance instance) {
     return Files.exists(torn(PostgresLayout.of(instance)))
         ? Optional.of(
-            Health.down("it has the data of the primary, as its rewind was interrupted")
+            Health.down(
+                    "the server is re-cloned from the primary, because its rewind was interrupted")
                 .withFact(TORN, "true"))
         : Optional.empty();
   }
 
-  /** The server's process as it has to be for its data. */
+  /**
+   * Prepares the data directory for the start, and returns the server's command with the options
+   * that the data requires.
+   */
   ProcessSpec adapt(ProcessSpec server) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var command = new ArrayList<>(server.command());
@@ -169,8 +188,8 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   }
 
   /**
-   * Has a primary that was shut down in order log its configuration's values, as only a primary
-   * can.
+   * Makes a cleanly stopped primary write its configured values to the WAL, which only a primary
+   * can do.
    */
   public void lower() {
     PostgresLayout layout = PostgresLayout.of(instance);
@@ -183,14 +202,15 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   }
 
   /**
-   * A standby lets nobody in while a transaction with more than 64 subtransactions may be open, and
-   * those of a primary that crashed never end. Crash recovery ends them. It is done only then, as
-   * it writes checkpoints on the former timeline: no commit, and only behind all that any standby
-   * has, but if another server has taken over they take a rewind.
+   * A standby accepts no connections while a transaction with more than 64 subtransactions may be
+   * open, and the transactions of a crashed primary never end. Crash recovery ends them. It runs
+   * only in that case, because it writes checkpoints on the old timeline. They contain no commit
+   * and come after all WAL that any standby has, but they require a rewind if another server was
+   * promoted.
    */
   private void endTransactions() {
     Path data = PostgresLayout.of(instance).data();
-    // A copy has the control file of its donor.
+    // A clone has the control file of its donor.
     if (!Files.exists(data.resolve("global"))
         || Files.exists(data.resolve("backup_label"))
         || Files.exists(data.resolve("recovery.signal"))) {
@@ -207,7 +227,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     }
   }
 
-  /** Each checkpoint but that of a shutdown logs which transactions are open. */
+  /** Every checkpoint except a shutdown checkpoint logs which transactions are open. */
   private boolean mayHaveOverflowed(Path data, Map<String, String> control) {
     String from = control.getOrDefault("Latest checkpoint's REDO location", "");
     String to = control.getOrDefault("Latest checkpoint location", "");
@@ -230,7 +250,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
         .noneMatch(line -> line.contains("RUNNING_XACTS") && !line.contains("subxid ov"));
   }
 
-  /** Starts and ends the server in single-user mode, in which no client reaches it. */
+  /** Starts and stops the server in single-user mode, in which no client can reach it. */
   private void runAlone(List<String> options) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var arguments =
@@ -249,7 +269,9 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     return PostgresPrograms.of(instance).controlData(processes, PostgresLayout.of(instance).data());
   }
 
-  /** Options for the values that its WAL asks for, where the configuration has less. */
+  /**
+   * Returns options for the values that the WAL requires, where the configured values are lower.
+   */
   private List<String> raised(Map<String, String> control) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var configured =
@@ -276,7 +298,10 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     return options;
   }
 
-  /** After a promotion that didn't come about: the server would take the last for its future. */
+  /**
+   * Cleans up after an aborted promotion. The server would otherwise take the last placeholder as
+   * its target timeline.
+   */
   private static void unskip(Path wal) throws IOException {
     try (Stream<Path> files = Files.list(wal)) {
       for (Path history :
@@ -298,25 +323,27 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     }
   }
 
-  /** 0 for data that were never in a topology. */
+  /** Returns 0 for data that was never part of a topology. */
   public static long epoch(Path data) {
     return Long.parseLong(auto(data).getOrDefault(EPOCH, "0"));
   }
 
   /**
-   * For data that were made or restored: they follow nobody, and wait for nobody.
+   * Marks data that was created or restored. The server then follows no primary and waits for no
+   * standby.
    *
-   * @param standing empty for those of a restore, which are then never replaced unasked
+   * @param marker empty for restored data, which is then never replaced automatically
    */
   public static void mark(Path data, String standing) {
     mark(data, standing, List.of());
   }
 
   /**
-   * A copy receives from its donor until the topology tells it better. If it was made during a
-   * transaction with many subtransactions, it lets nobody in before it has seen that one end.
+   * Marks a clone, which streams from its donor until the topology redirects it. If it was taken
+   * during a transaction with many subtransactions, it accepts no connections until it has seen
+   * that transaction end.
    *
-   * @param donor connection string
+   * @param donor the connection string of the donor
    */
   public static void copied(Path data, String donor) {
     mark(data, COPY, List.of("primary_conninfo = " + Quoted.setting(donor)));

@@ -1,3 +1,3 @@
-/** Beside the server: initialise, start, stop, probe. */
+/** The server's lifecycle in the agent: initialize, start, stop and probe. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.postgresql.engine;

@@ -10,13 +10,16 @@ import java.sql.SQLException;
 import java.util.Map;
 
 /**
- * Keeps readers of failover slots behind the standbys: one that is ahead of the next primary would
- * leave out that one's first changes. The server has them wait for every standby that is named, so
- * only those that stream are. While none does, as just after a promotion, all are named in
- * rpl_sync, where commits wait too, and none in rpl_async.
+ * Maintains {@code synchronized_standby_slots}, which keeps the consumers of failover slots behind
+ * the standbys. A consumer that is ahead of the next primary would miss that primary's first
+ * changes.
+ *
+ * <p>Consumers wait for every listed standby, so only streaming standbys are listed. While none is
+ * streaming, as just after a promotion, all are listed in rpl_sync, where commits wait too, and
+ * none in rpl_async.
  */
 public final class AwaitedSlots {
-  /** No row if it has those, or ALTER SYSTEM overrules them. */
+  /** Returns no row if the setting is up to date, or if ALTER SYSTEM overrides it. */
   private static final String DUE =
       """
       SELECT wanted FROM (SELECT coalesce(string_agg(slot_name, ',' ORDER BY slot_name) FILTER (WHERE state = 'streaming'),
@@ -29,7 +32,7 @@ public final class AwaitedSlots {
 
   private AwaitedSlots() {}
 
-  /** Has the server take the standbys of the moment. */
+  /** Updates the setting to the current standbys. */
   public static void follow(Instance instance, PostgresSession session) throws SQLException {
     if (!PostgresEngine.replicates(instance.mode()) || PostgresEngine.major(instance) < 17) {
       return;
@@ -42,7 +45,7 @@ public final class AwaitedSlots {
             file, Map.of("synchronized_standby_slots", row.getOrDefault("wanted", "")));
         session.run("SELECT pg_reload_conf()");
       } catch (PluginException ignored) {
-        // The server is no less healthy for it, and the next probe tries again.
+        // This doesn't affect the server's health, and the next probe tries again.
       }
     }
   }

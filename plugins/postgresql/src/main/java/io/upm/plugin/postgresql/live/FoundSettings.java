@@ -20,17 +20,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Settings that follow from the volume's size and the certificate. Both change under a server. */
+/**
+ * The settings that are derived from the volume's size and the certificate. Both can change while
+ * the server runs.
+ */
 public final class FoundSettings {
   private static final Duration RELOAD = Duration.ofMillis(700);
 
   private FoundSettings() {}
 
   /**
-   * Writes them, with copies of the certificate's files: the server takes no key that its group may
-   * read, unless root owns it.
+   * Writes the settings, and copies the certificate's files, because the server refuses a
+   * group-readable key unless root owns it.
    *
-   * @return whether anything is other than it was
+   * @return whether anything has changed
    */
   public static synchronized boolean write(Instance instance) throws IOException {
     Path file = PostgresLayout.of(instance).foundSettings();
@@ -56,7 +59,7 @@ public final class FoundSettings {
     return changed;
   }
 
-  /** WAL must not fill the volume, whatever a slot's reader does. */
+  /** WAL must not fill the volume, whatever a slot's consumer does. */
   private static Map<String, String> forVolume(String mode, long bytes) {
     long mib = bytes >> 20;
     var settings = new HashMap<String, String>();
@@ -78,7 +81,7 @@ public final class FoundSettings {
     return true;
   }
 
-  /** Has a running server follow them. Sessions that are open stay so. */
+  /** Makes a running server reload these settings when they change. Open sessions stay open. */
   public static final class Follower {
     private final Accounts accounts;
     private boolean due = true;
@@ -87,7 +90,7 @@ public final class FoundSettings {
       this.accounts = accounts;
     }
 
-    /** Why the server doesn't have the present ones; empty when it has. */
+    /** Returns why the server doesn't have the current settings, or empty if it has them. */
     public synchronized Optional<String> refresh(Instance instance) {
       try {
         due |= write(instance);

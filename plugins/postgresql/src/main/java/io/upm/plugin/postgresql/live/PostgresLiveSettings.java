@@ -33,18 +33,21 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Settings of the running server. It takes them from files only, so they go into one that is read
- * after the rendered one, and emptied at each start. Not by {@code ALTER SYSTEM}: that would
- * overrule the UnitSet for ever, and be copied to standbys.
+ * Changes settings of the running server. The server reads settings only from files, so they go
+ * into a file that is included after the rendered one and is emptied at each start. {@code ALTER
+ * SYSTEM} isn't used, because it would override the UnitSet permanently and be copied to standbys.
  */
 public final class PostgresLiveSettings implements LiveParameters {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
-  /** The server works their defaults out when it starts. */
+  /** The server computes the defaults of these settings when it starts. */
   private static final Set<String> FOUND_AT_START =
       Set.of("max_stack_depth", "timezone_abbreviations");
 
-  /** The server looks at these only when a session starts, and refuses it if they are wrong. */
+  /**
+   * The server uses these settings only when a session starts, and refuses the session if they are
+   * wrong.
+   */
   private static final Map<String, String> LIBRARY_DEFAULTS =
       Map.of(
           "session_preload_libraries", "",
@@ -75,7 +78,8 @@ public final class PostgresLiveSettings implements LiveParameters {
     if (known.impact() != Impact.DYNAMIC) {
       return Optional.of(known.impact()).filter(_ -> !same);
     }
-    // In a change the empty text stands for the default.
+    // In a change, an empty string means the default, so an empty value can't be applied without a
+    // restart.
     boolean unspeakable =
         after
             .map(value -> value.isEmpty() && !usual.isEmpty())
@@ -100,9 +104,9 @@ public final class PostgresLiveSettings implements LiveParameters {
     }
   }
 
-  /** All of these checked values, or none. */
+  /** Applies all of these validated values, or none. */
   void give(Instance instance, Map<String, String> values) {
-    // Actions run beside the life cycle.
+    // Actions run concurrently with the lifecycle.
     synchronized (PostgresLiveSettings.class) {
       if (values.keySet().stream().anyMatch(TlsCheck::covers)) {
         Map<String, String> next = currentSettings(PostgresLayout.of(instance));
@@ -127,7 +131,7 @@ public final class PostgresLiveSettings implements LiveParameters {
         refuseBrokenLibraries(instance, next);
       }
       SettingsFile.write(layout.liveSettings(), next);
-      // The view reads the files as they are now, and changes nothing.
+      // The view parses the current files without applying them.
       List<String> refused =
           session
               .rows(
@@ -138,14 +142,16 @@ public final class PostgresLiveSettings implements LiveParameters {
               .toList();
       if (!refused.isEmpty()) {
         SettingsFile.write(layout.liveSettings(), former);
-        throw PluginException.user("the server does not take " + String.join(", ", refused));
+        throw PluginException.user("the server rejects " + String.join(", ", refused));
       }
       writeHostRules(instance);
       session.value("SELECT pg_reload_conf()");
     }
   }
 
-  /** Tries them in one session first, so that no client is ever refused because of them. */
+  /**
+   * Tries the libraries in one session first, so that no client is ever refused because of them.
+   */
   private void refuseBrokenLibraries(Instance instance, Map<String, String> live)
       throws SQLException {
     var settings = new TreeMap<>(LIBRARY_DEFAULTS);
@@ -170,8 +176,8 @@ public final class PostgresLiveSettings implements LiveParameters {
   }
 
   /**
-   * The server refuses UPM's sessions, perhaps because of the setting that is being reverted. It
-   * has checked these values as part of the rendered configuration.
+   * Used when the server refuses UPM's sessions, perhaps because of the setting that is being
+   * reverted. The server has already checked these values as part of the rendered configuration.
    */
   private void applyWithoutSession(Instance instance, Map<String, String> values) {
     Path file = PostgresLayout.of(instance).liveSettings();
@@ -182,7 +188,7 @@ public final class PostgresLiveSettings implements LiveParameters {
     PostgresPrograms.of(instance).reload(processes);
   }
 
-  /** Writes {@code pg_hba.conf} for the settings that hold now. */
+  /** Writes {@code pg_hba.conf} for the current settings. */
   public static void writeHostRules(Instance instance) {
     PostgresLayout layout = PostgresLayout.of(instance);
     Map<String, String> settings = currentSettings(layout);
@@ -210,7 +216,7 @@ public final class PostgresLiveSettings implements LiveParameters {
             SettingsFile.read(layout.data().resolve("postgresql.auto.conf")));
   }
 
-  /** The value of what the rendered file doesn't name. */
+  /** Returns the value of a setting that the rendered file doesn't contain. */
   private static String usual(Instance instance, String name) {
     return SettingsFile.read(PostgresLayout.of(instance).foundSettings())
         .getOrDefault(

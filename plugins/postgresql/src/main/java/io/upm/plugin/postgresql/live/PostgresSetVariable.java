@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The action {@code set-variable}. What is to stay belongs into {@code spec.parameters}. */
+/** The action {@code set-variable}. Permanent changes belong in {@code spec.parameters}. */
 public final class PostgresSetVariable implements AgentAction<VariableParameters> {
   @Override
   public ActionDescriptor<VariableParameters> descriptor() {
@@ -28,7 +28,8 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
 
   @Override
   public String description() {
-    return "Changes settings of the running server until its next start: all, or none.";
+    return "Changes settings of the running server until its next start. Either all"
+        + " are changed, or none.";
   }
 
   @Override
@@ -37,7 +38,7 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
     ParameterCatalog catalog = PostgresParameters.of(instance.version());
     Map<String, String> wanted = parameters.texts("on", "off");
     var problems = new ArrayList<>(new PostgresConfig().check(new ConfigInput(instance, wanted)));
-    // The check saw the default in place of the UnitSet's value, which a large set has raised.
+    // The check saw the default instead of the UnitSet's value, which is higher in a large set.
     problems.removeIf(one -> one.field().endsWith(".max_replication_slots"));
     for (String name : wanted.keySet()) {
       if (catalog.find(name).filter(known -> known.impact() != Impact.DYNAMIC).isPresent()) {
@@ -45,7 +46,8 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
             new Problem(
                 "spec.parameters",
                 name,
-                "a setting that a running server can change; this one belongs into the UnitSet's parameters"));
+                "a setting that can be changed without a restart; put this one in the"
+                    + " UnitSet's parameters"));
       }
     }
     if (!problems.isEmpty()) {

@@ -14,10 +14,10 @@ import java.util.Map;
 /**
  * Keeps commits waiting after {@code ALTER SYSTEM RESET ALL}.
  *
- * <p>The topology sets {@code synchronous_standby_names} by {@code ALTER SYSTEM}. Once it has, a
- * file of lower precedence names a standby that doesn't exist. After a reset, commits then wait
- * until the topology has set the quorum again. A server whose commits are not meant to wait yet
- * gets no such line.
+ * <p>The topology sets {@code synchronous_standby_names} with {@code ALTER SYSTEM}. Once it has
+ * done so, a file of lower precedence names a standby that doesn't exist. After a reset, commits
+ * then wait until the topology has set the quorum again. A server whose commits are not meant to
+ * wait yet gets no such line.
  */
 public final class QuorumFallback {
   /** No standby has this name. */
@@ -27,7 +27,7 @@ public final class QuorumFallback {
 
   private QuorumFallback() {}
 
-  /** What {@link PostgresLayout#foundSettings} needs for this. */
+  /** Returns the entries for the file of the {@link DerivedSettings}. */
   static Map<String, String> settings(Instance instance) throws IOException {
     if (!instance.mode().equals(PostgresEngine.SYNC)) {
       return Map.of();

@@ -17,8 +17,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Passwords of UPM's accounts. A role has one, so it is replaced: on a primary in one transaction,
- * which standbys replay. Sessions that are open, those of standbys too, stay so.
+ * Rotates the passwords of UPM's accounts. A role has only one password, so it is replaced on the
+ * primary in one transaction, which the standbys replay. Open sessions stay open, including
+ * replication connections.
  */
 public final class RolePasswords implements LiveAccounts {
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -41,26 +42,33 @@ public final class RolePasswords implements LiveAccounts {
         if (!session.value("SELECT status FROM pg_stat_wal_receiver").equals("streaming")) {
           alternatePassfile(instance, wanted);
         }
-        return Optional.of("it is a standby, and waits for the passwords from its primary");
+        return Optional.of(
+            "this standby is waiting to replicate the new passwords from its primary");
       }
       Passfile.write(instance, wanted);
       return Optional.empty();
     } catch (SQLException e) {
       if (PostgresFailure.isNotYetOpen(e)) {
-        // A new copy may accept no session until it has streamed from its primary.
+        // A new clone may accept no session until it has streamed from its primary.
         alternatePassfile(instance, wanted);
       }
       throw PostgresFailure.unanswered(e);
     }
   }
 
-  /** A standby that doesn't stream can't know which of the two its primary accepts by now. */
+  /**
+   * Alternates between the old and the new password, because a standby that isn't streaming can't
+   * know which one its primary accepts.
+   */
   private void alternatePassfile(Instance instance, Accounts wanted) {
     offersWanted = !offersWanted;
     Passfile.write(instance, offersWanted ? wanted : present);
   }
 
-  /** The change may have been made, by the primary or before a crash. */
+  /**
+   * Tries the new password too, because the primary, or an agent that then crashed, may have
+   * changed it already.
+   */
   private PostgresSession open(Instance instance, Accounts wanted) throws SQLException {
     try {
       return PostgresSession.beside(instance, present, LIMIT);
@@ -84,7 +92,7 @@ public final class RolePasswords implements LiveAccounts {
         if (PostgresFailure.isWrongPassword(e)) {
           return false;
         }
-        // Any other answer, such as too many connections, comes after the password was taken.
+        // Any other error, such as too many connections, comes after the password was accepted.
         if (!PostgresFailure.isAnswer(e) || PostgresFailure.isNotYetOpen(e)) {
           throw e;
         }

@@ -29,19 +29,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the passwords and login rights of UPM's own roles after somebody changed them in the
- * server, as every script of {@code pg_dumpall} does. Only a primary can, and standbys replay it.
+ * Restores the passwords and login rights of UPM's own roles after they were changed in the server,
+ * as every script of {@code pg_dumpall} does. Only a primary can do that, and the standbys replay
+ * it.
  *
- * <p>It uses the probe's session, which survives a change of password. If that session is gone and
- * the password is refused, the superuser is trusted at the Unix socket for one run of psql. Only
- * the server's own container has that socket.
+ * <p>It uses the probe's session, which survives a password change. If that session is gone and the
+ * password is rejected, the superuser is trusted on the Unix socket for one run of psql. Only the
+ * server's own container has that socket.
  */
 public final class RoleRepair implements AutoCloseable {
   private static final Duration CONNECTING = Duration.ofMillis(1500);
   private static final Duration ASKING = Duration.ofMillis(700);
   private static final Duration CLOSING = Duration.ofSeconds(3);
 
-  /** The roles that can do their work; the parameters are monitor, admin, replication, monitor. */
+  /**
+   * Selects the roles that have the rights they need. The parameters are monitor, admin,
+   * replication, monitor.
+   */
   private static final String USABLE_ROLES =
       """
       SELECT rolname, rolpassword FROM pg_authid
@@ -52,7 +56,10 @@ public final class RoleRepair implements AutoCloseable {
   private final AgentContext context;
   private final KeptSession kept;
 
-  /** The last match for each user, as comparing a password with its verifier is slow by design. */
+  /**
+   * Caches the last match for each user, because comparing a password with its verifier is slow by
+   * design.
+   */
   private final Map<String, Match> matches = new HashMap<>();
 
   private volatile @Nullable Thread worker;
@@ -103,7 +110,7 @@ public final class RoleRepair implements AutoCloseable {
     try {
       verifiers = kept.use(instance, CONNECTING, ASKING, session -> verifiers(instance, session));
     } catch (SQLException e) {
-      // Any other failure is the probe's to report.
+      // The probe reports any other failure.
       if (PostgresFailure.isWrongPassword(e) && refusesDesiredPassword(instance)) {
         repairWithoutPassword(instance);
       }
@@ -135,7 +142,7 @@ public final class RoleRepair implements AutoCloseable {
     return verifiers;
   }
 
-  /** While the Secret changes, both its old and its new password are right. */
+  /** While the Secret is being rotated, both its old and its new password are valid. */
   private boolean isIntact(Instance instance, Account account, Map<String, String> verifiers) {
     String user = instance.user(account);
     String verifier = verifiers.getOrDefault(user, "");

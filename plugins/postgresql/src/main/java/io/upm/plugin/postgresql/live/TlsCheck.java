@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the {@code ssl_*} settings with the server's own OpenSSL. A reload only logs that they are
- * wrong, and the next start fails.
+ * wrong, and the next start then fails.
  *
  * <p>Before {@code postgres -C} prints a setting that is computed at run time, it initializes TLS
- * as a start does. It also locks the data directory, so it gets a scratch one with the control
- * file.
+ * as a start does. It also locks the data directory, so it is given a scratch directory with a copy
+ * of the control file.
  */
 public record TlsCheck(Instance instance, ProcessRunner processes) {
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -62,7 +62,7 @@ public record TlsCheck(Instance instance, ProcessRunner processes) {
       Files.copy(certificate.chain(), scratch.resolve("server.crt"));
       OwnerOnly.write(scratch.resolve("server.key"), Files.readAllBytes(certificate.key()));
       ProcessRunner.Result result = initializeTls(scratch, tls);
-      // The defaults fail too if the cause is another, such as data that await a major upgrade.
+      // The defaults fail too if there is another cause, such as data that awaits a major upgrade.
       if (result.exitCode() == 1 && initializeTls(scratch, Map.of()).succeeded()) {
         throw PluginException.user(
             "The server would not start with %s: %s"

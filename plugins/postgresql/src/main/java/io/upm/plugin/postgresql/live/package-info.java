@@ -1,3 +1,3 @@
-/** What changes while the server runs: parameters, passwords, the certificate. */
+/** Changes to a running server: parameters, passwords and the certificate. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.postgresql.live;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What will harm a server that still serves, and what to do. The sentences hold no figure that
- * moves, as each change of one is reported at once. Pure.
+ * Finds what will harm a running server, and says what to do. The messages contain no changing
+ * numbers, because each change of a message is reported at once. Pure.
  */
 final class Ailments {
   private static final double GIB = 1 << 30;
@@ -15,26 +15,29 @@ final class Ailments {
   private Ailments() {}
 
   /**
-   * Sentences by topic.
+   * Returns messages by topic.
    *
-   * @param bloat rows of {@link FigureQuery#BLOAT} by database
+   * @param bloat the rows of {@link MetricQuery#BLOAT} by database
    */
   static Map<String, String> of(
       Map<FigureQuery, List<Map<String, String>>> answers, Map<String, Map<String, String>> bloat) {
     var found = new TreeMap<String, String>();
     for (Map<String, String> row : answers.getOrDefault(FigureQuery.DATABASES, List.of())) {
-      // Autovacuum begins at that age; writes end at two billion.
+      // Autovacuum starts freezing at that age. Writes stop at two billion.
       if (Math.max(number(row, "xids"), number(row, "multixacts"))
           > Math.clamp(2 * number(row, "freeze"), 1e9, 1.5e9)) {
         found.putIfAbsent(
             "wraparound",
-            "database %s has used half of its transaction ids, and takes no writes when all are: end old transactions, drop unused slots, then run VACUUM in it"
+            ("database %s has used half of its transaction ids, and stops accepting"
+                    + " writes before they wrap around. End old transactions, drop unused slots,"
+                    + " then run VACUUM in it")
                 .formatted(row.get("label")));
       }
       if (number(row, "checksum_failures") > 0) {
         found.putIfAbsent(
             "checksums",
-            "database %s has damaged pages: the log names them; fill this unit anew from another or from a backup"
+            ("database %s has corrupt pages, which the log lists. Re-clone this unit, or"
+                    + " restore a backup")
                 .formatted(row.get("label")));
       }
     }
@@ -42,13 +45,15 @@ final class Ailments {
       if (number(row, "longest") > HOUR) {
         found.put(
             "transaction",
-            "a transaction has been open for more than an hour, and keeps dead rows from being removed: end it, or run SELECT pg_terminate_backend(%s)"
+            ("a transaction has been open for more than an hour, and keeps dead rows"
+                    + " from being removed. End it, or run SELECT pg_terminate_backend(%s)")
                 .formatted(row.get("pid")));
       }
       if (number(row, "prepared") > HOUR) {
         found.put(
             "prepared",
-            "a transaction of pg_prepared_xacts has waited for more than an hour: run COMMIT PREPARED or ROLLBACK PREPARED");
+            "a transaction in pg_prepared_xacts has been prepared for more than an"
+                + " hour. Run COMMIT PREPARED or ROLLBACK PREPARED");
       }
     }
     answers.getOrDefault(FigureQuery.SLOTS, List.of()).stream()
@@ -57,14 +62,18 @@ final class Ailments {
         .ifPresent(row ->
             found.put(
                 "slot",
-                "nobody reads the replication slot %1$s, and its WAL is or will be given up: start its reader, or run SELECT pg_drop_replication_slot('%1$s')"
+                ("replication slot %1$s has no consumer, and its WAL has been or will be"
+                        + " removed. Start its consumer, or run SELECT"
+                        + " pg_drop_replication_slot('%1$s')")
                     .formatted(row.get("label"))));
     new TreeMap<>(bloat)
         .forEach((database, row) -> {
           if (number(row, "waste") > Math.max(GIB, number(row, "size") / 2)) {
             found.putIfAbsent(
                 "bloat",
-                "more than half of the tables' room in database %s is unused, most of it in %s: lower autovacuum_vacuum_scale_factor; VACUUM FULL gives it back, and locks the table meanwhile"
+                ("more than half of the table space in database %s is bloat, most of it in"
+                        + " %s. Lower autovacuum_vacuum_scale_factor. VACUUM FULL reclaims the space,"
+                        + " but locks the table while it runs")
                     .formatted(database, row.get("worst")));
           }
         });

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Questions whose columns are the figures of {@code metrics.table}, and a row's label. */
+/** The queries whose columns are the values in {@code metrics.table}, and a row's label. */
 enum FigureQuery {
   SERVER(
       """
@@ -48,8 +48,9 @@ enum FigureQuery {
       """);
 
   /**
-   * Of the database that is asked: the pages of its tables, less what their rows need by the
-   * planner's statistics. A row has 32 bytes beside its values. It locks no table.
+   * Estimates the bloat of the current database: the size of its tables, minus what their rows need
+   * according to the planner's statistics. A row has 32 bytes of overhead. The query locks no
+   * table.
    */
   static final String BLOAT =
       """
@@ -68,7 +69,7 @@ enum FigureQuery {
     this.sql = sql;
   }
 
-  /** The rows of all. */
+  /** Returns the rows of all queries. */
   static Map<FigureQuery, List<Map<String, String>>> askAll(PostgresSession session)
       throws SQLException {
     var answers = new TreeMap<FigureQuery, List<Map<String, String>>>();

@@ -24,12 +24,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The server's figures: as metrics, and as advice in its health. */
+/** Reports the server's statistics as metrics, and as warnings in its health. */
 public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE = MetricTable.read(PostgresMetrics.class);
   private static final Duration ROUND = Duration.ofSeconds(30);
 
-  /** For each of the two sessions of a look. */
+  /** The timeout for each of the two sessions of a check. */
   private static final Duration PART = Duration.ofSeconds(10);
 
   private final AgentContext context;
@@ -42,7 +42,9 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private int rounds;
 
   /**
-   * @param archiver gives the figures of archiving
+   * Creates the collector.
+   *
+   * @param archiver supplies the metric values of WAL archiving
    */
   public PostgresMetrics(AgentContext context, Function<Instance, Map<String, String>> archiver) {
     this.archiver = archiver;
@@ -75,8 +77,8 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   }
 
   /**
-   * Adds what was last found to be done. It looks twice a minute, also where nobody collects
-   * metrics, and never waits for that: a probe has to tell at once of a server that hangs.
+   * Adds the warnings of the last check. Checks run twice a minute, even if nobody collects
+   * metrics. They run in the background, because a probe must report a hung server at once.
    */
   public synchronized Health advise(Instance instance, Health health) {
     if (health.ready()
@@ -91,7 +93,10 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
         health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
   }
 
-  /** Only a session in a database sees its tables: one database has its turn in each round. */
+  /**
+   * Only a session in a database can see its tables, so each check measures the bloat of one
+   * database in turn.
+   */
   private void look(Instance instance) {
     try {
       PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
@@ -105,7 +110,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
           answers.getOrDefault(FigureQuery.DATABASES, List.of()).stream()
               .filter(row -> "t".equals(row.get("open")))
               .map(row -> row.getOrDefault("label", ""))
-              // A session in a template keeps databases from being made of it.
+              // A session in a template keeps databases from being created from it.
               .filter(name -> !name.equals("template1"))
               .sorted()
               .toList();
@@ -118,7 +123,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
         session.row(FigureQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
       }
     } catch (SQLException | PluginException ignored) {
-      // What was last found holds until the next round.
+      // The last results stay valid until the next check.
     }
   }
 

@@ -14,7 +14,7 @@ public final class ReplicationWarnings {
   /** The values of synchronous_commit, in all spellings, that wait for a standby's disk. */
   public static final String WAITS_FOR_FLUSH = "('on', 'true', 'yes', '1', 'remote_apply')";
 
-  /** Tablespaces with a directory of their own, as {@code name} and {@code location}. */
+  /** Selects the tablespaces with their own directory, as {@code name} and {@code location}. */
   public static final String TABLESPACES =
       "SELECT spcname AS name, pg_tablespace_location(oid) AS location FROM pg_tablespace"
           + " WHERE starts_with(pg_tablespace_location(oid), '/') ORDER BY 1";
@@ -40,7 +40,10 @@ public final class ReplicationWarnings {
 
   private ReplicationWarnings() {}
 
-  /** Messages by topic. Each names the first object of its kind; the next follows once fixed. */
+  /**
+   * Returns messages by topic. Each names the first object of its kind; the next one follows once
+   * that is fixed.
+   */
   static Map<String, String> find(Instance instance, PostgresSession session) throws SQLException {
     var found = new TreeMap<String, String>();
     if (!PostgresEngine.replicates(instance.mode()) || session.inRecovery()) {

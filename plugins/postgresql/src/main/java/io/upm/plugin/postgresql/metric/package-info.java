@@ -1,3 +1,3 @@
-/** Metrics, and what they say about a server's health. */
+/** Metrics, and the health warnings that are derived from them. */
 @org.jspecify.annotations.NullMarked
 package io.upm.plugin.postgresql.metric;

@@ -40,7 +40,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a unit the data of another server. What only the unit had stays on its volume. */
+/**
+ * Re-clones a unit from another server, with pg_basebackup or pg_rewind. Data that only this unit
+ * had stays on its volume.
+ */
 public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
 
   static final Duration LONGEST = Duration.ofDays(7);
@@ -55,12 +58,12 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
 
   private final InstantSource clock;
 
-  /** What becomes of the unit's present data. */
+  /** What happens to the unit's current data. */
   enum Former {
     KEEP,
-    /** They hold nothing that the donor lacks. */
+    /** The data is deleted, because it holds nothing that the donor lacks. */
     DELETE,
-    /** They are turned back to where they left the donor's; if that fails, they are kept. */
+    /** The data is rewound to where it diverged from the donor. If that fails, it is kept. */
     REWIND;
 
     String word() {
@@ -70,25 +73,29 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
 
   /** Parameters of the action. */
   public record Wanted(
-      @JsonPropertyDescription("Name of the unit of the same set whose data are copied; it runs.")
+      @JsonPropertyDescription("Name of the running unit of the same set whose data is copied.")
           @NotBlank
           String donor,
       @JsonPropertyDescription(DataExchange.OVERWRITE)
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String overwrite,
       @JsonPropertyDescription(
-              "Where the donor is, if it is no unit of the set; it has the same users and passwords.")
+              "Host of the donor, if it is not a unit of the set. It must have the same"
+                  + " users and passwords.")
           @Pattern(regexp = "[A-Za-z0-9._:-]+", message = "a DNS name or an address")
           @Nullable String host,
-      @JsonPropertyDescription("The donor's port, if it is not the unit's own.")
-          @Pattern(regexp = "[1-9][0-9]{0,4}", message = "a port's number")
+      @JsonPropertyDescription("Port of the donor, if it differs from the unit's.")
+          @Pattern(regexp = "[1-9][0-9]{0,4}", message = "a port number")
           @Nullable String port,
       @JsonPropertyDescription(
-              "keep, the default, moves the present data aside; delete deletes them once the copy is checked; rewind tries pg_rewind first.")
+              "What happens to the current data: keep (the default) moves it aside,"
+                  + " delete deletes it once the copy is verified, and rewind tries pg_rewind"
+                  + " first.")
           @Pattern(regexp = "keep|delete|rewind", message = "keep, delete or rewind")
           @Nullable String former,
       @JsonPropertyDescription(
-              "Epoch of the PostgresReplication that asks for it; refused if the unit has seen a later one.")
+              "Epoch of the PostgresReplication that requests the clone. The request is"
+                  + " refused if the unit has seen a later epoch.")
           @Pattern(regexp = "[0-9]{1,18}", message = "a number")
           @Nullable String epoch) {}
 
@@ -104,7 +111,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
 
   @Override
   public String description() {
-    return "Gives the unit the data of another one, by pg_basebackup or pg_rewind.";
+    return "Re-clones the unit from another one, with pg_basebackup or pg_rewind.";
   }
 
   @Override
@@ -129,7 +136,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
       try {
         return new Rewind(context, donor, upstream(wanted, context), clock).run();
       } catch (PluginException e) {
-        String why = "it can't be rewound: " + e.getMessage();
+        String why = "the rewind failed: " + e.getMessage();
         context.log(why);
         ActionResult copied = replace(wanted, context, bytes);
         return new ActionResult(copied.message() + "; " + why, copied.values());
@@ -143,9 +150,9 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
     List<String> options = copyOptions(wanted, context);
     ReadyWal ready = ReadyWal.of(context.instance());
     if (Files.exists(StandbyStart.torn(layout))) {
-      FileWork.run("pg_wal can't be tidied", ready::forget);
+      FileWork.run("pg_wal can't be cleaned up", ready::forget);
     }
-    context.progress(new ActionContext.Progress(0, bytes, "copies " + wanted.donor()));
+    context.progress(new ActionContext.Progress(0, bytes, "copying from " + wanted.donor()));
     ActionResult result =
         layout
             .exchange()
@@ -156,7 +163,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
                 (made, _) -> copy(wanted, context, options, made));
     String aside = result.values().get("replaced");
     return FileWork.get(
-        "the volume can't be tidied",
+        "the volume can't be cleaned up",
         () -> {
           Files.deleteIfExists(StandbyStart.torn(layout));
           if (aside == null || !Former.DELETE.word().equals(wanted.former())) {
@@ -165,31 +172,38 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
           Path former = layout.data().resolveSibling(aside);
           if (ReadyWal.aside(context.instance()).contains(ready.within(former))) {
             return new ActionResult(
-                result.message() + ", as they have WAL that is not archived yet", result.values());
+                result.message() + ", because it has WAL that is not archived yet",
+                result.values());
           }
           Path signal = former.resolve(layout.data().getFileName()).resolve(StandbyStart.SIGNAL);
           if (wanted.epoch() != null && !Files.exists(signal)) {
             return new ActionResult(
-                result.message() + ", as it was promoted meanwhile", result.values());
+                result.message() + ", because the server was promoted in the meantime",
+                result.values());
           }
           Directories.delete(former);
-          return new ActionResult("it has the data of " + wanted.donor(), Map.of());
+          return new ActionResult("the unit was cloned from " + wanted.donor(), Map.of());
         });
   }
 
-  /** Returns how many bytes the donor has. */
+  /**
+   * Checks that the clone is allowed and that the donor is suitable. Returns the size of the
+   * donor's databases in bytes.
+   */
   private static long check(Wanted wanted, ActionContext context) {
     PostgresLayout layout = PostgresLayout.of(context.instance());
     layout.exchange().checkOverwrite(wanted.overwrite());
     if (wanted.epoch() != null
         && StandbyStart.epoch(layout.data()) > Long.parseLong(wanted.epoch())) {
       throw PluginException.user(
-          "epoch %s is over: the unit's data may count by now".formatted(wanted.epoch()));
+          ("epoch %s is outdated, so the clone is refused: the unit's data may be"
+                  + " needed by now")
+              .formatted(wanted.epoch()));
     }
     try (var session = PostgresSession.open(donor(wanted, context), ASKING)) {
-      // It may have come back with an empty volume since the topology asked for this.
+      // The donor may have restarted with an empty volume since the topology requested the clone.
       if (wanted.epoch() != null && session.inRecovery()) {
-        throw PluginException.retryable(wanted.donor() + " is not the primary any more", null);
+        throw PluginException.retryable(wanted.donor() + " is no longer the primary", null);
       }
       int series = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
       if (series != PostgresEngine.major(context.instance())) {
@@ -197,7 +211,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
             new Problem(
                     "spec.parameters.donor",
                     wanted.donor(),
-                    "a server of the unit's series; it runs " + series)
+                    "a server with the unit's major version; this one runs " + series)
                 .sentence());
       }
       return Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
@@ -208,13 +222,13 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
 
   private static PluginException unanswered(Wanted wanted, SQLException failure) {
     return PluginException.retryable(
-        "%s can't be asked: %s".formatted(wanted.donor(), PostgresFailure.sentence(failure)),
+        "%s can't be queried: %s".formatted(wanted.donor(), PostgresFailure.sentence(failure)),
         failure);
   }
 
   /**
-   * The options that pg_basebackup needs for this donor. It takes a temporary replication slot if
-   * one is free, and otherwise the unit's own, or none.
+   * Returns the options that pg_basebackup needs for this donor. It uses a temporary replication
+   * slot if one is free, and otherwise the unit's own slot, or none.
    *
    * @throws PluginException of kind USER if a tablespace prevents the copy
    */
@@ -235,7 +249,10 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
     }
   }
 
-  /** pg_basebackup writes a tablespace to the donor's path, where the unit's present one is. */
+  /**
+   * Refuses a tablespace whose directory is in use here: pg_basebackup writes it to the same path
+   * as on the donor.
+   */
   private static void checkTablespace(Wanted wanted, Map<String, String> tablespace) {
     String location = tablespace.getOrDefault("location", "");
     String[] files = Path.of(location).toFile().list();
@@ -250,15 +267,18 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
     }
   }
 
-  /** Another set may have a unit of the same name, whose slot and name this one must not use. */
+  /**
+   * Another set may have a unit of the same name, whose slot and application name this unit must
+   * not use.
+   */
   private static boolean isOfSameSet(Wanted wanted) {
     return wanted.epoch() != null || wanted.host() == null;
   }
 
   /**
-   * The {@code primary_conninfo} of the copy. It acknowledges commits at once: one with many
-   * subtransactions that waits for it would otherwise keep it from ever accepting connections. A
-   * failover doesn't count on it before it has caught up.
+   * Returns the {@code primary_conninfo} of the clone. The clone acknowledges commits from the
+   * start. Otherwise a commit with many subtransactions that waits for it would keep it from ever
+   * accepting connections. A failover doesn't rely on the clone until it has caught up.
    */
   private static String upstream(Wanted wanted, ActionContext context) {
     String name = PostgresSteps.slot(context.instance().identity().unit());
@@ -295,7 +315,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
         own.password());
   }
 
-  /** The connection string by which the donor's WAL is read. */
+  /** Returns the connection string for streaming the donor's WAL. */
   static String streaming(ActionContext context, PostgresLogin donor) {
     String user = context.instance().user(PostgresEngine.REPLICATION);
     return new PostgresLogin(
@@ -324,6 +344,6 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
     if (PostgresEngine.replicates(context.instance().mode()) || StandbyStart.epoch(made) > 0) {
       StandbyStart.copied(made, upstream(wanted, context));
     }
-    return new ActionResult("it has the data of " + donor.host(), Map.of());
+    return new ActionResult("the unit was cloned from " + donor.host(), Map.of());
   }
 }

@@ -18,18 +18,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Which standbys commits wait for, and what can be proven from that when the primary is lost. Pure.
+ * The synchronous quorum: which standbys commits wait for, and what that proves when the primary is
+ * lost. Pure.
  *
- * <p>The promise that is remembered: each acknowledged commit is on the primary and on {@code
- * needed} other servers of the group, and no other server's word counts. So a server is remembered
- * before it is awaited, and forgotten only when it isn't awaited and the rest has everything.
+ * <p>The invariant of the recorded quorum is that each acknowledged commit is on the primary and on
+ * {@code requiredAcks} other servers of the group, and that no server outside the group can
+ * acknowledge a commit. So a server is recorded before commits wait for it. It is removed only when
+ * commits no longer wait for it and the remaining servers have all WAL.
  *
- * @param group the primary and those that may acknowledge
- * @param needed 0 when nothing is promised
+ * @param group the primary and the standbys that may acknowledge commits
+ * @param requiredAcks how many standbys must acknowledge a commit; 0 if there is no guarantee
  */
 record CommitQuorum(Set<String> group, int needed) {
 
-  /** Has commits wait for ever, as no standby has this name. */
+  /** Blocks all commits, because no standby has this name. */
   static final String NOBODY = "ANY 1 (upm_)";
 
   private static final NamesFact GROUP = new NamesFact("acknowledgers");
@@ -44,21 +46,24 @@ record CommitQuorum(Set<String> group, int needed) {
     return GROUP.into(memory, group).with(PROMISE, Integer.toString(needed));
   }
 
-  /** As it is with that primary. */
+  /** Returns the quorum of the standbys if that server is the primary. */
   WriteQuorum of(String primary) {
     var others = new TreeSet<>(group);
     others.remove(primary);
     return new WriteQuorum(others, needed);
   }
 
-  /** {@code synchronous_standby_names} of that primary. */
+  /** Returns {@code synchronous_standby_names} for that primary. */
   String setting(String primary) {
     String names =
         of(primary).confirmers().stream().map(PostgresSteps::slot).collect(Collectors.joining(","));
     return needed == 0 || names.isEmpty() ? "" : "ANY %d (%s)".formatted(needed, names);
   }
 
-  /** The standbys that don't stream, if commits wait for lack of them; otherwise none. */
+  /**
+   * Returns the standbys that aren't streaming if commits are blocked without them, and otherwise
+   * an empty list.
+   */
   List<String> blockedBy(Seen primary) {
     Set<String> standbys = of(primary.name()).confirmers();
     List<String> missing =
@@ -68,7 +73,10 @@ record CommitQuorum(Set<String> group, int needed) {
     return standbys.size() - missing.size() < needed ? missing : List.of();
   }
 
-  /** Of a group, as far as it is still in the spec. */
+  /**
+   * Returns the desired quorum of the primary and those of the named servers that are in the spec
+   * and not isolated.
+   */
   static CommitQuorum wanted(PostgresSight sight, Collection<String> names, String primary) {
     var group = new TreeSet<>(names);
     group.removeIf(name -> sight.member(name).filter(Participant::belongs).isEmpty());
@@ -78,7 +86,8 @@ record CommitQuorum(Set<String> group, int needed) {
   }
 
   /**
-   * The next thing by which what is remembered, and what the primary does, become what is wanted.
+   * Returns the next step that brings the recorded quorum and the primary's setting to the desired
+   * quorum.
    */
   static Optional<Decision> review(PostgresSight sight, Seen primary) {
     CommitQuorum known = in(sight.memory());
@@ -93,7 +102,7 @@ record CommitQuorum(Set<String> group, int needed) {
       return meanwhile.remember(sight, primary);
     }
     String awaited = primary.state().commits().awaited();
-    // Commits that wait go on waiting until the first standby is there.
+    // Blocked commits stay blocked until the first standby has joined.
     boolean early = wanted.needed == 0 && sight.wantsPromise();
     String setting = early ? awaited : wanted.setting(primary.name());
     if (!setting.equals(awaited) || !primary.isWhole()) {
@@ -110,7 +119,10 @@ record CommitQuorum(Set<String> group, int needed) {
         : Optional.empty();
   }
 
-  /** How much of the promise a primary keeps as it is set, be that by hand. */
+  /**
+   * Returns how many of the required acknowledgements the primary's settings enforce. They may have
+   * been changed manually.
+   */
   private int kept(Seen primary) {
     PostgresState.Commits commits = primary.state().commits();
     Matcher set = OURS.matcher(commits.awaited());
@@ -130,8 +142,8 @@ record CommitQuorum(Set<String> group, int needed) {
         new Remember(
             into(sight.memory()),
             needed == 0
-                ? "commits of %s may be on no standby".formatted(primary.name())
-                : "each commit that %s acknowledges is on %d of %s"
+                ? "commits on %s are not guaranteed to be on a standby".formatted(primary.name())
+                : "each commit that %s acknowledges is also on %d of %s"
                     .formatted(primary.name(), needed, others)));
   }
 }

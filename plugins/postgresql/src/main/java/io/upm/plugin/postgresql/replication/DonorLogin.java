@@ -22,15 +22,15 @@ import java.util.Optional;
 /**
  * Finds the passwords that a clone's donor accepts.
  *
- * <p>A unit keeps its old passwords until it has replayed their change, which one that needs a
- * clone never does. So the Secret's passwords are used where the donor refuses the old ones.
+ * <p>A unit keeps its old passwords until it has replayed their change, and a unit that needs a
+ * clone never replays it. So the Secret's passwords are used where the donor rejects the old ones.
  */
 final class DonorLogin {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private DonorLogin() {}
 
-  /** The same context, whose accounts have the passwords that the donor accepts. */
+  /** Returns the same context, but with the passwords that the donor accepts. */
   static ActionContext withAcceptedPasswords(ActionContext context, PostgresLogin donor) {
     var accepted = new HashMap<String, Password>();
     newerPasswords(context)
@@ -46,7 +46,10 @@ final class DonorLogin {
     return new WithAccounts(context, accounts);
   }
 
-  /** Older agents don't give actions the Secret's passwords, so the noted ones count, too. */
+  /**
+   * Older agents don't pass the Secret's passwords to actions, so the {@link PendingPasswords} are
+   * read too.
+   */
   private static Map<String, Password> newerPasswords(ActionContext context) {
     var newer = new HashMap<>(PendingPasswords.read(context.instance()));
     for (Account account : List.of(PostgresEngine.ADMIN, PostgresEngine.REPLICATION)) {

@@ -5,14 +5,15 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * The error with which a server answered UPM. Such a server runs, and may be serving its clients.
+ * The error that a server returned to UPM. Such a server is running, and may be serving its
+ * clients.
  *
  * @param sqlState the error code, as in appendix A of PostgreSQL's manual
  * @param message the server's own text
  */
 record LoginRefusal(String sqlState, String message) {
 
-  /** Empty if the connection failed without an answer from the server. */
+  /** Returns empty if the connection failed without a response from the server. */
   static Optional<LoginRefusal> of(SQLException failure) {
     return Optional.ofNullable(failure.getSQLState())
         .filter(_ -> PostgresFailure.isAnswer(failure))
@@ -23,19 +24,22 @@ record LoginRefusal(String sqlState, String message) {
     return sqlState.startsWith("57P");
   }
 
-  /** What the user can do about this error. */
+  /** Returns what the user can do about this error. */
   String advice(String server, PostgresSight sight) {
     PostgresReplicationSpec.Users secret = sight.spec().secret();
     String log = sight.logOf(server);
     if (isStartingOrStopping()) {
-      return "%s is starting or shutting down. If this lasts, %s".formatted(server, log);
+      return "%s is starting or shutting down. If this persists, %s".formatted(server, log);
     }
     return switch (sqlState) {
       case "28P01" ->
-          "%1$s is running, but role %2$s has another password there than key %2$s of Secret %3$s. Put the role's password into the Secret, or set it back with ALTER ROLE"
+          ("%1$s is running, but the password of role %2$s differs from key %2$s of"
+                  + " Secret %3$s. Put the role's password into the Secret, or reset it with"
+                  + " ALTER ROLE")
               .formatted(server, secret.postgres(), secret.name());
       case "53300" ->
-          "%s is running, but has no free connection. Close sessions, above all those of superusers, or raise max_connections"
+          ("%s is running, but has no free connection. Close sessions, especially"
+                  + " those of superusers, or raise max_connections")
               .formatted(server);
       default ->
           "%s is running. Undo the change that causes this error; for details, %s"

@@ -21,8 +21,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Does one step. All that it sets is in {@code postgresql.auto.conf}, so it holds after a restart,
- * and with it the step's epoch: a runtime that was frozen can't undo what its successor did.
+ * Performs one step on the servers. All settings go into {@code postgresql.auto.conf}, so they
+ * survive a restart. The step's epoch is stored with them, so a runtime that was paused can't undo
+ * what its successor did.
  */
 final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
 
@@ -30,7 +31,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   private static final Duration ON_EACH = Duration.ofSeconds(3);
   private static final Duration MOMENT = Duration.ofMillis(5);
 
-  /** How many moments a step waits for its effect; after that the next look tells. */
+  /** How often a step polls for its effect. After that, the next observation shows the outcome. */
   private static final int SHORT_WAIT = 100;
 
   private static final int LONG_WAIT = 600;
@@ -39,21 +40,26 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   private static final String SLOT = "primary_slot_name";
   private static final String AWAITED = "synchronous_standby_names";
 
-  /** One step at a time on a server; the session of a frozen runtime ends by itself. */
+  /**
+   * Allows one step at a time on a server. The session of a paused runtime times out, which
+   * releases the lock.
+   */
   private static final String LOCK =
       "SELECT set_config('idle_session_timeout', '3s', false), pg_advisory_lock(7696493, 1)";
 
   /**
-   * A former primary's logical slots that have moved on with the writes. While it has one, it
-   * copies none from its primary, and has that keep old rows. Before 17 these columns aren't there.
+   * Selects an old primary's failover slots, whose consumers have moved to the new primary. While a
+   * standby has such a slot, it synchronizes none from its primary, and makes the primary retain
+   * dead rows. These columns don't exist before PostgreSQL 17.
    */
   private static final String LEFT_OVER =
       " FROM pg_replication_slots s WHERE current_setting('sync_replication_slots', true) = 'on'"
           + " AND to_jsonb(s) @> '{\"failover\": true, \"synced\": false}'";
 
   /**
-   * Replay may wait for a query without limit (max_standby_streaming_delay). The server doesn't say
-   * for which one, so all sessions in a transaction are terminated, except UPM's short ones.
+   * Replay may wait for a query without limit (max_standby_streaming_delay). The server doesn't
+   * report which query it is, so all sessions in a transaction are terminated, except UPM's short
+   * ones.
    */
   private static final String TERMINATE_CONFLICTING =
       """
@@ -70,7 +76,6 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       """
           .formatted(StandbyStart.REPLAY_CONFLICT);
 
-  /** Moments between two checks for conflicting queries. */
   private static final int CONFLICT_CHECK = 10;
 
   private final PostgresReplicationSpec spec;
@@ -93,7 +98,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     session.run(LOCK);
     PostgresState state = PostgresReader.read(session, false);
     if (state.epoch() > epoch) {
-      throw changed("it is at epoch " + state.epoch());
+      throw changed("the server is already at epoch " + state.epoch());
     }
     return state;
   }
@@ -158,7 +163,10 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
         "SELECT NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver')");
   }
 
-  /** In mode rpl_sync one that is promoted by hand then acknowledges nothing. */
+  /**
+   * Makes a standby stream from the primary. In mode rpl_sync it also blocks commits, so that the
+   * standby acknowledges none if it is promoted manually.
+   */
   private void follow(PostgresSession session, PostgresState state, String name, String primary)
       throws SQLException {
     if (state.is(Flow.WRITES)) {
@@ -180,8 +188,8 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   }
 
   /**
-   * Its first commit waits for one of the followers, so they connect while it is promoted. Whoever
-   * fails to is told again, by a step of its own.
+   * Promotes the server and redirects its followers in parallel, because its first commit waits for
+   * one of them. A follower that can't be redirected gets a step of its own later.
    */
   private void promote() {
     List<String> followers = names(PostgresSteps.NAMES);
@@ -223,7 +231,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           if (followers.contains(node.name())) {
             try (PostgresSession session = connect(node)) {
               follow(session, read(session), node.name(), step.node());
-              // It connects to the new primary only once it has replayed what it has.
+              // A standby connects to the new primary only after it has replayed its local WAL.
               if (!step.argument(PostgresSteps.AWAITED).isEmpty()) {
                 session.run(TERMINATE_CONFLICTING);
               }
@@ -233,7 +241,10 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
         });
   }
 
-  /** A server takes the first timeline for which it finds no history file. */
+  /**
+   * Writes placeholder history files, because a promoted server takes the first timeline that has
+   * no history file.
+   */
   private static void skipTimelines(PostgresSession session, int first, int taken)
       throws SQLException {
     for (int timeline = first; timeline < taken; timeline++) {
@@ -249,7 +260,10 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     }
   }
 
-  /** It is killed, as the checkpoint of a shutdown would remove WAL that its rewind needs. */
+  /**
+   * Blocks commits on a stale primary and kills it. The checkpoint of a clean shutdown would remove
+   * WAL that pg_rewind needs.
+   */
   private void close() {
     alter((session, _) -> {
       set(session, Map.of(AWAITED, CommitQuorum.NOBODY));
@@ -288,7 +302,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     }
   }
 
-  /** Returns when they are in force. */
+  /** Applies the settings and the epoch, and returns when they are in effect. */
   private void set(PostgresSession session, Map<String, String> settings) throws SQLException {
     var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
     all.putAll(settings);
@@ -298,7 +312,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       inForce.add("current_setting('%s', true) = %s".formatted(setting.getKey(), value));
       if (!session.value("SELECT " + inForce.getLast()).equals("t")) {
         if (setting.getKey().contains(".")) {
-          // Before 17 ALTER SYSTEM takes only names that the session has heard of.
+          // Before PostgreSQL 17, ALTER SYSTEM accepts only custom settings that the session knows.
           session.run("RESET " + setting.getKey());
         }
         session.run("ALTER SYSTEM SET %s = %s".formatted(setting.getKey(), value));
@@ -307,7 +321,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     session.run("SELECT pg_reload_conf()");
     if (!await(session, LONG_WAIT, "SELECT " + String.join(" AND ", inForce))) {
       throw new SQLException(
-          "it does not take its new settings; its log says what is wrong with its configuration");
+          "the server did not apply its new settings. Check its log for configuration" + " errors");
     }
   }
 

@@ -15,13 +15,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The one next thing to do; {@link Takeover} has what changes who takes writes. Pure. */
+/**
+ * Decides the next step for a PostgresReplication. Pure.
+ *
+ * <p>It first brings the persisted state up to date with the servers, and chooses the first
+ * primary. While the primary is writable, it maintains the standbys, the quorum and the slots.
+ * Everything that changes the primary is in {@link PostgresFailover}.
+ */
 record PostgresDecide(PostgresSight sight) {
 
-  /** Fact: the settings that the primary was last restarted to be rid of. */
+  /** Key of the fact with the values that the primary was last restarted to lower. */
   private static final String LOWERED = "lowered";
 
-  /** How far a standby may be behind when a switchover to it begins: it has to replay that. */
+  /**
+   * The maximum lag of a standby at the start of a switchover to it. Writes pause while it replays
+   * that lag.
+   */
   private static final long NEAR_SECONDS = 5;
 
   Decision decide() {
@@ -57,14 +66,17 @@ record PostgresDecide(PostgresSight sight) {
         .isPresent();
   }
 
-  /** Servers may know more than status: that was lost, or an upgrade has made new data. */
+  /**
+   * The servers may be ahead of the status, if the status was lost or an upgrade has created a new
+   * data directory.
+   */
   private Optional<Decision> catchUp() {
     return sight
         .first(one -> one.state().epoch() > sight.memory().epoch())
         .<Decision>map(one ->
             new Remember(
                 sight.memory().withEpoch(one.state().epoch()),
-                one.name() + " has seen a later epoch"))
+                one.name() + " has a later epoch than the status"))
         .or(() ->
             sight
                 .known(sight.source())
@@ -77,7 +89,10 @@ record PostgresDecide(PostgresSight sight) {
                         sight.withDataOf(one), "%s is at %s".formatted(one.name(), one.wal()))));
   }
 
-  /** A promotion by hand takes a timeline, of which no server knows once that one is re-cloned. */
+  /**
+   * A manual promotion uses a timeline that no server knows any more once the promoted server is
+   * re-cloned.
+   */
   private Optional<Decision> noteHighestTimeline() {
     return sight
         .first(one -> sight.isKin(one) && one.wal().newest() > sight.highestTimeline())
@@ -87,7 +102,7 @@ record PostgresDecide(PostgresSight sight) {
                 sight
                     .memory()
                     .with(PostgresSight.HIGHEST_TIMELINE, Integer.toString(one.wal().newest())),
-                "%s knows of timeline %d, which no promotion will take again"
+                "%s has seen timeline %d, so no promotion will reuse it"
                     .formatted(one.name(), one.wal().newest())));
   }
 
@@ -118,9 +133,9 @@ record PostgresDecide(PostgresSight sight) {
             .findFirst();
     if (rival.isPresent()) {
       return sight.waitFor(
-          "it is known whether the data of %s or of %s count"
+          "it is clear whether %s or %s has the right data"
               .formatted(best.name(), rival.get().name()),
-          "set isolated of the other one to true");
+          "set isolated to true on the server whose data is not wanted");
     }
     if (!best.isPrimary() && filled.stream().anyMatch(one -> !one.state().rests())) {
       return bringToRest(filled);
@@ -132,7 +147,10 @@ record PostgresDecide(PostgresSight sight) {
             sight.withDataOf(best));
   }
 
-  /** Volumes that a deleted set has left go on streaming from its primary, now a standby too. */
+  /**
+   * Standbys on the volumes of a deleted set still stream from its old primary, which has started
+   * as a standby too.
+   */
   private Decision bringToRest(List<Seen> filled) {
     List<Seen> cascading =
         filled.stream()
@@ -142,8 +160,8 @@ record PostgresDecide(PostgresSight sight) {
                         .anyMatch(other -> !other.isPrimary() && sight.follows(one, other.name())))
             .toList();
     return cascading.isEmpty()
-        ? sight.waitShortly("every standby has come to the end of its WAL")
-        : sight.steps().fence(cascading, "it receives from a standby");
+        ? sight.waitShortly("every standby has reached the end of its WAL")
+        : sight.steps().fence(cascading, "the server is streaming from another standby");
   }
 
   private Decision keep(Seen primary) {
@@ -155,7 +173,8 @@ record PostgresDecide(PostgresSight sight) {
                 .map(_ ->
                     new Remember(
                         sight.memory().withEpoch(sight.memory().epoch() + 1),
-                        "the promotion is void: %s takes writes".formatted(primary.name()))))
+                        "the promotion request has expired, because %s is writable"
+                            .formatted(primary.name()))))
         .or(standbys::step)
         .or(() -> CommitQuorum.review(sight, primary))
         .or(standbys::unblockReplay)
@@ -204,18 +223,22 @@ record PostgresDecide(PostgresSight sight) {
     if (!fit) {
       return Optional.of(
           sight.waitFor(
-              "%s has caught up with %s, to take over".formatted(wished, primary.name()),
-              "see to it, or set spec.primary back"));
+              "%s has caught up with %s for the switchover".formatted(wished, primary.name()),
+              "fix its replication, or revert spec.primary"));
     }
     Intent intent = sight.intent(Takeover.SWITCHOVER, wished, Takeover.LIMIT, Map.of());
     return wish.pause(wished, sight.at())
         .or(() ->
             Optional.of(
                 new Remember(
-                    sight.memory().withIntent(intent), wished + " is wished as the primary")));
+                    sight.memory().withIntent(intent),
+                    "a switchover to " + wished + " is requested")));
   }
 
-  /** Smaller settings reach the primary first, once the configuration of all has them. */
+  /**
+   * Restarts the primary with lowered settings, once all servers have them in their configuration.
+   * The standbys must follow later.
+   */
   private Optional<Decision> lower(Seen primary) {
     PostgresState.Capacity capacity = primary.state().capacity();
     Memory memory = sight.memory();
@@ -224,7 +247,7 @@ record PostgresDecide(PostgresSight sight) {
           .fact(LOWERED)
           .map(_ ->
               new Remember(
-                  memory.without(LOWERED), "the primary has the settings of its configuration"));
+                  memory.without(LOWERED), "the primary runs with its configured settings"));
     }
     String values = new TreeMap<>(capacity.values()).values().toString();
     boolean due =
@@ -241,7 +264,7 @@ record PostgresDecide(PostgresSight sight) {
         ? Optional.of(
             new Remember(
                 memory.with(LOWERED, values).withIntent(intent),
-                "%s is lowered on the primary first"
+                "%s must be lowered on the primary first"
                     .formatted(String.join(", ", new TreeSet<>(capacity.raised())))))
         : Optional.empty();
   }

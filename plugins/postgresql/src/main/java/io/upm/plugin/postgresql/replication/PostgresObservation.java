@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What was learned from all servers.
+ * The observed state of all servers.
  *
- * @param managed those with an agent
- * @param torn those whose rewind was interrupted, so that they can't start
- * @param refusals the errors of those that answered with one
+ * @param managed the servers that have an agent
+ * @param interruptedRewinds the servers that can't start because their rewind was interrupted
+ * @param refusals the errors of the servers that responded with one
  */
 record PostgresObservation(
     Instant at,

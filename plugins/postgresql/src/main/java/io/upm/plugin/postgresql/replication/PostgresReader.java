@@ -27,15 +27,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Reads servers. */
+/** Reads the replication state of the servers. */
 final class PostgresReader {
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
-  /** Within the limit, so that what is wrong can still be told. */
+  /** Shorter than {@link #READ_TIMEOUT}, so that the actual error can still be reported. */
   private static final Duration SESSION = Duration.ofSeconds(4);
 
-  /** For one that its agent, or its standbys, don't hear either: clients wait for each look. */
+  /**
+   * Short timeouts for a server that its agent or its standbys can't reach either, because clients
+   * wait during each observation.
+   */
   private static final Duration DOUBTFUL = Duration.ofMillis(800);
 
   private static final Duration MISSED = Duration.ofMillis(400);
@@ -61,7 +64,10 @@ final class PostgresReader {
       """
           .formatted(ReplicationWarnings.WAITS_FOR_FLUSH);
 
-  /** Before the positions: those are final only if there was no receiver any more. */
+  /**
+   * Must run before the positions are read: they are final only if the WAL receiver had already
+   * stopped.
+   */
   private static final String ROLE =
       """
       SELECT pg_is_in_recovery() AS standby, %s AS hears,
@@ -90,7 +96,10 @@ final class PostgresReader {
   private static final String OF_STANDBY =
       "SELECT pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received, pg_is_wal_replay_paused() AS paused";
 
-  /** After the positions: a later timeline with an earlier position doesn't look diverged. */
+  /**
+   * Must run after the positions are read, so that the server doesn't appear to have diverged: a
+   * later timeline with an earlier position is harmless.
+   */
   private static final String FILES =
       """
       SELECT timeline, oldest, newest, pg_read_file('pg_wal/' || timeline || '.history', 0, 1000000, true) AS history
@@ -131,7 +140,7 @@ final class PostgresReader {
             node -> {
               try (PostgresSession session =
                   connect(nodes, node, credential, patience(node, missed))) {
-                // One that lets UPM in isn't lost.
+                // A server that accepts the login is up, so it gets the full timeout.
                 session.within(SESSION);
                 if (!node.managed()) {
                   checkSeries(session);
@@ -154,7 +163,8 @@ final class PostgresReader {
     int series = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
     if (series < OLDEST_SERIES) {
       throw PluginException.user(
-          "it runs PostgreSQL %d; allowed are %d and later".formatted(series, OLDEST_SERIES));
+          "the server runs PostgreSQL %d, but %d or later is required"
+              .formatted(series, OLDEST_SERIES));
     }
   }
 
@@ -191,7 +201,10 @@ final class PostgresReader {
   }
 
   /**
-   * @param patient whether standbys get a moment to receive what a primary has just written
+   * Reads the state of one server.
+   *
+   * @param awaitCatchUp whether to wait briefly for the standbys to receive what a primary has just
+   *     written
    */
   static PostgresState read(PostgresSession session, boolean patient) throws SQLException {
     Map<String, String> row = new HashMap<>(session.row(ROLE).orElseThrow());
@@ -226,7 +239,7 @@ final class PostgresReader {
   private static PostgresState.Intake intake(Map<String, String> row) {
     String held =
         is(row, "paused")
-            ? "its replay is paused"
+            ? "its WAL replay is paused"
             : text(row, "delay").equals("0")
                 ? ""
                 : "it has a recovery_min_apply_delay, and delayed standbys are not supported";
@@ -252,7 +265,10 @@ final class PostgresReader {
     return slots;
   }
 
-  /** A receiver is started only once the WAL on disk is replayed, so then its position counts. */
+  /**
+   * The WAL receiver starts only after the local WAL is replayed, so a received position marks the
+   * end of the WAL.
+   */
   private static Flow flow(Map<String, String> row) {
     if (!is(row, "standby")) {
       return Flow.WRITES;

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Keeps one primary and its standbys, by streaming replication. */
+/** Manages one primary and its standbys with streaming replication. */
 public final class PostgresReplication
     implements TopologyManager<PostgresReplicationSpec, PostgresObservation> {
 
@@ -91,7 +91,10 @@ public final class PostgresReplication
     return specFor(set, current, Memory.EMPTY);
   }
 
-  /** A server that took over is what its set prefers from then on; nothing fails back by itself. */
+  /**
+   * After a failover the new primary becomes the set's preferred one, so there is no automatic
+   * failback.
+   */
   @Override
   public Optional<PostgresReplicationSpec> specFor(
       SetView set, Optional<PostgresReplicationSpec> current, Memory memory) {
@@ -101,7 +104,8 @@ public final class PostgresReplication
     List<Standby> members = current.map(PostgresReplicationSpec::members).orElse(List.of());
     Predicate<String> isolated =
         name -> members.stream().anyMatch(one -> one.isolated() && one.name().equals(name));
-    // Not in the middle of it: each change of the spec has everybody looked at anew.
+    // The preference doesn't change during an operation, because each change of the spec restarts
+    // the observation.
     Optional<String> chosen =
         current
             .map(spec -> spec.primary().name())
@@ -150,7 +154,10 @@ public final class PostgresReplication
     return set.users().getOrDefault(account.purpose(), account.defaultUser());
   }
 
-  /** It ends when the new primary is chosen, so that proxies resume as soon as that is writable. */
+  /**
+   * The switchover ends when the new primary is chosen, so that proxies resume as soon as it is
+   * writable.
+   */
   @Override
   public boolean isSwitchingOver(Decision next, Memory memory) {
     return memory

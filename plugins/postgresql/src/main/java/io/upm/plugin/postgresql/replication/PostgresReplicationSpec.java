@@ -21,25 +21,27 @@ import java.util.stream.Stream;
 public record PostgresReplicationSpec(
     @JsonProperty(defaultValue = "rpl_async")
         @JsonPropertyDescription(
-            "rpl_async; or rpl_sync, in which a commit is acknowledged when standbys have it too.")
+            "rpl_async, or rpl_sync, in which a commit is acknowledged only when"
+                + " standbys have it too.")
         @NotBlank
         String mode,
     @JsonPropertyDescription("Secret with the passwords.") @NotNull Users secret,
     @JsonPropertyDescription(
-            "Where the AES key lies, when the passwords are in the old encrypted format.")
+            "Location of the AES key, if the passwords are in the legacy encrypted format.")
         Optional<AesKeyRef> aesSecret,
     @JsonPropertyDescription("The preferred primary.") @NotNull ListedServer primary,
-    @JsonPropertyDescription("Servers that follow the primary.") List<Standby> standby,
+    @JsonPropertyDescription("The standbys of the primary.") List<Standby> standby,
     @JsonPropertyDescription("The read-write and read-only Services.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         Service service,
-    @JsonPropertyDescription("When another server takes over from a primary that is lost.")
+    @JsonPropertyDescription("When a standby replaces a failed primary.")
         @JsonProperty(defaultValue = "{}")
         @NotNull
         Failover failover,
     @JsonPropertyDescription(
-            "Has a server take over at once; counts once, at the epoch that it names. Written by upm promote.")
+            "Requests the immediate promotion of a server. The request is used once, at"
+                + " the epoch that it names. Written by upm promote.")
         Optional<Promotion> promotion)
     implements TopologySpec {
 
@@ -50,26 +52,28 @@ public record PostgresReplicationSpec(
     standby = List.copyOf(standby);
   }
 
-  /** Keys of a Secret; each is also the name of the user. */
+  /** The keys of a Secret. Each key is also the name of the user. */
   public record Users(
       @JsonPropertyDescription("Name of the Secret.") @NotBlank String name,
       @JsonProperty(defaultValue = "postgres")
-          @JsonPropertyDescription("Key, and superuser, that replication is managed with.")
+          @JsonPropertyDescription("Secret key and name of the superuser that manages replication.")
           @NotBlank
           String postgres,
       @JsonProperty(defaultValue = "replication")
-          @JsonPropertyDescription("Key, and user, that standbys log in with.")
+          @JsonPropertyDescription("Secret key and name of the user that standbys log in as.")
           @NotBlank
           String replication) {}
 
-  /** A server that follows the primary. */
+  /** A standby of the primary. */
   public record Standby(
-      @JsonPropertyDescription("Name, that of the Unit where there is one.") @NotBlank String name,
+      @JsonPropertyDescription("Name of the server. If it is a Unit, the Unit's name.") @NotBlank
+          String name,
       @JsonPropertyDescription("DNS name or address.") @NotBlank String host,
       @JsonPropertyDescription("Port for clients.") @Min(1) @Max(65535) int port,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
-              "Taken out: it receives nothing, is not served to clients, and is never chosen.")
+              "Whether the server is isolated: it receives no WAL, gets no client"
+                  + " traffic, and is never promoted.")
           boolean isolated)
       implements Participant {
     @Override
@@ -86,44 +90,49 @@ public record PostgresReplicationSpec(
           String type,
       @JsonProperty(defaultValue = "30")
           @JsonPropertyDescription(
-              "How far a standby may be behind and serve reads. Beyond that the read-only Service"
-                  + " leaves it out until it is at most half as far behind, unless it is the last.")
+              "Maximum replication lag of a standby that serves reads. Above it, the"
+                  + " standby is removed from the read-only Service until its lag is at most"
+                  + " half of this, unless it is the last one.")
           @Min(1)
           @Max(86_400)
           int maxLagSeconds) {
     static final int USUAL_LAG = 30;
   }
 
-  /** When another server takes over from a primary that is lost. */
+  /** When a standby replaces a failed primary. */
   public record Failover(
       @JsonProperty(defaultValue = "true")
           @JsonPropertyDescription(
-              "Whether one does by itself, in mode rpl_sync, once it is proven that nothing"
-                  + " acknowledged is lost and the old primary can acknowledge no more.")
+              "Whether failover is automatic in mode rpl_sync. It starts only when it is"
+                  + " proven that no acknowledged commit is lost and that the old primary can't"
+                  + " acknowledge any more.")
           boolean automatic,
       @JsonProperty(defaultValue = "0")
-          @JsonPropertyDescription("How long a primary that nobody hears may take to come back.")
+          @JsonPropertyDescription("How long to wait for an unreachable primary before a failover.")
           @Min(0)
           @Max(3600)
           int patienceSeconds,
       @JsonProperty(defaultValue = "1")
           @JsonPropertyDescription(
-              "How many standbys must have a commit before it is acknowledged, in mode rpl_sync; all, if there are fewer.")
+              "How many standbys must have a commit before it is acknowledged, in mode"
+                  + " rpl_sync. If there are fewer standbys, all must have it.")
           @Min(1)
           @Max(16)
           int synchronousStandbys) {
     static final Failover USUAL = new Failover(true, 0, 1);
   }
 
-  /** A promotion that a user demands. */
+  /** A user's request for a promotion. */
   public record Promotion(
-      @JsonPropertyDescription("Name of the server that takes over.") @NotBlank String to,
-      @JsonPropertyDescription("status.epoch at which this is meant; at any other it is nothing.")
+      @JsonPropertyDescription("Name of the server to promote.") @NotBlank String to,
+      @JsonPropertyDescription(
+              "The status.epoch for which the request is valid. At any other epoch it is"
+                  + " ignored.")
           @Min(0)
           long epoch,
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
-              "Whether commits may be lost that were acknowledged and that the server lacks.")
+              "Whether acknowledged commits that the server lacks may be lost.")
           boolean acceptDataLoss) {}
 
   @Override
@@ -141,7 +150,7 @@ public record PostgresReplicationSpec(
     return service.type();
   }
 
-  /** All servers, the preferred primary first. */
+  /** Returns all servers, with the preferred primary first. */
   List<Standby> members() {
     var first = new Standby(primary.name(), primary.host(), primary.port(), false);
     return Stream.concat(Stream.of(first), standby.stream()).toList();

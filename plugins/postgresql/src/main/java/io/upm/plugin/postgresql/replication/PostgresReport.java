@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What users are told, and where clients are sent. Pure. */
+/** Builds the status that users see, and the routes of the Services. Pure. */
 record PostgresReport(PostgresSight sight) {
 
   static final String PRIMARY = "Primary";
@@ -25,19 +25,22 @@ record PostgresReport(PostgresSight sight) {
     Optional<String> problem =
         NodeReports.firstProblem(nodes)
             .or(() ->
-                sight.memory().intent().map(intent -> "a %s is under way".formatted(intent.kind())))
+                sight
+                    .memory()
+                    .intent()
+                    .map(intent -> "a %s is in progress".formatted(intent.kind())))
             .or(() ->
                 new SourceWish(sight.memory()).isContent(sight.wished(), sight.source())
                     ? Optional.empty()
-                    : Optional.of(sight.wished() + " is to take over"));
+                    : Optional.of("a switchover to " + sight.wished() + " is pending"));
     return new TopologyReport(
-        nodes, problem.isEmpty(), problem.orElse(sight.source() + " takes writes"));
+        nodes, problem.isEmpty(), problem.orElse(sight.source() + " is the primary"));
   }
 
   private NodeReport of(Seen server) {
     Optional<Seen> primary = sight.serving();
     if (primary.isEmpty()) {
-      // Readers go on with what there is.
+      // Standbys keep serving reads with the data that they have.
       boolean reads =
           server.belongs()
               && server.isWhole()
@@ -73,13 +76,13 @@ record PostgresReport(PostgresSight sight) {
         sight.memory().intent().filter(one -> one.notes().containsKey(Takeover.CHOSEN));
     if (promotion.isPresent() && server.name().equals(sight.source()) && !server.isPrimary()) {
       return sight.at().isBefore(promotion.get().deadline())
-          ? "it is being promoted, and replays its remaining WAL first"
+          ? "it is being promoted, and is replaying its remaining WAL first"
           : "its promotion is overdue. " + new PostgresWaits(sight).overduePromotion().unblock();
     }
     return sight
         .refusal(sight.source())
         .filter(refusal -> !refusal.isStartingOrStopping())
-        .map(_ -> "its primary %s is running, but UPM can't log in there".formatted(sight.source()))
+        .map(_ -> "its primary %s is running, but UPM can't log in to it".formatted(sight.source()))
         .orElse("there is no primary");
   }
 
@@ -96,9 +99,9 @@ record PostgresReport(PostgresSight sight) {
           .formatted(primary.state().commits().weakened());
     }
     if (sight.where(one -> sight.streams(one, primary)).size() < known.needed()) {
-      return "its commits wait for standbys that are away";
+      return "its commits are waiting for unavailable standbys";
     }
-    return known.equals(wanted) ? "" : "not all of its standbys acknowledge commits yet";
+    return known.equals(wanted) ? "" : "not all of its standbys are in the synchronous quorum yet";
   }
 
   private NodeReport told(Seen server, String problem, OptionalLong lag, Optional<Route> route) {

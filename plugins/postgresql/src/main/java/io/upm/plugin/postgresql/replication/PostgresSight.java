@@ -12,23 +12,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The spec, one look at its servers, and what is remembered. Pure. */
+/**
+ * The input of a decision: the spec, one observation of its servers, and the persisted state. Pure.
+ */
 final class PostgresSight
     extends Survey<PostgresReplicationSpec.Standby, PostgresState, PostgresSight.Seen> {
 
-  /** Fact: the identifier of the set's data. */
+  /** Key of the fact with the system identifier of the set's data. */
   static final String SYSTEM = "system";
 
-  /** Fact: the one before an upgrade, or before the user chose other data. */
+  /**
+   * Key of the fact with the system identifier before an upgrade, or before the user chose other
+   * data.
+   */
   static final String FORMER_SYSTEM = "formerSystem";
 
-  /** Fact: the highest timeline that was given out. */
+  /** Key of the fact with the highest timeline that UPM has assigned. */
   static final String TIMELINE = "timeline";
 
-  /** Fact: the highest timeline that a server was seen with, if UPM didn't give it out. */
+  /**
+   * Key of the fact with the highest timeline that was seen on a server, if UPM didn't assign it.
+   */
   static final String HIGHEST_TIMELINE = "highestTimeline";
 
-  /** A server that answered. */
+  /** A server whose state could be read. */
   record Seen(PostgresReplicationSpec.Standby member, PostgresState state)
       implements Respondent<PostgresReplicationSpec.Standby, PostgresState> {
 
@@ -36,12 +43,15 @@ final class PostgresSight
       return state.is(Flow.WRITES);
     }
 
-    /** Whether it still has whatever it acknowledged. */
+    /** Whether it still has every commit that it has acknowledged. */
     boolean isWhole() {
       return state.standing().equals(StandbyStart.whole(name()));
     }
 
-    /** Whether it never took a write: a promotion, be it by hand, begins a second timeline. */
+    /**
+     * Whether it never accepted a write. Any promotion, also a manual one, starts a second
+     * timeline.
+     */
     boolean isBlank() {
       return wasBlank() && !isPrimary() && wal().timeline() == 1;
     }
@@ -50,7 +60,10 @@ final class PostgresSight
       return state.standing().equals(StandbyStart.BLANK);
     }
 
-    /** Whether somebody else gave it its data, as by a restore: they are never replaced unasked. */
+    /**
+     * Whether its data didn't come from UPM's replication, but from a restore, for example. Such
+     * data is never replaced automatically.
+     */
     boolean isStranger() {
       return state.standing().isEmpty() || (wasBlank() && !isBlank());
     }
@@ -93,29 +106,35 @@ final class PostgresSight
     return memory().fact(TIMELINE).map(Integer::valueOf).orElse(0);
   }
 
-  /** No promotion may take this timeline or a lower one: the WAL archive may have them. */
+  /** No promotion may use this timeline or a lower one, because the WAL archive may have them. */
   int highestTimeline() {
     return Math.max(timeline(), memory().fact(HIGHEST_TIMELINE).map(Integer::valueOf).orElse(0));
   }
 
-  /** The error with which an unknown server answered; empty if it didn't answer at all. */
+  /**
+   * Returns the error with which an unreadable server responded, or empty if it didn't respond at
+   * all.
+   */
   Optional<LoginRefusal> refusal(String server) {
     return Optional.ofNullable(seen.refusals().get(server)).filter(_ -> known(server).isEmpty());
   }
 
-  /** The end of an advice that refers to a server's log. */
+  /** Returns the end of a hint that refers to a server's log. */
   String logOf(String server) {
     return "read its log" + (seen.managed().contains(server) ? ": upm logs " + server : "");
   }
 
-  /** The remembered primary, if it takes writes, and with the data that it is remembered for. */
+  /**
+   * Returns the recorded primary, if it is writable and still has the data that was recorded for
+   * it.
+   */
   Optional<Seen> serving() {
     return known(source())
         .filter(Seen::isPrimary)
         .filter(one -> one.isWhole() || (isKin(one) && one.wal().timeline() == timeline()));
   }
 
-  /** Whether its data are a copy of the set's, of whatever age. */
+  /** Whether the server has the set's system identifier, so that its data is a copy of any age. */
   boolean isKin(Seen server) {
     return memory().fact(SYSTEM).filter(server.state().system()::equals).isPresent();
   }
@@ -124,7 +143,7 @@ final class PostgresSight
     return seen.managed().contains(server.name());
   }
 
-  /** Whether it is told to receive from the remembered primary. */
+  /** Whether the server's {@code primary_conninfo} points to the recorded primary. */
   boolean follows(Seen server) {
     return follows(server, source());
   }
@@ -155,7 +174,10 @@ final class PostgresSight
     return spec.promotion().filter(asked -> asked.epoch() == memory().epoch());
   }
 
-  /** The memory with that server's data as the set's; a promise doesn't hold for other data. */
+  /**
+   * Returns the persisted state with that server's data as the set's. If the data is from another
+   * cluster, the recorded quorum is reset.
+   */
   Memory withDataOf(Seen server) {
     if (isKin(server)) {
       return memory()
@@ -183,9 +205,9 @@ final class PostgresSight
   }
 
   /**
-   * Seconds that a standby is behind. The primary measures from when it sent the WAL, which is too
-   * little for WAL from before the standby connected. The age of the last replayed commit counts
-   * then.
+   * Returns the lag of a standby. The primary measures from when it sent the WAL, which is too low
+   * for WAL that was written before the standby connected. In that case the age of the last
+   * replayed commit is used.
    */
   static long lag(Seen server, Seen primary) {
     String name = PostgresSteps.slot(server.name());

@@ -5,15 +5,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one server said.
+ * The state that one server reported.
  *
- * @param life its start time, which tells its process from earlier and later ones
- * @param process its cluster_name and process id, which tell it from one with the same start time
- * @param system identifier of its data, which copies share
- * @param restore tells the restore that its data come from, which keeps that identifier; empty for
- *     none
- * @param epoch of the last step that it took; it refuses those of earlier ones
- * @param standing what is known of its data: see {@link StandbyStart#STANDING}
+ * @param runId its start time, which distinguishes this run from earlier and later ones
+ * @param process its cluster_name and process id, which distinguish it from another server with the
+ *     same start time
+ * @param systemId the system identifier of its data, which clones share
+ * @param restoreId identifies the restore that its data comes from, since a restore keeps the
+ *     system identifier; empty if there was none
+ * @param epoch the epoch of its last step; it refuses steps of earlier epochs
+ * @param dataMarker what is known about its data: see {@link StandbyStart#DATA_MARKER}
  * @param slots UPM's replication slots, by name
  * @param freeSlots how many more replication slots it can have
  */
@@ -33,23 +34,24 @@ record PostgresState(
 
   /** How a server gets its WAL. */
   enum Flow {
-    /** It writes it: a primary. */
+    /** It is a primary, and writes its own WAL. */
     WRITES,
-    /** It has heard from the server that it follows a moment ago. */
+    /** It has recently received a message from its upstream server. */
     HEARS,
-    /** Its receiver is there, and hears nothing. */
+    /** Its WAL receiver is running, but receives nothing. */
     LISTENS,
-    /** It has no receiver, and may have more WAL than it has told yet. */
+    /** It has no WAL receiver, and may have more local WAL than it has reported so far. */
     REPLAYS,
-    /** It has no receiver, and knows where its WAL ends. */
+    /** It has no WAL receiver, and knows where its WAL ends. */
     RESTS,
-    /** The same, and has replayed it all. */
+    /** It has no WAL receiver, and has replayed all its WAL. */
     DRAINED
   }
 
   /**
-   * @param upstream {@code primary_conninfo}
-   * @param held why it doesn't replay what it has; empty when it does
+   * The state of WAL receipt and replay.
+   *
+   * @param delayReason why it doesn't replay the WAL that it has; empty if it does
    * @param stalled whether its replay is paused, or waits for a conflicting query
    * @param replayedAt time of the last commit or checkpoint that it has replayed, in epoch seconds
    *     of the primary's clock
@@ -57,11 +59,14 @@ record PostgresState(
   record Intake(Flow flow, String upstream, String held, boolean stalled, long replayedAt) {}
 
   /**
-   * @param awaited {@code synchronous_standby_names}
-   * @param weakened the server-wide setting that keeps commits from being durable; empty for none
-   * @param lags seconds that each standby that streams is behind, by application name
-   * @param current those that have all that was written when the server was read
-   * @param backlogs those that have WAL to replay, so that their lag may be more than is measured
+   * How a primary commits, and how far its standbys are.
+   *
+   * @param unsafeSetting the server-wide setting that keeps commits from being durable; empty if
+   *     there is none
+   * @param lags the lag of each streaming standby in seconds, by application name
+   * @param caughtUp the standbys that have all WAL that was written when the server was read
+   * @param backlogs the standbys that have WAL to replay, so that their lag may be more than is
+   *     measured
    */
   record Commits(
       String awaited,
@@ -70,24 +75,31 @@ record PostgresState(
       Set<String> current,
       Map<String, Backlog> backlogs) {
 
-    /** Whether a commit is on the disks of the primary and the awaited standbys when it returns. */
+    /**
+     * Whether a commit is on the disks of the primary and the synchronous standbys when it returns.
+     */
     boolean durable() {
       return weakened.isEmpty();
     }
   }
 
-  /** When a standby connected, and when it was seen behind, in epoch seconds of the primary. */
+  /**
+   * When a standby connected, and when it was seen to be behind, in epoch seconds of the primary's
+   * clock.
+   */
   record Backlog(long connectedAt, long seenAt) {}
 
   /**
-   * @param spoilt whether it keeps no WAL any more, or keeps old rows for a standby that has left
+   * A physical replication slot.
+   *
+   * @param stale whether it no longer retains WAL, or retains dead rows for a standby that has left
    */
   record Slot(long kept, boolean active, boolean spoilt) {}
 
   /**
-   * The settings that a standby can't have smaller than its primary.
+   * The settings that must not be lower on a standby than on its primary.
    *
-   * @param raised those that it was started with in place of its configuration's smaller ones
+   * @param overridden the settings that the command line raises above their configured values
    */
   record Capacity(Map<String, Integer> values, Set<String> raised) {
     boolean exceeds(Capacity other, Collection<String> names) {
@@ -100,12 +112,14 @@ record PostgresState(
     return intake.flow() == flow;
   }
 
-  /** Whether {@link WalTrail#end} is all that it has, and stays so while nobody sends more. */
+  /**
+   * Whether {@link WalPosition#end} is the end of all its WAL, and stays so until it receives more.
+   */
   boolean rests() {
     return is(Flow.RESTS) || is(Flow.DRAINED);
   }
 
-  /** Whether it has WAL left that no query or setting holds back. */
+  /** Whether it has WAL left to replay, and no query or setting blocks that. */
   public boolean isReplayingUnhindered() {
     return !is(Flow.DRAINED) && !intake().stalled() && intake().held().isEmpty();
   }

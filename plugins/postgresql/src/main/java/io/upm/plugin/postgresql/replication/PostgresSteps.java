@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Makes what {@link PostgresAct} and the agents' actions do, at one epoch. Pure. */
+/** Builds the steps for {@link PostgresAct} and the calls to the agents, at one epoch. Pure. */
 record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
 
   static final ServerIdentity<PostgresState> IDENTITY =
-      new ServerIdentity<>("life", PostgresState::life, "it was restarted");
+      new ServerIdentity<>("life", PostgresState::life, "the server was restarted");
 
-  /** Equal only if two names of the spec lead to one server. */
+  /** Two servers have the same value only if two names in the spec lead to one process. */
   static final ServerIdentity<PostgresState> PROCESS =
       new ServerIdentity<>(
-          "process", state -> state.life() + "/" + state.process(), "it was restarted");
+          "process", state -> state.life() + "/" + state.process(), "the server was restarted");
 
   static final String FENCE = "stop-receiving";
   static final String PROMOTE = "promote";
@@ -43,7 +43,9 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
 
   private static final int LONGEST_NAME = 50;
 
-  /** A server's slot on the others, and its application name. */
+  /**
+   * Returns the name of a server's slot on the other servers, which is also its application name.
+   */
   static String slot(String server) {
     String plain = server.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
     return plain.length() <= LONGEST_NAME && plain.replace('_', '-').equals(server)
@@ -51,9 +53,12 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
         : "upm_%.50s_%08x".formatted(plain, server.hashCode());
   }
 
-  /** Without the password, which the server would log: that is in its password file. */
+  /**
+   * Returns a server's {@code primary_conninfo}. The password is in the password file, because the
+   * server would log it.
+   */
   String upstream(String server, Participant primary) {
-    // A primary that shuts down waits for a standby that hangs until that time is over.
+    // A primary that shuts down waits for a hung standby until wal_sender_timeout has passed.
     return "host=%s port=%d user=%s dbname=postgres application_name=%s options=--wal_sender_timeout=10s"
         .formatted(
             primary.host(),
@@ -75,11 +80,16 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             awaited,
             NAMES,
             Respondent.names(followers, ","));
-    return step(PROMOTE, server, arguments, "it is to take the writes, on timeline " + timeline);
+    return step(
+        PROMOTE,
+        server,
+        arguments,
+        "the server is being promoted to primary on timeline " + timeline);
   }
 
   Decision follow(Seen server, String primary) {
-    return step(FOLLOW, server, Map.of(UPSTREAM, primary), "it is to receive from " + primary);
+    return step(
+        FOLLOW, server, Map.of(UPSTREAM, primary), "the standby must stream from " + primary);
   }
 
   Decision await(Seen primary, String setting) {
@@ -87,24 +97,34 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
         AWAIT,
         primary,
         Map.of(AWAITED, setting),
-        "its commits are to wait for " + (setting.isEmpty() ? "no standby" : setting));
+        "commits must wait for " + (setting.isEmpty() ? "no standby" : setting));
   }
 
   Decision vouch(Seen server) {
-    return step(VOUCH, server, Map.of(), "it has caught up with the primary");
+    return step(VOUCH, server, Map.of(), "the standby has caught up and now counts as in sync");
   }
 
   Decision unblock(Seen server) {
     return step(
-        UNBLOCK, server, Map.of(), "writes wait for its replay, which a query or a pause blocks");
+        UNBLOCK,
+        server,
+        Map.of(),
+        "writes are waiting for its WAL replay, which is paused or blocked by a query");
   }
 
   Decision close(Seen server) {
-    return step(CLOSE, server, Map.of(), "it takes writes, and is not the primary");
+    return step(
+        CLOSE,
+        server,
+        Map.of(),
+        "the server is writable but is not the primary, so it must be fenced");
   }
 
   /**
-   * @param kept slots that are to be there, each with the position before which it needs nothing
+   * Creates, advances and drops replication slots.
+   *
+   * @param restartPositions the slots that must exist, each with the oldest position that it must
+   *     retain
    */
   Decision slots(Seen server, Map<String, Long> kept, List<String> dropped) {
     var arguments =
@@ -112,11 +132,16 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             Map.of(NAMES, String.join(",", kept.keySet()), DROP, String.join(",", dropped)));
     kept.forEach((slot, position) -> arguments.put(slot, WalTrail.lsn(position)));
     return step(
-        SLOTS, server, arguments, "it is to keep the WAL that the others need, and no more");
+        SLOTS,
+        server,
+        arguments,
+        "its replication slots must retain exactly the WAL that the other servers need");
   }
 
   /**
-   * @param lower whether it takes smaller settings of its configuration on the way
+   * Restarts a server as a standby.
+   *
+   * @param lowerSettings whether it also applies the lowered settings of its configuration
    */
   Call restart(Seen server, boolean lower, String reason) {
     return new Call(
@@ -128,7 +153,9 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   }
 
   /**
-   * @param occasion it is done once for each
+   * Re-clones a server from the primary.
+   *
+   * @param attemptId the call runs once for each value
    */
   Call refill(
       String server, String occasion, Seen primary, CloneStandby.Former former, String reason) {

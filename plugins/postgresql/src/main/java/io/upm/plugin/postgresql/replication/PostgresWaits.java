@@ -13,20 +13,24 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Says what the topology waits for while a server can't be read, and what the user can do. Pure.
+ * Describes what the topology waits for while a server can't be read, and what the user can do.
+ * Pure.
  *
- * <p>A server that answers with an error is running. The advice then follows that error, and never
+ * <p>A server that responds with an error is running. The hint is then about that error, and never
  * offers a promotion that loses data.
  */
 record PostgresWaits(PostgresSight sight) {
 
-  /** Agents report only once a second that a standby misses its primary, and other hosts never. */
+  /**
+   * Agents report only once a second that a standby has lost its primary, and servers without an
+   * agent never do.
+   */
   private static final Duration AGAIN = Duration.ofMillis(300);
 
   /** No primary is chosen before each server has been read once. */
   Decision firstContact() {
     return refusalOfAny(sight.unknown(), _ -> true)
-        .orElseGet(() -> sight.awaitFirstSight("bring it back, or set its isolated to true"));
+        .orElseGet(() -> sight.awaitFirstSight("make it reachable, or set isolated to true on it"));
   }
 
   /** UPM can't read the primary, but this standby still streams from it. */
@@ -40,17 +44,18 @@ record PostgresWaits(PostgresSight sight) {
           : wait;
     }
     return new WaitFor(
-        "UPM reaches %s; %s still hears it".formatted(primary, standby.name()),
+        "UPM can reach %s. There is no failover, because %s is still streaming from it"
+            .formatted(primary, standby.name()),
         sight.at().plus(AGAIN),
         "%s is running. Check that the runtime can reach it on port %d"
             .formatted(primary, sight.member(primary).orElseThrow().port()));
   }
 
   /**
-   * The primary is lost, and no server takes over by itself.
+   * The primary is unreachable, and no standby is promoted automatically.
    *
-   * @param witnesses the standbys that still have whatever they acknowledged
-   * @param proven whether one of them has every acknowledged commit
+   * @param inSyncStandbys the standbys that still have every commit that they acknowledged
+   * @param hasAllCommits whether it is proven that one of them has every acknowledged commit
    */
   Decision noFailover(List<Seen> witnesses, boolean proven) {
     String primary = sight.source();
@@ -64,10 +69,10 @@ record PostgresWaits(PostgresSight sight) {
             refusalOfAny(sight.unknown(), one -> lossless.isEmpty() && !one.isStartingOrStopping()))
         .orElseGet(() ->
             sight.waitFor(
-                "%s is back with its data; %s".formatted(primary, why),
+                "%s is back with its data. Failover is blocked because %s".formatted(primary, why),
                 lossless
                     .map(one ->
-                        "Bring %s back, or let %s take over without loss: upm promote --to %<s"
+                        "Bring %s back, or promote %s without data loss: upm promote --to %<s"
                             .formatted(primary, one.name()))
                     .orElseGet(this::lossyPromotion)));
   }
@@ -77,7 +82,7 @@ record PostgresWaits(PostgresSight sight) {
     String chosen = sight.source();
     boolean managed = sight.known(chosen).filter(sight::isManaged).isPresent();
     return WaitFor.forUser(
-        "%s has replayed its WAL; its promotion has taken more than %d s"
+        "%s has replayed its WAL. Its promotion has taken more than %d s"
             .formatted(chosen, Takeover.LIMIT.toSeconds()),
         "Wait while pg_last_wal_replay_lsn() advances on %s. Otherwise check its log and its disk,"
                 .formatted(chosen)
@@ -93,7 +98,7 @@ record PostgresWaits(PostgresSight sight) {
         : "only %s may have its last commits".formatted(String.join(", ", unheard));
   }
 
-  /** It names only a server with the set's data or a restored backup, never an empty one. */
+  /** The hint names only a server with the set's data or a restored backup, never an empty one. */
   private String lossyPromotion() {
     String primary = sight.source();
     return sight
@@ -107,15 +112,17 @@ record PostgresWaits(PostgresSight sight) {
         .map(Seen::name)
         .map(name ->
             (name.equals(primary)
-                    ? "If the data that %s has now are the right ones, run: ".formatted(primary)
-                    : "Bring %s back. Only if its data are lost for good, give up the commits that %s lacks: "
+                    ? "If the current data of %s is the right data, run: ".formatted(primary)
+                    : ("Bring %s back. Only if its data is permanently lost, give up the commits"
+                            + " that %s lacks: ")
                         .formatted(primary, name))
                 + "upm promote --to %s --accept-data-loss".formatted(name))
         .orElse(
-            "Bring back a server that has the data, or restore a backup. No reachable server has them");
+            "Bring back a server that has the data, or restore a backup. No reachable"
+                + " server has the data");
   }
 
-  /** The primary serves, and a standby can't be read. */
+  /** The primary is writable, but a standby can't be read. */
   Optional<Decision> unreachableStandby(Seen primary) {
     List<String> missing = CommitQuorum.in(sight.memory()).blockedBy(primary);
     if (missing.isEmpty() || sight.unknown().isEmpty()) {
@@ -125,9 +132,10 @@ record PostgresWaits(PostgresSight sight) {
         missing.stream().map(name -> "upm fence " + name).collect(Collectors.joining("; "));
     return Optional.of(
         sight.waitFor(
-            "%s can be reached; commits on %s wait for a standby"
+            "%s is reachable. Commits on %s are waiting for a synchronous standby"
                 .formatted(String.join(" or ", sight.unknown()), primary.name()),
-            "Bring a standby back. To let commits go on with fewer copies until you unfence, run: "
+            "Bring a standby back. To let commits continue with fewer synchronous"
+                + " standbys until you unfence, run: "
                 + fence));
   }
 
@@ -140,7 +148,7 @@ record PostgresWaits(PostgresSight sight) {
 
   private WaitFor refused(String server, LoginRefusal refusal) {
     return WaitFor.forUser(
-        "UPM can log in to %s, which answers: %s".formatted(server, refusal.message()),
+        "UPM can log in to %s, which responds: %s".formatted(server, refusal.message()),
         refusal.advice(server, sight));
   }
 }

@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The shutdown that the agent does for this action is the handover of a primary's last WAL. */
+/**
+ * Restarts a server as a standby. The agent shuts the server down cleanly for this action, and that
+ * sends a primary's last WAL to its standbys.
+ */
 public final class RestartAsStandby implements AgentAction<RestartAsStandby.Wanted> {
 
   static final String NAME = "restart-as-standby";
@@ -28,7 +31,8 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Want
   /** Parameters of the action. */
   public record Wanted(
       @JsonPropertyDescription(
-              "true, to have a primary take the smaller max_connections and the like of its configuration.")
+              "If true, a primary applies the lowered values of max_connections and"
+                  + " similar settings from its configuration.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String lower) {}
 
@@ -40,24 +44,26 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Want
 
   @Override
   public String description() {
-    return "Shuts the server down in order and starts it as a standby; a PostgresReplication does that for a switchover.";
+    return "Shuts the server down cleanly and starts it as a standby. A"
+        + " PostgresReplication does this for a switchover.";
   }
 
   /**
-   * Clients wait for the checkpoint of the shutdown, so most of it is done while they still write.
+   * Runs a checkpoint while clients can still write, because they have to wait for the shutdown
+   * checkpoint.
    */
   @Override
   public void precheck(Wanted wanted, ActionContext context) {
     if (!PostgresEngine.replicates(context.instance().mode())
         && StandbyStart.epoch(PostgresLayout.of(context.instance()).data()) == 0) {
       throw PluginException.user(
-          "%s is in no PostgresReplication, so nobody would have it take writes again"
+          "%s is not part of a PostgresReplication, so nothing would promote it again"
               .formatted(context.instance().identity().unit()));
     }
     try (var session = PostgresSession.beside(context.instance(), context.accounts(), CHECKPOINT)) {
       session.run("CHECKPOINT");
     } catch (SQLException e) {
-      context.log("no checkpoint before the shutdown: " + PostgresFailure.sentence(e));
+      context.log("the checkpoint before the shutdown failed: " + PostgresFailure.sentence(e));
     }
   }
 
@@ -68,6 +74,6 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Want
       start.lower();
     }
     StandbyStart.signal(PostgresLayout.of(context.instance()).data());
-    return new ActionResult("it starts as a standby", Map.of());
+    return new ActionResult("the server is starting as a standby", Map.of());
   }
 }

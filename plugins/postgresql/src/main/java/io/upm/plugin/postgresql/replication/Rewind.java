@@ -29,35 +29,34 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Turns a stopped server's data back to where they left those of the primary. The WAL after that is
- * kept first. Until the data are consistent again a note beside them keeps the server from
- * starting.
+ * Rewinds a stopped server to where it diverged from the primary, after saving the diverged WAL.
+ * Until the data is consistent again, a marker file next to it keeps the server from starting.
  *
- * @param upstream the {@code primary_conninfo} with which it starts afterwards
+ * @param primaryConninfo the setting with which the server starts afterwards
  */
 record Rewind(ActionContext context, PostgresLogin primary, String upstream, InstantSource clock) {
 
-  /** Of a connection string: a program ends when its server is lost. */
+  /** Options of a connection string that make a program exit when it loses its server. */
   static final String BOUNDS =
       " connect_timeout=10 keepalives_idle=10 keepalives_interval=5 keepalives_count=4";
 
   private static final Duration CHECKPOINT = Duration.ofMinutes(15);
   private static final Duration REPLAY = Duration.ofMinutes(30);
 
-  /** Where a page's header has the position of the page. */
+  /** The offset of the page's WAL position in a page header. */
   private static final int PAGE_ADDRESS = 8;
 
   ActionResult run() {
     PostgresLayout layout = PostgresLayout.of(context.instance());
     WalTrail theirs = checkpoint();
     return FileWork.get(
-        "the data can't be rewound",
+        "the data directory can't be rewound",
         () -> {
           List<Path> segments = segments(layout.data().resolve("pg_wal"));
           int timeline = Integer.parseInt(segments.getLast().getFileName().toString(), 0, 8, 16);
           if (timeline >= theirs.timeline()) {
             throw PluginException.user(
-                "its timeline %d is not before the primary's".formatted(timeline));
+                "its timeline %d is not older than the primary's".formatted(timeline));
           }
           Path history = segments.getLast().resolveSibling("%08X.history".formatted(timeline));
           Map<Integer, Long> forks =
@@ -66,24 +65,25 @@ record Rewind(ActionContext context, PostgresLogin primary, String upstream, Ins
               new WalTrail(timeline, forks, Long.MAX_VALUE, 0, 0, timeline).parting(theirs);
           if (parting < theirs.oldest()) {
             throw PluginException.user(
-                "the primary has no WAL from " + WalTrail.lsn(parting) + " any more");
+                "the primary no longer has the WAL from " + WalTrail.lsn(parting));
           }
           String kept = keep(segments, parting, layout.data());
           Directories.write(StandbyStart.torn(layout), kept + "\n");
           rewind(layout);
           Files.delete(StandbyStart.torn(layout));
           return new ActionResult(
-              "it is rewound to %s; the WAL that only it had, up to timeline %d, is in %s until discard-replaced"
+              ("the server was rewound to %s. Its diverged WAL, up to timeline %d, is kept"
+                      + " in %s until discard-replaced")
                   .formatted(WalTrail.lsn(parting), timeline, kept),
               Map.of("replaced", kept, "divergedAt", WalTrail.lsn(parting)));
         });
   }
 
-  /** Before 16 pg_rewind takes the primary's timeline from its last checkpoint. */
+  /** Before PostgreSQL 16, pg_rewind reads the primary's timeline from its last checkpoint. */
   private WalTrail checkpoint() {
     try (var session = PostgresSession.open(primary, CHECKPOINT)) {
       if (session.inRecovery()) {
-        throw PluginException.user("the donor is no primary");
+        throw PluginException.user("the donor is not a primary");
       }
       session.run("CHECKPOINT");
       return PostgresReader.read(session, false).wal();
@@ -104,12 +104,12 @@ record Rewind(ActionContext context, PostgresLogin primary, String upstream, Ins
   private String keep(List<Path> segments, long parting, Path data) throws IOException {
     String name = DataExchange.asideName(DataExchange.REPLACED, clock.instant()) + "-wal";
     Path kept = Files.createDirectories(data.resolveSibling(name));
-    // pg_rewind deletes or overwrites them, and the primary may not have them.
+    // pg_rewind deletes or overwrites unarchived files, and the primary may not have them.
     new ReadyWal(data).copyInto(kept);
     for (Path segment : segments) {
       long bytes = Files.size(segment);
       long begins = WalTrail.beginning(segment.getFileName().toString(), bytes);
-      // Files that lie ready for later have the pages of their former use.
+      // Recycled segments still contain the pages of their previous use.
       if (begins + bytes > parting && address(segment) == begins) {
         Files.copy(
             segment, kept.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
@@ -130,7 +130,7 @@ record Rewind(ActionContext context, PostgresLogin primary, String upstream, Ins
 
   private void rewind(PostgresLayout layout) throws IOException {
     PostgresPrograms programs = PostgresPrograms.of(context.instance());
-    // After a crash pg_rewind has the server recover in single-user mode, which a standby refuses.
+    // After a crash, pg_rewind runs recovery in single-user mode, which a standby refuses.
     Files.deleteIfExists(layout.data().resolve(StandbyStart.SIGNAL));
     ServerStart.prepare(context.instance(), context.accounts());
     String said =
@@ -148,9 +148,10 @@ record Rewind(ActionContext context, PostgresLogin primary, String upstream, Ins
           "pg_rewind found nothing to do: " + PostgresPrograms.lastWords(said));
     }
     StandbyStart.copied(layout.data(), upstream);
-    // The data are consistent at a position that the primary may not have flushed yet.
+    // The data becomes consistent at a position that the primary may not have flushed yet.
     checkpoint();
-    // Nobody could tell it whom to follow before that, as it would take no connections.
+    // Recover to consistency here. Until then the server accepts no connections, so the topology
+    // couldn't redirect it.
     programs.run(
         context.processes(),
         "postgres",

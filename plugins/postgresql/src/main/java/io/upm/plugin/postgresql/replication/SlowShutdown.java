@@ -13,10 +13,10 @@ import java.util.Optional;
  */
 record SlowShutdown(PostgresSight sight) {
 
-  /** Fact: when the primary was first seen to shut down. */
+  /** Key of the fact with the time when the primary was first seen shutting down. */
   private static final String SINCE = "shutdownSince";
 
-  /** A primary that ends in time hands over all its WAL, and needs no rewind. */
+  /** A primary that exits in time sends all its WAL to the standbys, and needs no rewind. */
   private static final Duration GRACE = Duration.ofSeconds(10);
 
   /** Starts the clock. Call it only while a standby still streams from the primary. */
@@ -29,12 +29,12 @@ record SlowShutdown(PostgresSight sight) {
         : Optional.empty();
   }
 
-  /** Resets the clock. Call it while a primary serves. */
+  /** Resets the clock. Call it while the primary is writable. */
   Optional<Decision> noteEnd() {
     return sight
         .memory()
         .fact(SINCE)
-        .map(_ -> new Remember(sight.memory().without(SINCE), sight.source() + " takes writes"));
+        .map(_ -> new Remember(sight.memory().without(SINCE), sight.source() + " is writable"));
   }
 
   boolean isOverdue() {

@@ -16,17 +16,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What the standbys need of their agents. Pure.
+ * Decides which agent calls the standbys need: re-clones and restarts. Pure.
  *
- * <p>A decision doesn't learn that a call has failed, and the runtime repeats none. So the calls
- * take turns, and a standby that still needs data asks for them anew, after pauses that double.
+ * <p>A decision doesn't learn that a call has failed, and the runtime doesn't retry calls. So
+ * pending calls are issued in rotation, and a re-clone that is still needed is requested again with
+ * exponential backoff.
  */
 final class StandbyCalls {
 
-  /** Prefix of the facts that say since when a standby has needed data. */
+  /** Prefix of the facts that record since when a standby has needed a re-clone. */
   static final String SINCE = "fillingSince";
 
-  /** Longer than the runtime's pause between two looks at a set that isn't well. */
+  /** Longer than the runtime's interval between two reconciliations of an unhealthy set. */
   private static final long TURN_SECONDS = 10;
 
   private final StandbyCare care;
@@ -46,9 +47,9 @@ final class StandbyCalls {
     if (!noted.equals(memory)) {
       return Optional.of(
           new Remember(
-              noted, calls.isEmpty() ? "a standby has got its data" : "a standby needs data"));
+              noted, calls.isEmpty() ? "a standby has been cloned" : "a standby must be cloned"));
     }
-    // One at a time: commits may be waiting for the others.
+    // Restart one standby at a time, because commits may be waiting for the others.
     care.standbys().flatMap(one -> restart(one).stream()).findFirst().ifPresent(calls::add);
     return calls.isEmpty()
         ? Optional.empty()
@@ -60,7 +61,9 @@ final class StandbyCalls {
     return SINCE + "." + server;
   }
 
-  /** A failed clone restarts the server, so its need is over only when it streams. */
+  /**
+   * A failed clone restarts the server, so a re-clone stays pending until the standby is streaming.
+   */
   private Memory noteWhoNeedsData(List<Call> refills) {
     List<String> unsettled =
         sight.members().stream()
@@ -95,13 +98,16 @@ final class StandbyCalls {
     return calls;
   }
 
-  /** Changes with a new volume or a new copy, but not with a restart. */
+  /** Changes with a new volume or a new clone, but not with a restart. */
   private static int dataHash(Seen server) {
     return Objects.hash(server.state().system(), server.wal().oldest());
   }
 
   /**
-   * @param data is in the purpose, so that a server that loses its new data gets them again at once
+   * Builds the call for the current attempt.
+   *
+   * @param data is part of the call's id, so that a server that loses its new data is re-cloned at
+   *     once
    */
   private Call refill(String server, int data, CloneStandby.Former former, String reason) {
     Instant since = sight.memory().fact(sinceFact(server)).map(Instant::parse).orElse(sight.at());
@@ -116,14 +122,14 @@ final class StandbyCalls {
       return Optional.empty();
     }
     if (care.isAstray(server)) {
-      // Once for each timeline: it may be something else that keeps it from receiving.
+      // Restart only once per timeline, because something else may keep it from streaming.
       return Optional.of(
           new Call(
               server.name(),
               RestartAsStandby.NAME,
               Map.of(),
               "timeline-" + primary.wal().timeline(),
-              "it may be waiting for a timeline that was lost"));
+              "the standby may be waiting for an abandoned timeline"));
     }
     PostgresState.Capacity own = server.state().capacity();
     PostgresState.Capacity needed = primary.state().capacity();
@@ -136,7 +142,7 @@ final class StandbyCalls {
             && care.standbys().allMatch(one -> sight.isCurrent(one, primary));
     return paused || spare
         ? Optional.of(
-            sight.steps().restart(server, false, "it is to take the settings of the primary"))
+            sight.steps().restart(server, false, "the standby must apply the primary's settings"))
         : Optional.empty();
   }
 }

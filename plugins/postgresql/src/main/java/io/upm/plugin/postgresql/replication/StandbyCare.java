@@ -13,20 +13,25 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Keeps the other servers as standbys of a primary that serves. Pure. */
+/**
+ * Keeps the other servers streaming from a writable primary, and maintains the replication slots.
+ * Pure.
+ */
 record StandbyCare(PostgresSight sight, Seen primary) {
 
-  /** How much more WAL than is needed a slot on a standby may keep, so that it moves seldom. */
+  /** How much unneeded WAL a slot on a standby may retain, so that it is rarely advanced. */
   private static final long SLACK = 128 << 20;
 
-  /** Why a server can't follow with the data that it has. */
+  /** Why a server can't follow the primary with its current data. */
   enum Flaw {
     BLANK("it has no data yet", CloneStandby.Former.DELETE),
-    FOREIGN("it has the data of another database", CloneStandby.Former.KEEP),
-    DIVERGED("it has WAL that the primary has not", CloneStandby.Former.REWIND),
-    /** It could follow, but would archive its WAL with that of the life before the restore. */
-    OUTLIVED("the primary was restored since", CloneStandby.Former.DELETE),
-    LEFT_BEHIND("the WAL that it needs is gone", CloneStandby.Former.DELETE);
+    FOREIGN("it has the data of another database cluster", CloneStandby.Former.KEEP),
+    DIVERGED("its WAL has diverged from the primary's", CloneStandby.Former.REWIND),
+    /**
+     * It could follow, but would archive its WAL in the archive generation from before the restore.
+     */
+    OUTLIVED("its data predates the restore of the primary", CloneStandby.Former.DELETE),
+    LEFT_BEHIND("the primary no longer has the WAL that it needs", CloneStandby.Former.DELETE);
 
     final String words;
     final CloneStandby.Former former;
@@ -55,15 +60,18 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     return gone ? Optional.of(Flaw.LEFT_BEHIND) : Optional.empty();
   }
 
-  /** What is wrong with a server, and what comes of it; empty when nothing is. */
+  /**
+   * Returns what is wrong with a server and what UPM does about it, or an empty string if it is
+   * healthy.
+   */
   String problem(Seen server) {
     return flaw(server)
         .map(flaw ->
             describe(server, flaw)
-                + (isMended(server, flaw) ? "; it gets the data of " + primary.name() : ""))
+                + (isMended(server, flaw) ? "; it is being cloned from " + primary.name() : ""))
         .orElseGet(() ->
             !sight.streams(server, primary)
-                ? "it does not receive from " + primary.name()
+                ? "it is not streaming from " + primary.name()
                 : !server.isWhole() ? "it is catching up" : server.state().intake().held());
   }
 
@@ -79,15 +87,16 @@ record StandbyCare(PostgresSight sight, Seen primary) {
   }
 
   /**
-   * A standby connects to the primary only when it has replayed what it has. While commits wait for
-   * that, they go before its queries.
+   * A standby connects to the primary only after it has replayed its local WAL. While commits wait
+   * for that, they take priority over the standby's queries.
    */
   Optional<Decision> unblockReplay() {
     List<String> awaited = CommitQuorum.in(sight.memory()).blockedBy(primary);
     PostgresState.Capacity needed = primary.state().capacity();
     return standbys()
         .filter(one -> awaited.contains(one.name()) && one.state().intake().stalled())
-        // One that has paused for its settings would shut down: StandbyCalls restarts it.
+        // A standby that has paused because its settings are too low would shut down. StandbyCalls
+        // restarts it.
         .filter(one -> !needed.exceeds(one.state().capacity(), needed.values().keySet()))
         .filter(one -> flaw(one).isEmpty())
         .findFirst()
@@ -102,7 +111,7 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     if (!sight.isKin(server) || server.isPrimary()) {
       return Optional.empty();
     }
-    // One that has diverged would tell the primary a position of its own timeline as received.
+    // A diverged standby would report a position of its own timeline to the primary as received.
     Optional<Flaw> apart = flaw(server).filter(flaw -> flaw != Flaw.LEFT_BEHIND);
     if (!server.belongs() || apart.isPresent()) {
       return server.state().intake().upstream().isEmpty()
@@ -122,7 +131,10 @@ record StandbyCare(PostgresSight sight, Seen primary) {
         : Optional.empty();
   }
 
-  /** On an earlier timeline it may yet pass the fork, by what it receives or hasn't replayed. */
+  /**
+   * A standby on an earlier timeline may still pass the fork, with WAL that it receives or hasn't
+   * replayed yet. So it is stopped first.
+   */
   private Optional<Decision> redirect(Seen server) {
     WalTrail wal = server.wal();
     boolean stopped = server.state().intake().upstream().isEmpty();
@@ -135,12 +147,15 @@ record StandbyCare(PostgresSight sight, Seen primary) {
     return stopped
         ? Optional.empty()
         : Optional.of(
-            sight.steps().fence(List.of(server), "it follows another than " + primary.name()));
+            sight
+                .steps()
+                .fence(List.of(server), "it follows a server other than " + primary.name()));
   }
 
   /**
-   * Each server has a slot for each other one, so that whoever takes over has their WAL. On a
-   * standby nobody reads from them: they are moved up to those of the primary.
+   * Each server has a slot for every other server, so that any promoted standby has the WAL that
+   * they need. Nothing reads from the slots on a standby, so they are advanced to the positions of
+   * the primary's slots.
    */
   Optional<Decision> slots() {
     Stream<Seen> following =
@@ -187,12 +202,12 @@ record StandbyCare(PostgresSight sight, Seen primary) {
         : Optional.of(sight.steps().slots(server, kept, dropped));
   }
 
-  /** A standby needs its slots only when it takes over. */
+  /** A standby needs its slots only when it is promoted. */
   Optional<Decision> awaitFreeSlotOnStandbys() {
     return standbys().flatMap(one -> awaitFreeSlot(one).stream()).findFirst();
   }
 
-  /** Waits for the user if a server lacks the slot of another one, and has none free. */
+  /** Waits for the user if a server lacks the slot for another one, and has no free slot. */
   Optional<Decision> awaitFreeSlot(Seen server) {
     return sight.others(server).stream()
         .filter(one -> one.belongs() && server.state().freeSlots() <= 0)
@@ -210,8 +225,9 @@ record StandbyCare(PostgresSight sight, Seen primary) {
   }
 
   /**
-   * Whether it may be held by the history of a timeline that was lost. A server turns to the newest
-   * that it hears of, and from there only to one that goes on from it, until it starts again.
+   * Whether the standby may be stuck on an abandoned timeline. A standby switches to the newest
+   * timeline that it learns of. Until it restarts, it switches from there only to a descendant of
+   * that timeline.
    */
   boolean isAstray(Seen server) {
     WalTrail wal = server.wal();
@@ -230,32 +246,37 @@ record StandbyCare(PostgresSight sight, Seen primary) {
         .map(one ->
             flaw(one).isEmpty()
                 ? new WaitFor(
-                    "%s is a standby like any other; %s".formatted(one.name(), problem(one)),
+                    "%s is a healthy standby; %s".formatted(one.name(), problem(one)),
                     sight.at().plusSeconds(1),
                     isAstray(one) && !sight.isManaged(one)
-                        ? "if this lasts, restart it"
-                        : "if this lasts, its log says why")
+                        ? "if this persists, restart it"
+                        : "if this persists, check its log")
                 : sight.waitFor(
                     "%s has the data of %s; %s".formatted(one.name(), primary.name(), problem(one)),
                     rebuildAdvice(one)));
   }
 
-  /** Only data that the user has restored are offered in place of the primary's. */
+  /** A promotion is offered only for data that the user has restored. */
   private String rebuildAdvice(Seen server) {
     if (!sight.isManaged(server)) {
-      return "fill it with pg_basebackup or pg_rewind, and start it with standby.signal";
+      return "re-clone it with pg_basebackup or pg_rewind, and start it with standby.signal";
     }
     String rebuild =
-        "upm rebuild %s --from %s. That makes it a standby, and keeps its present data on its volume"
+        ("upm rebuild %s --from %s. That makes it a standby, and keeps its current"
+                + " data on its volume")
             .formatted(server.name(), primary.name());
     return isRestoredByUser(server)
-        ? rebuild
-            + ". Only if its backup is to replace the present data of all units, run: upm promote --to %s --accept-data-loss"
-                .formatted(server.name())
+        ? (rebuild
+                + ". Only if its backup is meant to replace the current data of all units,"
+                + " run: upm promote --to %s --accept-data-loss")
+            .formatted(server.name())
         : rebuild;
   }
 
-  /** Whether its data are replaced unasked: only those that UPM gave it, for this very set. */
+  /**
+   * Whether the server's data is replaced automatically. That is done only to data that UPM created
+   * or cloned for this set.
+   */
   boolean isMended(Seen server, Flaw flaw) {
     boolean ours =
         flaw != Flaw.FOREIGN

@@ -19,17 +19,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides while no primary serves, or another one is to. Failover, switchover and the restart of a
- * primary all go the same way, as a server that starts is a standby. Pure.
+ * Decides while there is no writable primary, or while the primary is being replaced. Failover,
+ * switchover and the restart of a primary follow the same steps, because every server starts as a
+ * standby. Pure.
  *
  * <ol>
- *   <li>An intent raises the epoch.
- *   <li>The standbys stop receiving, and refuse steps of earlier epochs.
- *   <li>They are proof if the former primary is among them, or enough of the {@link CommitQuorum}.
- *   <li>The one with the most is remembered, with a timeline that nobody has had. Left to itself a
- *       server takes the next that it doesn't know, which a lost primary may have written on.
- *   <li>It is promoted, and the others follow it.
+ *   <li>An intent is recorded, which raises the epoch.
+ *   <li>The standbys are fenced: they stop receiving WAL, and refuse steps of earlier epochs.
+ *   <li>The fenced standbys are proven to have all acknowledged commits if they include the old
+ *       primary, or enough members of the {@link CommitQuorum}.
+ *   <li>The most advanced one is recorded as the primary, with a timeline that no server has used.
+ *       On its own, a server would take the next timeline that it doesn't know, and a lost primary
+ *       may have written on that one.
+ *   <li>It is promoted, and the other standbys follow it.
  * </ol>
+ *
+ * <p>The invariant is that no acknowledged commit is lost, unless the user has accepted data loss.
  */
 record Takeover(PostgresSight sight) {
 
@@ -38,15 +43,21 @@ record Takeover(PostgresSight sight) {
   static final String PROMOTION = "promotion";
   static final String RESTART = "restart";
 
-  /** Note: the life of the server that was chosen. */
+  /** Key of the intent's note with the run id of the chosen server. */
   static final String CHOSEN = "chosen";
 
   static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** For a primary whose successor would have too few standbys to acknowledge anything. */
+  /**
+   * How long to wait for the old primary if its successor would have too few standbys to
+   * acknowledge commits.
+   */
   private static final Duration LAST_RESORT = Duration.ofSeconds(10);
 
-  /** Most switchovers have ended by then, and need no note of the primary's shutdown. */
+  /**
+   * Most switchovers finish within this time, so the primary's shutdown doesn't have to be
+   * recorded.
+   */
   private static final Duration USUAL_SWITCHOVER = Duration.ofSeconds(3);
 
   Decision decide() {
@@ -69,7 +80,8 @@ record Takeover(PostgresSight sight) {
 
   private Optional<Decision> obey(PostgresReplicationSpec.Promotion asked) {
     boolean lossy = asked.acceptDataLoss();
-    // While the primary serves, only data that the user has put there are a reason.
+    // While the primary is writable, only a server with data that the user has put there can be
+    // promoted.
     return sight
         .known(asked.to())
         .filter(Seen::belongs)
@@ -84,26 +96,27 @@ record Takeover(PostgresSight sight) {
                 lossy
                     ? Map.of(
                         Intent.LOSS,
-                        "whatever %s has acknowledged beyond %s"
+                        "any commits that %s acknowledged after %s"
                             .formatted(sight.source(), one.wal()))
                     : Map.of(),
-                "the user has %s take over".formatted(one.name())));
+                "the user requested the promotion of %s".formatted(one.name())));
   }
 
   private Decision suspect() {
     String source = sight.source();
     if (isBack(witnesses())) {
-      return begin(RESTART, source, Map.of(), source + " has started anew, as a standby");
+      return begin(RESTART, source, Map.of(), source + " has restarted as a standby");
     }
     Optional<Seen> hearer = sight.first(this::hearsSource);
     if (hearer.isEmpty() && isProven(witnesses(), sight.spec().failover().automatic())) {
       String reason =
           new SlowShutdown(sight).isOverdue()
-              ? source + " refuses all clients, and its shutdown does not end"
-              : "neither UPM nor a standby hears " + source;
+              ? source + " refuses all clients, and its shutdown does not finish"
+              : "primary " + source + " is unreachable from UPM and from all standbys";
       return begin(FAILOVER, "", Map.of(), reason);
     }
-    // A former primary is no witness before it has been closed, and has started as a standby.
+    // An old primary counts as an in-sync standby only after it was fenced and has restarted as a
+    // standby.
     return PostgresDecide.closeOthers(sight, source)
         .or(() -> hearer.flatMap(_ -> new SlowShutdown(sight).noteStart()))
         .or(() -> hearer.map(new PostgresWaits(sight)::primaryStillStreams))
@@ -112,7 +125,10 @@ record Takeover(PostgresSight sight) {
             () -> new PostgresWaits(sight).noFailover(witnesses(), isProven(witnesses(), true)));
   }
 
-  /** Those that stopped receiving in vain: the primary may be waiting for them. */
+  /**
+   * Reconnects a standby that was fenced for an aborted failover, because the primary's commits may
+   * be waiting for it.
+   */
   private Optional<Decision> resume() {
     return sight
         .first(one ->
@@ -129,7 +145,10 @@ record Takeover(PostgresSight sight) {
         sight.memory().withIntent(sight.intent(kind, target, limit, notes)), reason);
   }
 
-  /** The primary serves: either it is to stop, or there was no need. */
+  /**
+   * The primary is still writable: restarts it as a standby, or aborts the operation if it is no
+   * longer needed.
+   */
   private Decision relieve(Intent intent, Seen primary) {
     boolean wanted =
         switch (intent.kind()) {
@@ -140,7 +159,7 @@ record Takeover(PostgresSight sight) {
                   && sight.known(intent.target()).filter(Seen::isStranger).isPresent();
         };
     if (!wanted || isOver(intent)) {
-      return abandon(intent, primary.name() + " still takes writes");
+      return abandon(intent, primary.name() + " is still writable");
     }
     return sight.isManaged(primary)
         ? sight
@@ -148,7 +167,7 @@ record Takeover(PostgresSight sight) {
             .restart(
                 primary,
                 intent.kind().equals(RESTART),
-                "a primary that shuts down hands its last WAL to its standbys")
+                "the primary must shut down cleanly to send its last WAL to the standbys")
         : new WaitFor(
             primary.name() + " is a standby",
             intent.deadline(),
@@ -157,14 +176,14 @@ record Takeover(PostgresSight sight) {
 
   private Decision elect(Intent intent) {
     if (isOver(intent)) {
-      return abandon(intent, "no server was shown to have everything in time");
+      return abandon(intent, "no server was proven in time to have all acknowledged commits");
     }
     List<Seen> fenced = witnesses().stream().filter(this::isFenced).toList();
     Optional<Seen> target = sight.known(intent.target());
     if (intent.notes().containsKey(Intent.LOSS)) {
       return target
           .map(one -> impose(intent, one))
-          .orElseGet(() -> await(intent, intent.target() + " answers"));
+          .orElseGet(() -> await(intent, intent.target() + " is reachable"));
     }
     boolean byQuorum = !intent.kind().equals(RESTART) && !isEarly(intent);
     if (!isProven(witnesses(), byQuorum)) {
@@ -174,7 +193,9 @@ record Takeover(PostgresSight sight) {
           .filter(_ -> sight.at().isAfter(intent.began().plus(USUAL_SWITCHOVER)))
           .orElseGet(() ->
               await(
-                  intent, "%s is back, or enough standbys have lost it".formatted(sight.source())));
+                  intent,
+                  "%s is back, or enough standbys have lost their connection to it"
+                      .formatted(sight.source())));
     }
     boolean complete =
         target.filter(one -> witnesses().contains(one) && !fenced.contains(one)).isEmpty();
@@ -187,10 +208,13 @@ record Takeover(PostgresSight sight) {
         .orElseGet(() ->
             await(
                 intent,
-                "the standbys have stopped receiving, and the one with the most is not fenced"));
+                "the standbys have stopped receiving WAL, and the most advanced one is not fenced"));
   }
 
-  /** Only a standby's replay stops its receiver, or finds the end of its WAL after a restart. */
+  /**
+   * A standby stops its WAL receiver, or finds the end of its WAL after a restart, only while its
+   * replay makes progress.
+   */
   private Optional<Decision> unblockReplay() {
     return witnesses().stream()
         .filter(one -> one.state().intake().stalled() && !one.state().rests())
@@ -198,7 +222,7 @@ record Takeover(PostgresSight sight) {
         .map(sight.steps()::unblock);
   }
 
-  /** Whether the former primary still has time: to send its last WAL, or to come back. */
+  /** Whether the old primary still has time to send its last WAL or to come back. */
   private boolean isEarly(Intent intent) {
     if (!intent.kind().equals(FAILOVER)) {
       return intent.kind().equals(SWITCHOVER)
@@ -224,8 +248,8 @@ record Takeover(PostgresSight sight) {
   }
 
   /**
-   * The user's choice needs no proof, but whoever can be reached is stopped first. Commits don't
-   * wait for the others: each joins again when it streams.
+   * Promotes the user's choice without proof, but first fences all reachable servers. Commits don't
+   * wait for the other standbys: each rejoins the quorum when it is streaming.
    */
   private Decision impose(Intent intent, Seen target) {
     Set<String> group =
@@ -245,10 +269,10 @@ record Takeover(PostgresSight sight) {
         : Optional.of(
             sight
                 .steps()
-                .fence(open, "the former primary is to get no commit acknowledged any more"));
+                .fence(open, "the standbys must stop acknowledging commits of the old primary"));
   }
 
-  /** The point without return. */
+  /** Records the server as the primary, with its new timeline. This is the point of no return. */
   Decision choose(Seen server, Intent intent, Memory memory) {
     int timeline = Integer.parseInt(memory.fact(PostgresSight.TIMELINE).orElseThrow());
     for (Seen one : sight.where(one -> one.state().system().equals(server.state().system()))) {
@@ -286,7 +310,7 @@ record Takeover(PostgresSight sight) {
                     intent.began(),
                     sight.at().plus(LIMIT),
                     notes)),
-        "%s is to be the primary; it is at %s".formatted(server.name(), server.wal()));
+        "%s is chosen as the primary; it is at %s".formatted(server.name(), server.wal()));
   }
 
   private Decision open(Intent intent) {
@@ -303,7 +327,7 @@ record Takeover(PostgresSight sight) {
                 ? promised
                 : CommitQuorum.wanted(sight, promised.group(), sight.source()))
             .setting(sight.source());
-    // The user's choice may be a primary already, whose commits wait for others.
+    // The user's choice may already be a primary, whose commits wait for other standbys.
     boolean imposed = intent.notes().containsKey(Intent.LOSS);
     return chosen
         .filter(one ->
@@ -317,15 +341,21 @@ record Takeover(PostgresSight sight) {
             new Remember(
                 sight.memory().withoutIntent(),
                 sight.source()
-                    + (chosen.isPresent() ? " takes writes" : " was lost while it took over")));
+                    + (chosen.isPresent() ? " is the primary" : " was lost during its promotion")));
   }
 
-  /** Whether the server has taken the promote step, so that repeating it can't help. */
+  /**
+   * Whether the server has received the promote step and is still replaying, so that repeating the
+   * step can't help.
+   */
   private boolean isReplayingForPromotion(Seen server) {
     return isStopped(server) && !server.isPrimary() && server.state().isReplayingUnhindered();
   }
 
-  /** Whether it was stopped for this choice, and can go on from the chosen one as it is. */
+  /**
+   * Whether a standby was fenced for this election, and can follow the chosen server without a
+   * rewind.
+   */
   private boolean isFollower(Seen one, Seen chosen) {
     return !one.equals(chosen)
         && one.belongs()
@@ -338,17 +368,18 @@ record Takeover(PostgresSight sight) {
         && one.wal().leadsTo(chosen.wal(), one.wal().end());
   }
 
-  /** At a new epoch, so that a restart that hasn't begun is called off. */
+  /** Aborts at a new epoch, which cancels a restart that hasn't started yet. */
   private Decision abandon(Intent intent, String why) {
     Memory next = sight.memory().withEpoch(sight.memory().epoch() + 1);
     return intent.kind().equals(SWITCHOVER)
         ? new SourceWish(next).abandon(intent, why, sight.at())
-        : new Remember(next.withoutIntent(), "the %s ends: %s".formatted(intent.kind(), why));
+        : new Remember(next.withoutIntent(), "the %s is aborted: %s".formatted(intent.kind(), why));
   }
 
   /**
-   * Standbys that still have whatever they acknowledged, and weren't promoted by hand since. Blank
-   * data that are the set's are those of a first primary that was never opened.
+   * Returns the standbys that still have every commit that they acknowledged, and weren't promoted
+   * manually since. Empty data with the set's system identifier belongs to a first primary that was
+   * never promoted.
    */
   private List<Seen> witnesses() {
     return sight.where(one ->
@@ -393,6 +424,6 @@ record Takeover(PostgresSight sight) {
   }
 
   private static Decision await(Intent intent, String predicate) {
-    return new WaitFor(predicate, intent.deadline(), "nothing needs to be done");
+    return new WaitFor(predicate, intent.deadline(), "no action is needed");
   }
 }

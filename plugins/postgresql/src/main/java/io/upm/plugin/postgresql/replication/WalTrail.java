@@ -5,20 +5,21 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The write-ahead log of one server. No two openings of a primary get the same timeline ({@link
- * Takeover}), so timeline and position say all about it. Pure.
+ * The position and the timeline history of one server's WAL. No two promotions get the same
+ * timeline ({@link PostgresFailover}), so a timeline and a position identify the WAL completely.
+ * Pure.
  *
- * @param timeline the latest of which it has any WAL
- * @param forks where each timeline before that one was left
- * @param end up to where it is on disk; on a standby the last record may be incomplete
- * @param replayed up to where it is in the data
- * @param oldest where the first file begins that it still has
- * @param newest the highest timeline of which it has heard
+ * @param timeline the latest timeline of which the server has any WAL
+ * @param forks the switch point of each earlier timeline
+ * @param end the end of the WAL on disk; on a standby the last record may be incomplete
+ * @param replayed the position up to which the WAL is applied
+ * @param oldest the start of the oldest segment that the server still has
+ * @param newestTimeline the highest timeline that the server knows of
  */
 record WalTrail(
     int timeline, Map<Integer, Long> forks, long end, long replayed, long oldest, int newest) {
 
-  /** The last one has each acknowledged commit that any of them has. */
+  /** The greatest position has every acknowledged commit that any of the others has. */
   static final Comparator<WalTrail> ORDER =
       Comparator.comparingInt(WalTrail::timeline).thenComparingLong(WalTrail::end);
 
@@ -26,13 +27,13 @@ record WalTrail(
     forks = Map.copyOf(forks);
   }
 
-  /** Whether the other one's log goes on from this one's, taken up to a position. */
+  /** Whether the other WAL continues this one, taken up to the given position. */
   boolean leadsTo(WalTrail other, long position) {
     return other.forks.entrySet().containsAll(forks.entrySet())
         && (timeline == other.timeline || position <= other.forks.getOrDefault(timeline, -1L));
   }
 
-  /** Where the last timeline that both have was left by the first of them. */
+  /** Returns where the first of the two left their last common timeline. */
   long parting(WalTrail other) {
     for (int common = timeline; common > 0; common--) {
       long own = common == timeline ? end : forks.getOrDefault(common, -1L);
@@ -43,7 +44,7 @@ record WalTrail(
     return 0;
   }
 
-  /** The forks in a timeline's history file. */
+  /** Returns the switch points in a timeline history file. */
   static Map<Integer, Long> forks(String history) {
     return history
         .lines()
@@ -52,7 +53,7 @@ record WalTrail(
         .collect(Collectors.toMap(words -> Integer.valueOf(words[0]), words -> position(words[1])));
   }
 
-  /** Of an LSN as the server writes it; 0 for none. */
+  /** Parses an LSN in the server's notation. Returns 0 for an empty one. */
   static long position(String lsn) {
     int slash = lsn.indexOf('/');
     return slash < 0
@@ -60,7 +61,7 @@ record WalTrail(
         : Long.parseLong(lsn, 0, slash, 16) << 32 | Long.parseLong(lsn.substring(slash + 1), 16);
   }
 
-  /** Where a file of the log begins, by its name. */
+  /** Returns the start position of a WAL segment, from its file name. */
   static long beginning(String file, long bytesEach) {
     return (Long.parseLong(file, 8, 16, 16) << 32) + Long.parseLong(file, 16, 24, 16) * bytesEach;
   }

@@ -1,4 +1,7 @@
-/** One primary and its standbys: the topology, and what it has done beside the servers. */
+/**
+ * Streaming replication with one primary and its standbys: the topology manager, and the agent
+ * actions that it calls.
+ */
 @NullMarked
 package io.upm.plugin.postgresql.replication;
 

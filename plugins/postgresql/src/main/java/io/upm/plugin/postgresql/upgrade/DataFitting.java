@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Before a server starts: makes its data fit the image, or says why it doesn't start. This is no
- * part of initialising, which a unit that had data only does when its user has given them up.
+ * Makes the data compatible with the image before the server starts, or reports why the server
+ * can't start. This is not part of initialization, which a unit that had data goes through only
+ * when its user has given up that data.
  */
 public final class DataFitting {
   static final Duration ASKING = Duration.ofSeconds(10);
@@ -37,8 +38,11 @@ public final class DataFitting {
   private final Runnable emptying;
 
   /**
-   * @param emptying moves the data aside for blank ones, which the topology fills. A unit without
-   *     any would wait for the backup of {@code spec.restoreFrom}, which is of the former series.
+   * Creates the check for one start.
+   *
+   * @param resetData replaces the data with an empty data directory, which the topology then
+   *     re-clones. A unit without any data would wait for the backup in {@code spec.restoreFrom},
+   *     which is of the old major version.
    */
   public DataFitting(Instance instance, AgentContext context, Runnable emptying) {
     this.emptying = emptying;
@@ -50,33 +54,38 @@ public final class DataFitting {
     this.major = PostgresEngine.major(instance);
   }
 
-  /** What is allowed instead of a change of version; {@code prepare-upgrade} lifts the second. */
+  /**
+   * Returns what is allowed instead of this version change, or empty if it is allowed. {@code
+   * prepare-upgrade} lifts the restriction on major upgrades.
+   */
   public static Optional<String> obstacle(EngineVersion from, EngineVersion to) {
     if (to.at(0) < from.at(0)) {
       return Optional.of(
-          "%d or later, as PostgreSQL doesn't read data of a later series; make a new UnitSet and fill it from a backup"
+          ("%d or later, because PostgreSQL can't read the data of a later major"
+                  + " version; create a new UnitSet and load a backup into it")
               .formatted(from.at(0)));
     }
     return Optional.of(
-            "one of series %d, or this one after the action %s with version \"%s\" on the unit that takes writes"
+            ("a release of major version %d, or this version after running the action %s"
+                    + " with version \"%s\" on the primary")
                 .formatted(from.at(0), PrepareUpgrade.NAME, to))
         .filter(_ -> to.at(0) > from.at(0));
   }
 
-  /** Records the image's collation libraries in a data directory that was just initialised. */
+  /** Records the image's collation libraries in a data directory that was just initialized. */
   public static void recordSortRules(Instance instance, AgentContext context, Path data)
       throws IOException {
     SortRules.present(new ImageTools(instance, context.processes())).note(data);
   }
 
   /**
-   * May take hours. Nothing holds the data directory's lock.
+   * May take hours. No process may hold the data directory's lock.
    *
-   * @throws PluginException when the server is not to start
+   * @throws PluginException if the server must not start
    */
   public void run() {
     FileWork.run(
-        "the data can't be made to fit this image",
+        "the data can't be prepared for this image",
         () -> {
           int written = layout.dataMajor().orElse(major);
           if (written < major) {
@@ -93,7 +102,7 @@ public final class DataFitting {
 
   private void forward(int written) throws IOException {
     if (!isStandby() && isSucceeded()) {
-      // For good: its successor can't be asked while that one converts its data.
+      // Persist the demotion, because the new primary can't be queried while it upgrades its data.
       Directories.write(layout.data().resolve(SIGNAL), "");
     }
     if (isStandby()) {
@@ -101,7 +110,7 @@ public final class DataFitting {
       return;
     }
     String back =
-        "the data of series %d are as they were: set spec.version back to serve them"
+        "the data of major version %d is unchanged. Revert spec.version to use it"
             .formatted(written);
     if (!preparation.isForThisVersion()) {
       throw PluginException.user(
@@ -117,7 +126,7 @@ public final class DataFitting {
     }
   }
 
-  /** A primary that was away when another took over doesn't know that its data are stale. */
+  /** A primary that was down during a failover doesn't know that its data is stale. */
   private boolean isSucceeded() {
     return PostgresEngine.replicates(instance.mode())
         && fromPeer((_, session) -> session.row("SELECT 1 WHERE NOT pg_is_in_recovery()"))
@@ -128,20 +137,26 @@ public final class DataFitting {
     if (!new MajorUpgrade(tools, context.clock()).undo()
         || !layout.dataMajor().equals(Optional.of(major))) {
       throw PluginException.user(
-          "the data are of series %d, which %d can't read: set spec.version to one of %d again"
+          ("the data is from major version %d, which %d can't read. Set spec.version"
+                  + " to a release of %d again")
               .formatted(written, major, written));
     }
   }
 
-  /** A standby's data stay until the upgraded ones are proven, as they are a way back. */
+  /**
+   * A standby keeps its old data until the primary runs with the upgraded data, because the old
+   * data allows a rollback.
+   */
   private void giveWay(int written) throws IOException {
-    // A unit that was added meanwhile has the series too, as may a primary that was failed over.
+    // Check both: a newly added unit has the new major version too, and a primary after a failover
+    // may have the old one.
     String upgraded =
         "SELECT 1 WHERE NOT pg_is_in_recovery() AND current_setting('server_version_num')::int / 10000 = "
             + major;
     if (fromPeer((_, session) -> session.row(upgraded)).isEmpty()) {
       throw PluginException.retryable(
-          "its data are of series %d: it waits until the primary has %d, and is filled anew then"
+          ("this standby's data is from major version %d. It is re-cloned once the"
+                  + " primary runs %d")
               .formatted(written, major),
           null);
     }
@@ -155,7 +170,8 @@ public final class DataFitting {
       return;
     }
     if (former.isEmpty() && (isStandby() || PostgresEngine.replicates(instance.mode()))) {
-      // Only the topology may let these data change. RebuildIndexes reports them once promoted.
+      // Only the topology may allow changes to this data. RebuildIndexes reports it after a
+      // promotion.
       return;
     }
     if (!isStandby()) {
@@ -170,9 +186,14 @@ public final class DataFitting {
     present.note(layout.data());
   }
 
-  /** A standby gets its indexes from the primary, so it can't serve with other rules than that. */
+  /**
+   * A standby gets its indexes from the primary, so it can't serve with collation versions that
+   * differ from the primary's.
+   */
   private void awaitPrimary(SortRules former, SortRules present) {
-    String differs = "this image sorts with %s, the data with %s".formatted(present, former);
+    String differs =
+        "this image has the collations of %s, but the data has those of %s"
+            .formatted(present, former);
     List<String> wrong =
         fromPeer(
                 (login, session) -> {
@@ -187,11 +208,12 @@ public final class DataFitting {
                 })
             .orElseThrow(() ->
                 PluginException.retryable(
-                    differs + ": it waits for the primary, to see which indexes that concerns",
+                    differs + ". Waiting for the primary, to check which indexes are affected",
                     null));
     if (!wrong.isEmpty()) {
       throw PluginException.user(
-          "%s, which concerns the indexes %s: set spec.version back, or run %s for version %s on the primary to have them rebuilt"
+          ("%s, which affects the indexes %s. Revert spec.version, or run %s for"
+                  + " version %s on the primary to rebuild them")
               .formatted(
                   differs, UpgradeChecks.some(wrong), PrepareUpgrade.NAME, instance.version()));
     }
@@ -205,7 +227,7 @@ public final class DataFitting {
     Optional<T> ask(PostgresLogin login, PostgresSession session) throws SQLException;
   }
 
-  /** The first answer of another unit; one that can't be asked has none. */
+  /** Returns the first result from another unit. Units that can't be queried are skipped. */
   private <T> Optional<T> fromPeer(Question<T> question) {
     PostgresLogin own = PostgresLogin.administrator(instance, context.accounts());
     return instance.peers().stream()

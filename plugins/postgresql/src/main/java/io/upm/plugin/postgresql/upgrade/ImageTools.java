@@ -19,13 +19,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Runs any program of the image while the server is stopped, in the surroundings of PostgreSQL's.
+ * Runs any program of the image while the server is stopped, in the same environment as
+ * PostgreSQL's programs.
  *
- * @param environment what they get beside those
+ * @param environment additional environment variables
  */
 record ImageTools(Instance instance, ProcessRunner processes, Map<String, String> environment)
     implements ProcessRunner {
-  /** A copy or an index takes as long as the data are large. */
+  /** Copying data or building an index takes time in proportion to the size of the data. */
   private static final Duration LIMIT = Duration.ofDays(7);
 
   ImageTools(Instance instance, ProcessRunner processes) {
@@ -39,7 +40,7 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     return processes.run(new ProcessSpec(spec.command(), all, spec.directory()), input, limit);
   }
 
-  /** What it wrote; throws with its last words when it fails. */
+  /** Returns the program's output. If it fails, throws with the last lines of its output. */
   String run(List<String> command) {
     return succeeded(Path.of(command.getFirst()).getFileName().toString(), attempt(command));
   }
@@ -55,10 +56,11 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
   }
 
   /**
-   * Runs statements in a server that no client can reach, and that waits for no replica.
+   * Runs statements in single-user mode, where no client can connect and no commit waits for a
+   * standby.
    *
-   * @param name of the database, as the server keeps it. It goes by a file, as Java spoils
-   *     arguments that aren't in the agent's own character set.
+   * @param name the database's name as the server stores it. It is passed in a file, because Java
+   *     corrupts arguments that aren't in the agent's own character set.
    */
   void alone(Server server, byte[] name, List<String> statements) throws IOException {
     Path file = Files.write(instance.layout().run().resolve("database"), name);
@@ -68,7 +70,7 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     command.addAll(
         List.of("--exit_on_error=on", "--search_path=pg_catalog", "--statement_timeout=0"));
     command.addAll(List.of("--default_transaction_read_only=off", "--log_checkpoints=off"));
-    // Even here a commit waits for the standbys that are named, and none can come.
+    // Even in single-user mode a commit waits for the synchronous standbys, and none can connect.
     command.addAll(List.of("--synchronous_standby_names=", "--log_min_error_statement=panic"));
     command.add("--");
     String lines =
@@ -76,7 +78,10 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     succeeded("database " + new String(name, StandardCharsets.UTF_8), attempt(command, lines));
   }
 
-  /** The one column of a query, which is of type bytea; as {@link #alone}. */
+  /**
+   * Runs a query like {@link #runSingleUser}, and returns its only column, which must be of type
+   * bytea.
+   */
   List<byte[]> ask(Server server, byte[] name, String query) throws IOException {
     Path answer = instance.layout().run().resolve("answer");
     String copy = "COPY (SELECT encode(one, 'hex') FROM (%s) asked(one)) TO %s";
@@ -84,7 +89,7 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     return Files.readAllLines(answer).stream().map(HexFormat.of()::parseHex).toList();
   }
 
-  /** A data directory, with the folder of its programs and the file of its settings. */
+  /** A data directory, with the folder of its programs and its configuration file. */
   record Server(Path programs, Path data, Path settings) {}
 
   private static String succeeded(String what, Result result) {

@@ -32,17 +32,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes data of the instance's series out of a former one's, beside them. They take their place
- * when each database has worked with the unit's own settings. pg_upgrade's hard links are not used:
- * the new server's first start would spoil the former data.
+ * Upgrades the data of an older major version into a new data directory next to it. The new
+ * directory replaces the old one once every database has worked with the unit's own settings.
+ * pg_upgrade's link mode is not used, because the new server's first start would corrupt the old
+ * data.
  */
 final class MajorUpgrade {
   private static final Logger LOG = LoggerFactory.getLogger(MajorUpgrade.class);
 
-  /** In new data: the digests of their control file and of the former one's when they were made. */
+  /**
+   * A file in the new data directory, with the digests of the new and the old control file at the
+   * time of the upgrade.
+   */
   private static final String UNSERVED = "upm_unserved";
 
-  /** Above all files. WAL of the former life is kept for its archive, and nothing is sent. */
+  /**
+   * Overrides all configuration files. The old generation's WAL is kept for its archive, and
+   * nothing is sent.
+   */
   private static final String PRIVATE =
       "-c config_file='%s' -c hba_file='%s' -c ssl=off -c synchronous_standby_names="
           + " -c archive_command= -c archive_library= -c default_transaction_read_only=off"
@@ -70,7 +77,7 @@ final class MajorUpgrade {
     this.sockets = instance.layout().run().resolve("upgrade");
   }
 
-  /** Whether files can be copied without taking room. */
+  /** Whether the file system can copy files without using more space. */
   static boolean clones(ImageTools tools) throws IOException {
     Path trial = tools.instance().layout().data().resolve(Preparation.FOLDERS + "trial");
     Path file = PostgresLayout.of(tools.instance()).data().resolve("PG_VERSION");
@@ -85,7 +92,7 @@ final class MajorUpgrade {
 
   void run() throws IOException {
     stopLeftover();
-    LOG.info("the data are upgraded to PostgreSQL {}", instance.version());
+    LOG.info("upgrading the data to PostgreSQL {}", instance.version());
     ActionResult result =
         layout
             .exchange()
@@ -98,7 +105,7 @@ final class MajorUpgrade {
                   prove(made);
                   Directories.write(
                       made.resolve(UNSERVED), digest(made) + "\n" + digest(layout.data()) + "\n");
-                  return new ActionResult("the data are upgraded", Map.of());
+                  return new ActionResult("the data was upgraded", Map.of());
                 });
     LOG.info("{}", result.message());
   }
@@ -109,7 +116,8 @@ final class MajorUpgrade {
     Path later =
         settings(staging.resolve("later.conf"), SettingsFile.read(layout.configuration()), false);
     Path hba = Files.writeString(staging.resolve("hba.conf"), "local all all trust\n");
-    // It recovers, if the server was killed; pg_upgrade takes only data that were shut down.
+    // This runs crash recovery if the server was killed. pg_upgrade accepts only data that was shut
+    // down cleanly.
     both.alone(
         new ImageTools.Server(preparation.programs(), layout.data(), former),
         PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8),
@@ -120,7 +128,8 @@ final class MajorUpgrade {
     Files.createDirectories(
         sockets,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    // It leaves scripts where it runs, one of which deletes what is then the upgraded data.
+    // pg_upgrade leaves scripts in its working directory, and one of them would delete what is by
+    // then the upgraded data.
     var command =
         new ArrayList<>(List.of("env", "-C", staging.toString(), programs + "/pg_upgrade"));
     command.addAll(List.of("-b", preparation.programs().toString(), "-B", programs.toString()));
@@ -132,7 +141,7 @@ final class MajorUpgrade {
     ProcessRunner.Result result = both.attempt(command);
     stopLeftover();
     if (!result.succeeded()) {
-      LOG.warn("pg_upgrade said:\n{}", result.output());
+      LOG.warn("output of pg_upgrade:\n{}", result.output());
       throw PluginException.user("pg_upgrade failed: " + reasons(result.output(), made));
     }
     Path altered = layout.data().resolve("postgresql.auto.conf");
@@ -143,7 +152,7 @@ final class MajorUpgrade {
 
   private static Path settings(Path file, Map<String, String> rendered, boolean keepsWal) {
     var settings = new HashMap<>(rendered);
-    // The former programs may look for time zones in a folder that went with their image.
+    // The old programs may look for time zones in a folder that only their image had.
     settings.keySet().removeAll(Set.of("TimeZone", "log_timezone"));
     settings.put(
         "archive_mode", keepsWal && !"minimal".equals(rendered.get("wal_level")) ? "on" : "off");
@@ -151,7 +160,10 @@ final class MajorUpgrade {
     return file;
   }
 
-  /** Encoding and locale come with the databases; these three have to be the same beforehand. */
+  /**
+   * Encoding and locale come with the databases. The superuser, the WAL segment size and checksums
+   * must match beforehand.
+   */
   private void initdb(Path made, Map<String, String> control) {
     var command =
         new ArrayList<>(List.of(programs.resolve("initdb").toString(), "-D", made.toString()));
@@ -166,7 +178,10 @@ final class MajorUpgrade {
     tools.run(command);
   }
 
-  /** Its output names the check that failed, and files with the reasons; these go with the data. */
+  /**
+   * pg_upgrade's output names the failed check, and files with the details. Those files are deleted
+   * with the new data, so they are quoted.
+   */
   private static String reasons(String output, Path made) throws IOException {
     var reasons = new LinkedHashSet<String>();
     output.lines().filter(line -> line.endsWith(" fatal")).forEach(reasons::add);
@@ -187,7 +202,10 @@ final class MajorUpgrade {
         : reasons.stream().limit(6).collect(Collectors.joining("; ")).replaceAll("\\s+", " ");
   }
 
-  /** Statistics are no reason to give up, and without them the first queries are slow. */
+  /**
+   * A failure of ANALYZE doesn't fail the upgrade, but without statistics the first queries are
+   * slow.
+   */
   private void prove(Path made) throws IOException {
     var server = new ImageTools.Server(programs, made, layout.configuration());
     SortRules present = SortRules.present(tools);
@@ -200,7 +218,10 @@ final class MajorUpgrade {
     }
   }
 
-  /** pg_upgrade's servers outlive it when it is killed. The folder is empty in a new container. */
+  /**
+   * pg_upgrade's servers keep running when it is killed. In a new container the socket folder is
+   * empty.
+   */
   private void stopLeftover() throws IOException {
     Path lock = sockets.resolve(".s.PGSQL.50432.lock");
     if (Files.exists(lock)) {
@@ -212,8 +233,9 @@ final class MajorUpgrade {
   }
 
   /**
-   * Puts the former data back, if no server has started with the upgraded ones: it writes its
-   * control file before it lets anybody in. They are linked, so that a crash leaves them whole.
+   * Restores the old data if no server has started with the upgraded data, which shows in the
+   * control file: a server writes it before it accepts connections. The old files are hard-linked,
+   * so that a crash leaves them intact.
    */
   boolean undo() throws IOException {
     Path note = layout.data().resolve(UNSERVED);
@@ -234,7 +256,7 @@ final class MajorUpgrade {
                   clock,
                   (made, _) -> {
                     tools.run(List.of("cp", "-al", former.toString(), made.toString()));
-                    return new ActionResult("the former data are back", Map.of());
+                    return new ActionResult("the old data was restored", Map.of());
                   });
           Directories.delete(aside);
           return true;

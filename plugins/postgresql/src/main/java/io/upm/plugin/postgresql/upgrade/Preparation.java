@@ -20,12 +20,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a server leaves on its volume for the image that comes after it. An image has the programs
- * of one series, and pg_upgrade needs those of two, so the former ones are among it. They find
- * their other files wherever they lie, as long as the folders keep their places to each other.
+ * The files that a server saves on its volume for an upgrade to the next image. An image has the
+ * programs of one major version, but pg_upgrade needs those of two, so the old programs are saved
+ * too. They find their other files in any location, as long as the folders keep their relative
+ * paths.
  */
 public record Preparation(Instance instance) {
-  /** How the names of its folders begin; {@code discard-replaced} takes a preparation back. */
+  /**
+   * The prefix of its folder names. {@code discard-replaced} deletes these folders, which cancels a
+   * preparation.
+   */
   public static final String FOLDERS = "upgrade-";
 
   private static final List<String> PROGRAMS =
@@ -34,7 +38,10 @@ public record Preparation(Instance instance) {
   private static final String NOTE = "note";
   private static final String LIBRARIES = "libraries";
 
-  /** Adds to a primary's health what it is ready for; that lets {@code spec.version} go there. */
+  /**
+   * Adds the version that a primary is prepared for to its health, which allows {@code
+   * spec.version} to change to it.
+   */
   public Health tell(Health health) {
     return Optional.of(health)
         .filter(one -> one.role().equals("primary"))
@@ -55,12 +62,15 @@ public record Preparation(Instance instance) {
     return SettingsFile.read(folder().resolve(NOTE)).getOrDefault(name, "");
   }
 
-  /** The settings that the former series ran with. */
+  /** Returns the settings that the old major version ran with. */
   Map<String, String> settings() {
     return SettingsFile.read(folder().resolve(PostgresLayout.MAIN));
   }
 
-  /** Makes it, all or nothing. The note has {@code version}, and the folders of pg_config. */
+  /**
+   * Creates the preparation atomically. The info has {@code version}, and the folders from
+   * pg_config.
+   */
   void make(Map<String, String> note, boolean withPrograms, ProcessRunner processes)
       throws IOException {
     discard();
@@ -85,7 +95,7 @@ public record Preparation(Instance instance) {
     copy.add(note.getOrDefault("sharedir", ""));
     PROGRAMS.forEach(program -> copy.add(note.get("bindir") + "/" + program));
     tools.run(copy);
-    // The compiler for queries is larger than all the rest, and pg_upgrade does without it.
+    // The JIT compiler is larger than all the rest, and pg_upgrade doesn't need it.
     Path copied = Path.of(made + modules);
     Directories.deleteAll(copied, "bitcode");
     Directories.deleteAll(copied, "llvmjit");
@@ -97,7 +107,10 @@ public record Preparation(Instance instance) {
     tools.run(more);
   }
 
-  /** Where the loader finds what programs and modules need, by the names that they ask for. */
+  /**
+   * Returns where the dynamic loader finds the libraries of the programs and modules, by library
+   * name.
+   */
   private static Map<String, String> libraries(
       Path root, Map<String, String> note, ImageTools tools) throws IOException {
     var files = new ArrayList<String>();
@@ -108,7 +121,7 @@ public record Preparation(Instance instance) {
           .map(Path::toString)
           .forEach(files::add);
     }
-    // Only the last 64 KiB of an output are kept.
+    // Run in batches, because only the last 64 KiB of a program's output are kept.
     for (int from = 0; from < files.size(); from += 20) {
       var some = new ArrayList<>(List.of("ldd"));
       some.addAll(files.subList(from, Math.min(from + 20, files.size())));
@@ -120,14 +133,14 @@ public record Preparation(Instance instance) {
     return found;
   }
 
-  /** Folder of the former programs. */
+  /** Returns the folder of the old programs. */
   Path programs() {
     return Path.of(folder() + noted("bindir"));
   }
 
   /**
-   * Tools with which the former programs run in this image. They get only those of their libraries
-   * that it lacks: the others, the C library first of all, must be the ones that its loader fits.
+   * Returns tools that can run the old programs in this image. They get only those saved libraries
+   * that the image lacks. The others, especially the C library, must match the image's loader.
    */
   ImageTools tools(Path staging, ProcessRunner processes) throws IOException {
     Path lent = Files.createDirectory(staging.resolve(LIBRARIES));
@@ -147,7 +160,7 @@ public record Preparation(Instance instance) {
     return tools;
   }
 
-  /** The note goes first, so that half of it is never taken for all. */
+  /** Deletes the info file first, so that a partly deleted preparation never looks complete. */
   void discard() throws IOException {
     Files.deleteIfExists(folder().resolve(NOTE));
     Directories.delete(folder());

@@ -26,21 +26,23 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a primary for a later series while it serves, and leaves a {@link Preparation}. */
+/**
+ * Checks on a running primary that it can be upgraded, and creates an {@link UpgradePreparation}.
+ */
 public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> {
   static final String NAME = "prepare-upgrade";
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  /** For the former programs, the new catalogues and their WAL. */
+  /** Space for the old programs, the new system catalogs and their WAL. */
   private static final long RESERVE = 512L << 20;
 
   /** Parameters of the action. */
   public record Wanted(
-      @JsonPropertyDescription("What spec.version is to become, such as \"18.6\".") @NotBlank
+      @JsonPropertyDescription("The future spec.version, such as \"18.6\".") @NotBlank
           String version,
       @JsonPropertyDescription(
-              "Extensions that the official image lacks and yours has, between commas.")
+              "Comma-separated extensions that your image has and the official image lacks.")
           @Nullable String extensions) {}
 
   @Override
@@ -50,7 +52,8 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
 
   @Override
   public String description() {
-    return "Checks the data for a later series while they are served, and lets spec.version go there.";
+    return "Checks on the running primary that the data can be upgraded, and allows"
+        + " spec.version to change to the given version.";
   }
 
   @Override
@@ -66,13 +69,13 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
                     new Problem(
                             "spec.parameters.version",
                             wanted.version(),
-                            "another version than %s, of its series or a later one that the plugin serves"
+                            "a supported version other than %s, with the same or a later major version"
                                 .formatted(instance.version()))
                         .sentence()));
     PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
     try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
       if (session.inRecovery()) {
-        throw PluginException.user("this unit is a standby: prepare the one that takes writes");
+        throw PluginException.user("this unit is a standby. Run the action on the primary");
       }
       var note =
           new HashMap<>(
@@ -83,17 +86,17 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
       long bytes =
           Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
       if (to.at(0) > major) {
-        FileWork.run("the volume can't be looked at", () -> new Preparation(instance).discard());
+        FileWork.run("the volume can't be inspected", () -> new Preparation(instance).discard());
         refuse(UpgradeChecks.absent(instance, login));
         refuse(
             UpgradeChecks.obstacles(
                 login, to.at(0), Objects.requireNonNullElse(wanted.extensions(), "")));
-        refuse(FileWork.get("the volume can't be looked at", () -> room(context, bytes)));
+        refuse(FileWork.get("the volume can't be inspected", () -> room(context, bytes)));
       }
       List<String> indexes =
           UpgradeChecks.everywhere(login, SortRules.UNKNOWN.indexes(new SortRules("", "")));
       FileWork.run(
-          "the programs can't be kept",
+          "the current version's programs can't be saved",
           () -> new Preparation(instance).make(note, to.at(0) > major, context.processes()));
       return result(to, indexes);
     } catch (SQLException e) {
@@ -108,7 +111,8 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
     return free >= needed
         ? List.of()
         : List.of(
-            "the data volume has %d MiB free, and the upgraded data need %d MiB beside the present ones: grow it"
+            ("the data volume has %d MiB free, but the upgraded data needs %d MiB in"
+                    + " addition to the current data. Expand the volume")
                 .formatted(free >> 20, needed >> 20));
   }
 
@@ -122,10 +126,11 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
     String rebuilt =
         indexes.isEmpty()
             ? ""
-            : "; if its image sorts otherwise, these indexes are rebuilt before it serves: "
+            : "; if the new image has other collation versions, these indexes are rebuilt"
+                + " before the server starts: "
                 + UpgradeChecks.some(indexes);
     return new ActionResult(
-        "spec.version may become %s now%s".formatted(to, rebuilt),
+        "spec.version can now be changed to %s%s".formatted(to, rebuilt),
         Map.of("version", to.toString(), "sortedIndexes", Integer.toString(indexes.size())));
   }
 }

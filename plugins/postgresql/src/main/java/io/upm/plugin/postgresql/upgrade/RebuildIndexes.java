@@ -23,8 +23,8 @@ import java.util.Map;
 
 /**
  * Rebuilds the indexes that depend on the image's collation libraries, on a running primary. Data
- * from a server outside of UPM need that. If they start as a standby and are promoted, {@link
- * DataFitting} has no chance to do it before the start.
+ * from a server outside of UPM needs that. If it starts as a standby and is promoted, {@link
+ * DataCompatibility} has no chance to do it before the start.
  */
 public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> {
   static final String NAME = "rebuild-indexes";
@@ -32,17 +32,20 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
 
   private static final Duration TIMEOUT = Duration.ofDays(7);
 
-  /** It takes no parameters. */
+  /** The action has no parameters. */
   public record Wanted() {}
 
-  /** Advises this action on a primary whose data were sorted by unknown libraries. */
+  /**
+   * Recommends this action on a primary whose indexes were built with unknown collation libraries.
+   */
   public static Health report(Instance instance, Health health) {
     Path note = PostgresLayout.of(instance).data().resolve(SortRules.NOTE);
     return health.ready() && health.role().equals("primary") && !Files.exists(note)
         ? health.withFact(
             FACT,
-            "the data come from a server whose collation libraries are unknown, so text indexes may"
-                + " miss rows: run the action %s on this unit".formatted(NAME))
+            ("the data comes from a server whose collation libraries are unknown, so"
+                    + " text indexes may miss rows. Run the action %s on this unit")
+                .formatted(NAME))
         : health;
   }
 
@@ -53,7 +56,8 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
 
   @Override
   public String description() {
-    return "Rebuilds the indexes that depend on the C library or ICU; locks one table at a time.";
+    return "Rebuilds the indexes that depend on the C library or ICU. Locks one table"
+        + " at a time.";
   }
 
   @Override
@@ -74,7 +78,7 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
         "the collation libraries can't be recorded",
         () -> present.note(PostgresLayout.of(instance).data()));
     return new ActionResult(
-        "%d indexes are rebuilt with %s".formatted(rebuilt, present),
+        "%d indexes were rebuilt with %s".formatted(rebuilt, present),
         Map.of("indexes", String.valueOf(rebuilt)));
   }
 
@@ -94,12 +98,12 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
       List<Map<String, String>> indexes =
           session.rows(
               "SELECT name::oid AS id FROM (%s) i".formatted(present.indexes(SortRules.UNKNOWN)));
-      // Before 17, the functions of an index expression use the session's search path.
+      // Before PostgreSQL 17, the functions of an index expression use the session's search path.
       session.run("SET search_path = pg_catalog, public");
       long done = 0;
       for (Map<String, String> index : indexes) {
         context.progress(
-            new Progress(done++, indexes.size(), "rebuilds indexes of " + login.database()));
+            new Progress(done++, indexes.size(), "rebuilding indexes of " + login.database()));
         session.run(SortRules.reindex(Long.parseLong(index.get("id"))));
       }
       session.run("SET search_path = pg_catalog");

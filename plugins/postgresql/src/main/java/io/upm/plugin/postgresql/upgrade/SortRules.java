@@ -19,12 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The libraries that sort texts: the C library and ICU. An index that was built with other ones
- * misses rows without a word. The server's own versions of collations won't do as a witness, since
- * it only warns, and pg_upgrade forgets most of them. So the data have a note, as do their copies.
+ * The versions of the libraries that sort text: the C library and ICU. An index that was built with
+ * other versions silently misses rows. The server's own collation versions are not enough, because
+ * it only warns, and pg_upgrade forgets most of them. So the versions are recorded in a file in the
+ * data directory, which clones inherit.
  *
- * @param libc as {@code getconf} says it; {@link #UNKNOWN} while indexes are being rebuilt
- * @param icu its major version
+ * @param libc as {@code getconf} prints it; {@link #UNKNOWN} while indexes are being rebuilt
+ * @param icu ICU's major version
  */
 record SortRules(String libc, String icu) {
   static final String NOTE = "upm_sort_rules";
@@ -34,8 +35,8 @@ record SortRules(String libc, String icu) {
   private static final Pattern ICU = Pattern.compile("libicuuc\\.so\\.(\\d+)");
 
   /**
-   * Indexes that sort by a provider in the list. Expressions, jsonb and rows compare texts by the
-   * database's collation (100) without naming it.
+   * Selects the indexes that depend on one of the listed providers. Expressions, jsonb and
+   * composite types compare text with the database's collation (OID 100) without naming it.
    */
   private static final String INDEXES =
       """
@@ -62,7 +63,7 @@ record SortRules(String libc, String icu) {
         AND collversion <> pg_collation_actual_version(oid)\
       """;
 
-  /** Those of the image; asked once in a container. */
+  /** Returns the image's versions. They are determined once per container. */
   static SortRules present(ImageTools tools) throws IOException {
     Instance instance = tools.instance();
     Path known = instance.layout().run().resolve(NOTE + PostgresEngine.major(instance));
@@ -79,7 +80,10 @@ record SortRules(String libc, String icu) {
     return parse(Files.readString(known));
   }
 
-  /** Those that the data were sorted by; empty for data from a server outside of UPM. */
+  /**
+   * Returns the versions that the data's indexes were built with, or empty for data from a server
+   * outside of UPM.
+   */
   static Optional<SortRules> of(Path data) throws IOException {
     Path note = data.resolve(NOTE);
     return Files.exists(note) ? Optional.of(parse(Files.readString(note))) : Optional.empty();
@@ -98,7 +102,10 @@ record SortRules(String libc, String icu) {
     return libc + "\n" + icu + "\n";
   }
 
-  /** A query for the indexes of one database that are wrong under other rules, as {@code name}. */
+  /**
+   * Returns a query for the indexes of one database that are invalid under the other versions, in
+   * the column {@code name}.
+   */
   String indexes(SortRules other) {
     return INDEXES.formatted(
         (libc.equals(other.libc) ? "" : "c") + (icu.equals(other.icu) ? "" : "i"));
@@ -111,8 +118,8 @@ record SortRules(String libc, String icu) {
   }
 
   /**
-   * Names and rebuilds what was sorted by former rules. Should that be interrupted, some indexes
-   * have the one order and some the other, so whichever image comes next rebuilds all.
+   * Logs and rebuilds the indexes that were built with the previous versions. After an interruption
+   * the indexes have mixed sort orders, so the next image rebuilds all of them, whichever it is.
    */
   void rebuild(SortRules former, ImageTools tools, ImageTools.Server server) throws IOException {
     for (byte[] database : databases(tools, server)) {
@@ -122,7 +129,7 @@ record SortRules(String libc, String icu) {
       for (byte[] row : tools.ask(server, database, query)) {
         String[] index = new String(row, StandardCharsets.UTF_8).split(" ", 2);
         LOG.warn(
-            "index {} of database {} is rebuilt: it was sorted with {}, and this image has {}",
+            "rebuilding index {} of database {}: it was built with {}, but this image has {}",
             index[1],
             new String(database, StandardCharsets.UTF_8),
             former,
@@ -136,12 +143,12 @@ record SortRules(String libc, String icu) {
     note(server.data());
   }
 
-  /** A statement that rebuilds the index with an OID. */
+  /** Returns a statement that rebuilds the index with an OID. */
   static String reindex(long oid) {
     return each("SELECT 'REINDEX INDEX ' || " + oid + "::regclass");
   }
 
-  /** A statement that runs those which a query gives. */
+  /** Returns a statement that executes each statement that a query returns. */
   static String each(String query) {
     return "DO $$DECLARE one text; BEGIN FOR one IN %s LOOP EXECUTE one; END LOOP; END$$"
         .formatted(query);

@@ -12,14 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What would stop pg_upgrade, or be lost by it, asked of the server that still serves. Its own
- * checks need the later series' programs, which come only with the next Pod; it repeats them there.
+ * Finds what would make pg_upgrade fail, or be lost by it, while the old server is still running.
+ * pg_upgrade's own checks need the new version's programs, which arrive only with the next Pod, and
+ * run there.
  */
 final class UpgradeChecks {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int NAMED = 8;
 
-  /** The extensions of the official image that all series have. */
+  /** The extensions that the official image has in all major versions. */
   private static final String CONTRIB =
       """
       amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn earthdistance \
@@ -30,8 +31,9 @@ final class UpgradeChecks {
       """;
 
   /**
-   * Types whose stored values mean something else afterwards, and all that hold one at any depth.
-   * The catalogues' rows have other columns in each series, and aclitem another form from 16.
+   * Selects columns of types whose stored values change their meaning in an upgrade, and of all
+   * types that contain one at any depth. The row types of the system catalogs differ in each major
+   * version, and aclitem has a new format from 16.
    */
   private static final String COLUMNS =
       """
@@ -49,14 +51,19 @@ final class UpgradeChecks {
       WHERE r.oid >= 16384 AND relkind IN ('r', 'm', 'i') AND relpersistence <> 't'\
       """;
 
-  /** A server that stops sends all to those who read; what is left in a slot stops pg_upgrade. */
+  /**
+   * A server that shuts down sends all changes to connected consumers. Changes that remain in a
+   * slot make pg_upgrade fail.
+   */
   private static final String UNREAD =
       """
       SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT active
         AND current_setting('server_version_num')::int >= 170000\
       """;
 
-  /** Their readers get nothing that the standbys lack, and those stop first. */
+  /**
+   * Consumers of these slots receive nothing that the standbys lack, and the standbys stop first.
+   */
   private static final String HELD =
       """
       SELECT slot_name AS name FROM pg_replication_slots s WHERE to_jsonb(s) ->> 'failover' = 'true'
@@ -73,9 +80,9 @@ final class UpgradeChecks {
   private UpgradeChecks() {}
 
   /**
-   * One sentence for each obstacle.
+   * Returns one message for each obstacle.
    *
-   * @param promised extensions that the user says the later image has, between commas
+   * @param extraExtensions comma-separated extensions that the new image has, according to the user
    */
   static List<String> obstacles(PostgresLogin login, int major, String promised)
       throws SQLException {
@@ -86,16 +93,18 @@ final class UpgradeChecks {
     var found = new ArrayList<String>();
     add(
         found,
-        "the official image of %d lacks the extensions %%s: drop them, or name them in the parameter extensions if your image has them"
+        ("the official image of %d lacks the extensions %%s. Drop them, or list them"
+                + " in the parameter extensions if your image has them")
             .formatted(major),
         everywhere(login, extensions.formatted(Quoted.literal(known))));
     add(
         found,
-        "pg_upgrade can't take over the columns %s: give them the type text",
+        "pg_upgrade can't upgrade the columns %s. Change their type to text",
         everywhere(login, COLUMNS));
     add(
         found,
-        "the subscriptions %s would forget how far they are, as pg_upgrade keeps that only from 17 on: drop them, and make them anew afterwards",
+        "the subscriptions %s would lose their state, because pg_upgrade keeps it"
+            + " only from 17 on. Drop them, and recreate them afterwards",
         everywhere(login, SUBSCRIPTIONS));
     found.addAll(ofTheServer(login));
     return found;
@@ -106,45 +115,50 @@ final class UpgradeChecks {
     try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
       add(
           found,
-          "the transactions %s are prepared: commit them, or roll them back",
+          "the transactions %s are prepared. Commit them, or roll them back",
           names(session, "SELECT gid AS name FROM pg_prepared_xacts"));
       add(
           found,
-          "the databases %s take no connections: allow them, or drop them",
+          "the databases %s don't allow connections. Allow connections, or drop them",
           names(
               session,
               "SELECT datname AS name FROM pg_database WHERE datname <> 'template0' AND (NOT datallowconn OR datconnlimit = -2)"));
       add(
           found,
-          "the tablespaces %s are outside of the data directory: move their tables, and drop them",
+          "the tablespaces %s are outside of the data directory. Move their tables,"
+              + " and drop them",
           names(session, "SELECT spcname AS name FROM pg_tablespace WHERE oid >= 16384"));
       add(
           found,
-          "the logical slots %s would be lost, as pg_upgrade keeps them only from 17 on: drop them when they are read to their end",
+          "the logical slots %s would be lost, because pg_upgrade keeps them only"
+              + " from 17 on. Drop them once they are fully consumed",
           names(
               session,
               "SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND current_setting('server_version_num')::int < 170000"));
       add(
           found,
-          "the logical slots %s have no reader, and pg_upgrade takes only those that are read to their end: connect their readers, or drop them",
+          "the logical slots %s have no consumer, and pg_upgrade accepts only fully"
+              + " consumed slots. Connect their consumers, or drop them",
           names(session, UNREAD));
       add(
           found,
-          "the failover slots %s can't be read to their end once the standbys have stopped: set sync_replication_slots to off for the upgrade",
+          "the failover slots %s can't be fully consumed once the standbys have"
+              + " stopped. Set sync_replication_slots to off for the upgrade",
           names(session, HELD));
     }
     return found;
   }
 
   /**
-   * Units that aren't known to be standbys. One may be a former primary that was prepared too, and
-   * would convert its stale data if it came back while its successor can't be asked.
+   * Finds units that aren't known to be standbys. One of them may be an old primary that was
+   * prepared too. It would upgrade its stale data if it came back while the new primary can't be
+   * queried.
    */
   static List<String> absent(Instance instance, PostgresLogin own) {
     var found = new ArrayList<String>();
     add(
         found,
-        "the units %s don't answer as standbys: bring them back first",
+        "the units %s don't respond as standbys. Bring them back first",
         instance.peers().stream()
             .filter(peer -> PostgresEngine.replicates(instance.mode()))
             .filter(peer -> peer.ordinal() != instance.identity().ordinal())
@@ -169,7 +183,10 @@ final class UpgradeChecks {
     }
   }
 
-  /** The column {@code name} of a query in all databases, each with its database. */
+  /**
+   * Runs a query in all databases, and returns its column {@code name}, each value with its
+   * database.
+   */
   static List<String> everywhere(PostgresLogin login, String query) throws SQLException {
     List<String> databases;
     try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
@@ -191,7 +208,7 @@ final class UpgradeChecks {
     return session.rows(query).stream().map(row -> row.getOrDefault("name", "")).sorted().toList();
   }
 
-  /** As many as fit into a sentence. */
+  /** Lists as many names as fit into a message. */
   static String some(List<String> names) {
     return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
         + (names.size() > NAMED ? " and %d more".formatted(names.size() - NAMED) : "");

@@ -1,4 +1,4 @@
-/** Data that another series wrote, or an image that sorts otherwise. */
+/** Major upgrades, and changes of the image's collation libraries. */
 @NullMarked
 package io.upm.plugin.postgresql.upgrade;
 

@@ -68,7 +68,7 @@ class PostgresProvisionIT {
   void grantsWaitForTheirDatabaseAndCoverWhatIsMadeLater() throws SQLException {
     user("clerk", new Grant("shop", List.of(SELECT, INSERT)));
     user("builder", new Grant("shop", List.of(ALL)));
-    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("is made");
+    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("was created");
     user("shop-owner");
     user("stranger");
 
@@ -86,9 +86,8 @@ class PostgresProvisionIT {
         .hasMessageContaining("permission denied for database");
 
     database("shop", "shop-owner", "sales", "pg_trgm");
-    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("as it is declared");
-    assertThat(user("clerk", new Grant("shop", List.of(SELECT, INSERT))))
-        .endsWith("as it is declared");
+    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("is up to date");
+    assertThat(user("clerk", new Grant("shop", List.of(SELECT, INSERT)))).endsWith("is up to date");
   }
 
   @Test
@@ -150,9 +149,9 @@ class PostgresProvisionIT {
     user("reader", new Grant(name, List.of(SELECT)));
     as("reader", name, "TABLE " + schema + "." + schema);
 
-    assertThat(dropUser(name)).contains("can't log in any more");
+    assertThat(dropUser(name)).contains("can no longer log in");
     unit.run("drop-database", new DropPostgresDatabase.Wanted(name));
-    assertThat(dropUser(name)).startsWith("there is no user");
+    assertThat(dropUser(name)).startsWith("no longer exists");
     assertThat(unit.value("SELECT count(*) FROM pg_database WHERE datname LIKE '-A%'"))
         .isEqualTo("0");
   }
@@ -166,10 +165,10 @@ class PostgresProvisionIT {
 
     apply("books-2", PASSWORD, asOwner);
     as("books-1", "books", "INSERT INTO public.titles VALUES (1)");
-    assertThat(dropUser("books-1")).startsWith("there is no user");
+    assertThat(dropUser("books-1")).startsWith("no longer exists");
 
     as("books-2", "books", "ALTER TABLE public.titles ADD y int");
-    assertThat(apply("books-2", PASSWORD, asOwner)).endsWith("as it is declared");
+    assertThat(apply("books-2", PASSWORD, asOwner)).endsWith("is up to date");
     user("books-2");
     assertThat(ask("books-2", "postgres", "SELECT current_user")).isEqualTo("books-2");
   }
@@ -222,15 +221,15 @@ class PostgresProvisionIT {
 
     unit.sql("CREATE ROLE \"cashier-boss\"");
     assertThatThrownBy(() -> rotate(List.of("cashier-boss", "x"), false))
-        .hasMessageContaining("is no login of cashier");
+        .hasMessageContaining("is not a login of cashier");
     assertThatThrownBy(() -> rotate(List.of("hunter2", "x"), false))
         .hasMessageStartingWith("spec.options.usernameKey: \"username\" is not allowed")
         .hasMessageNotContaining("hunter2");
     rotate(List.of("cashier-d\n", "last"), false);
-    assertThatThrownBy(() -> user("cashier-d")).hasMessageContaining("no other user has got");
-    assertThat(dropUser("cashier-d")).startsWith("there is no user");
+    assertThatThrownBy(() -> user("cashier-d")).hasMessageContaining("no other user has taken");
+    assertThat(dropUser("cashier-d")).startsWith("no longer exists");
     sell(List.of("cashier-d", "last"), "DROP TABLE public.sales");
-    assertThat(dropUser("cashier")).startsWith("there is no user");
+    assertThat(dropUser("cashier")).startsWith("no longer exists");
     assertThat(
             unit.value("SELECT string_agg(rolname, ' ') FROM pg_roles WHERE rolname ~ '^cashier'"))
         .isEqualTo("cashier-boss");
@@ -263,7 +262,7 @@ class PostgresProvisionIT {
   void aNewPasswordLeavesSessionsOpenAndIsInNoLog() throws SQLException {
     user("bob");
     try (PostgresSession open = login("bob", "postgres", PASSWORD)) {
-      assertThat(apply("bob", "the-next-one", null)).endsWith("is changed");
+      assertThat(apply("bob", "the-next-one", null)).endsWith("was updated");
 
       assertThat(open.value("SELECT 1")).isEqualTo("1");
     }
@@ -282,11 +281,11 @@ class PostgresProvisionIT {
     user("busy", new Grant("lab", List.of(ALL)));
     as("busy", "lab", "CREATE TABLE public.results AS SELECT 42 AS x");
 
-    assertThat(dropUser("busy")).contains("the role stays");
+    assertThat(dropUser("busy")).contains("the role is kept");
     assertThat(ask("idle", "lab", "TABLE public.results")).isEqualTo("42");
     assertThatThrownBy(() -> as("busy", "lab", "SELECT"))
         .hasMessageContaining("authentication failed");
-    assertThat(dropUser("idle")).startsWith("there is no user");
+    assertThat(dropUser("idle")).startsWith("no longer exists");
     assertThat(unit.value("SELECT to_regrole('idle')")).isEmpty();
   }
 
@@ -299,7 +298,7 @@ class PostgresProvisionIT {
         new ApplyPostgresDatabase.Options(null, null, null, "9", "utf-8", provider, locale);
     var wanted = new ApplyPostgresDatabase.Wanted("en", english);
     unit.run("apply-database", wanted);
-    assertThat(unit.run("apply-database", wanted).message()).endsWith("as it is declared");
+    assertThat(unit.run("apply-database", wanted).message()).endsWith("is up to date");
     String found =
         "SELECT concat(datlocprovider, datconnlimit) FROM pg_database WHERE datname = 'en'";
     assertThat(unit.value(found)).isEqualTo(icu ? "i9" : "c9");

@@ -106,7 +106,7 @@ class WalShelfTest {
     assertThat(from("0/3000028").gap()).isEmpty();
 
     archive("00000002.history", "b", Map.of(WalShelf.HISTORY, "1\t0/5000100\twhy\n"));
-    assertThat(from("0/3000028").gap().orElseThrow()).contains("each begun a timeline 2");
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("each started a timeline 2");
     assertThat(from("0/3000028").names()).containsExactly("000000010000000000000003");
   }
 

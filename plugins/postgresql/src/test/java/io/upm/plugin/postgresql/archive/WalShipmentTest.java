@@ -79,7 +79,7 @@ class WalShipmentTest implements AgentContext {
   void publishesNothingWhenARewindBeginsMeanwhile() {
     whileStoring = () -> FileWork.run("note", () -> Files.createFile(rewinding));
 
-    assertThatThrownBy(() -> shipment.ship(NAME)).hasMessageContaining("replaced meanwhile");
+    assertThatThrownBy(() -> shipment.ship(NAME)).hasMessageContaining("replaced in the meantime");
     assertThat(asked).containsExactly("put");
     assertThat(ready.names()).containsExactly(NAME);
   }

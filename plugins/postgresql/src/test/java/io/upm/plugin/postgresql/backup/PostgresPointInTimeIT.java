@@ -294,7 +294,7 @@ class PostgresPointInTimeIT {
           "CREATE TABLE t (n int PRIMARY KEY)", "INSERT INTO t SELECT generate_series(1, 1000)");
       unit.sql("SET allow_in_place_tablespaces = on", "CREATE TABLESPACE elsewhere LOCATION ''");
       assertThatThrownBy(() -> bench.backUp(unit, "full"))
-          .hasMessageContaining("the tablespace elsewhere");
+          .hasMessageContaining("tablespace elsewhere");
 
       Path index =
           unit.layout().data().resolve(unit.value("SELECT pg_relation_filepath('t_pkey')"));
@@ -331,7 +331,7 @@ class PostgresPointInTimeIT {
                   new DumpRestore.Wanted(dump, bench.endpoint(unit), null, name),
                   bench.context(unit));
 
-      assertThatThrownBy(() -> restore.apply("")).hasMessageContaining("that no database has");
+      assertThatThrownBy(() -> restore.apply("")).hasMessageContaining("an unused database name");
       assertThat(restore.apply("as it was?").message()).isNotBlank();
       try (PostgresSession session = unit.session("as it was?")) {
         assertThat(session.value("SELECT string_agg(w, '' ORDER BY w) FROM public.t"))

@@ -24,12 +24,12 @@ public final class SettingsTable {
       # Made from the servers' pg_settings by PostgresAssumptionsIT, with -Dupm.golden.update=true.
       # Descriptions of the server's settings are its own: (c) The PostgreSQL Global Development Group, PostgreSQL License.
       # name | type | unit | range | default | impact | served | description
-      client_networks | STRING |  | - | all | DYNAMIC | - | Where clients may log in from: all, or networks with commas between.
-      require_tls | BOOLEAN |  | - | off | DYNAMIC | - | Refuses logins from other hosts that come without TLS.
-      encoding | STRING |  | - | UTF8 | IMMUTABLE | - | Encoding of new databases; it has to fit the locale.
-      locale | STRING |  | - | C.UTF-8 | IMMUTABLE | - | How new databases sort and classify text.
-      locale_provider | ENUMERATION |  | libc icu builtin | libc | IMMUTABLE | - | Whose locale that is; builtin needs PostgreSQL 17.
-      data_checksums | BOOLEAN |  | - | on | IMMUTABLE | - | Has each page carry a checksum, so that damage is noticed.
+      client_networks | STRING |  | - | all | DYNAMIC | - | The networks that clients may log in from: all, or a comma-separated list.
+      require_tls | BOOLEAN |  | - | off | DYNAMIC | - | Refuses logins without TLS from other hosts.
+      encoding | STRING |  | - | UTF8 | IMMUTABLE | - | Encoding of new databases. It must match the locale.
+      locale | STRING |  | - | C.UTF-8 | IMMUTABLE | - | Locale of new databases, which determines collation and character classification.
+      locale_provider | ENUMERATION |  | libc icu builtin | libc | IMMUTABLE | - | Locale provider of new databases. builtin needs PostgreSQL 17 or later.
+      data_checksums | BOOLEAN |  | - | on | IMMUTABLE | - | Enables page checksums, so that corruption is detected.
       """;
 
   private static final Map<String, String> FOUND =

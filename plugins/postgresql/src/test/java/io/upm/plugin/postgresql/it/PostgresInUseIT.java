@@ -325,7 +325,8 @@ class PostgresInUseIT {
     loop.primary()
         .sql("SELECT pg_create_physical_replication_slot('s' || i) FROM generate_series(1, 8) i");
 
-    assertThat(standby.run("clone", copyOfPrimary()).message()).contains("it has the data of");
+    assertThat(standby.run("clone", copyOfPrimary()).message())
+        .contains("the unit was cloned from");
 
     loop.primary().sql("SELECT pg_drop_replication_slot('s' || i) FROM generate_series(1, 8) i");
     standby.start();

@@ -94,7 +94,7 @@ class PostgresOutsideIT {
                 .until(() ->
                     old.value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
                         .equals("1")));
-    assertThat(loop.settleWaiting("it has WAL that the primary has not").unblock())
+    assertThat(loop.settleWaiting("its WAL has diverged from the primary's").unblock())
         .contains("pg_rewind");
     DataSafety.verify(
         "the commit on the old primary fails",

@@ -226,7 +226,7 @@ class PostgresReplicationIT {
     List<PostgresUnit> standbys = loop.standbys();
 
     assertThatThrownBy(() -> standbys.getFirst().run("clone", dataOf(standbys.getLast())))
-        .hasMessageContaining("is not the primary any more");
+        .hasMessageContaining("is no longer the primary");
   }
 
   private void keepsTheDataOfOneThatWasPromotedMeanwhile() {

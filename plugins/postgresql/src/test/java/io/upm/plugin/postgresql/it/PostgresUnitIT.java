@@ -115,7 +115,7 @@ class PostgresUnitIT {
     Accounts none = _ -> Optional.empty();
     assertThatThrownBy(
             () -> live.change(unit.instance(), _ -> Optional.of(Password.of("a\n")), none))
-        .hasMessageContaining("one line");
+        .hasMessageContaining("a single line");
 
     assertThat(live.change(unit.instance(), wanted, none)).isEmpty();
     assertThat(live.change(unit.instance(), wanted, none)).isEmpty();

@@ -116,7 +116,9 @@ class PostgresDecideTest {
     assertThat(decidedAtLast())
         .isInstanceOfSatisfying(
             Call.class,
-            call -> assertThat(call.reason()).isEqualTo("the primary was restored since"));
+            call ->
+                assertThat(call.reason())
+                    .isEqualTo("its data predates the restore of the primary"));
   }
 
   @Test
@@ -141,7 +143,7 @@ class PostgresDecideTest {
   void restartsAStandbyThatWaitsForALostTimeline() {
     other.upstream = new PostgresSteps(spec(), 0).upstream("b", spec().members().getFirst());
     primary.promote(4);
-    assertThat(settled().predicate()).contains("it does not receive from a");
+    assertThat(settled().predicate()).contains("it is not streaming from a");
 
     other.newest = 4;
     assertThat(decidedAtLast())

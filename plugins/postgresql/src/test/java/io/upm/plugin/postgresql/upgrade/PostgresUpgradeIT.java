@@ -77,7 +77,7 @@ class PostgresUpgradeIT {
     missort(former);
     assertThatThrownBy(() -> prepare(former, to))
         .hasMessage(
-            "pg_upgrade can't take over the columns public.hooks.run in postgres: give them the type text");
+            "pg_upgrade can't upgrade the columns public.hooks.run in postgres. Change their type to text");
     assertThat(former.probe().facts()).doesNotContainKey(Health.PREPARED_FOR);
     former.sql("DROP TABLE hooks");
     assertThat(prepare(former, to)).contains("public.words_word_idx in postgres");
@@ -90,7 +90,7 @@ class PostgresUpgradeIT {
     move(former, later);
     leadToCopy(former, later);
     assertThatThrownBy(later::launch)
-        .hasMessageContainingAll("public.hooks.run", "set spec.version back");
+        .hasMessageContainingAll("public.hooks.run", "Revert spec.version");
     move(later, former);
     former.start().sql("DROP TABLE hooks", "INSERT INTO words VALUES ('last')");
     former.stop();
@@ -109,7 +109,7 @@ class PostgresUpgradeIT {
     later.stop();
     move(later, former);
     assertThatThrownBy(former::launch)
-        .hasMessageContaining("can't read: set spec.version to one of");
+        .hasMessageContaining("can't read. Set spec.version to a release of");
   }
 
   /**
@@ -175,13 +175,13 @@ class PostgresUpgradeIT {
 
     Files.createFile(later.layout().data().resolve("standby.signal"));
     Runnable fit = () -> later.lifecycle().start(beside(later, primary));
-    assertThatThrownBy(fit::run).hasMessageContaining("it waits until the primary has");
+    assertThatThrownBy(fit::run).hasMessageContaining("It is re-cloned once the primary runs");
     // A unit that is added meanwhile has the later series, and none of the data.
     primary.configure();
     primary.lifecycle().initialize(primary.instance());
     StandbyStart.signal(primary.layout().data());
     primary.start();
-    assertThatThrownBy(fit::run).hasMessageContaining("it waits until the primary has");
+    assertThatThrownBy(fit::run).hasMessageContaining("It is re-cloned once the primary runs");
     primary.sql("SELECT pg_promote()");
     fit.run();
     hasGivenWay(later);
@@ -192,7 +192,7 @@ class PostgresUpgradeIT {
     primary.sql("CREATE EXTENSION amcheck");
     missort(primary);
     assertThatThrownBy(fit::run)
-        .hasMessageContaining("concerns the indexes public.words_word_idx in postgres");
+        .hasMessageContaining("affects the indexes public.words_word_idx in postgres");
     primary.stop();
     primary.start();
     fit.run();
@@ -217,7 +217,7 @@ class PostgresUpgradeIT {
     former.become(
         alone.version(), Map.of(), List.of(new Peer("pg-1", 1, set.getLast().box().address())));
     assertThatThrownBy(() -> prepare(former, series().getLast()))
-        .hasMessage("the units pg-1 don't answer as standbys: bring them back first");
+        .hasMessage("the units pg-1 don't respond as standbys. Bring them back first");
     prepare(former.become(alone.version(), Map.of(), List.of()), series().getLast());
     former.stop();
 
@@ -234,7 +234,7 @@ class PostgresUpgradeIT {
     set.addAll(List.of(primary.start(), standby));
     loop.follow(PostgresLoop.set(set));
     assertThatThrownBy(() -> standby.lifecycle().start(beside(standby, primary)))
-        .hasMessageContaining("it waits until the primary has");
+        .hasMessageContaining("It is re-cloned once the primary runs");
     loop.until(_ -> primary.probe().role().equals("primary"));
     for (PostgresUnit other : List.of(standby, stale)) {
       other.lifecycle().start(beside(other, primary));
@@ -281,8 +281,8 @@ class PostgresUpgradeIT {
         .satisfiesExactly(
             columns ->
                 assertThat(columns.replaceAll("public.t.| in postgres", ""))
-                    .contains("columns a, b, c, d, e:"),
-            slots -> assertThat(slots).startsWith("the logical slots feed have no reader"));
+                    .contains("columns a, b, c, d, e."),
+            slots -> assertThat(slots).startsWith("the logical slots feed have no consumer"));
 
     unit.sql(
         "ALTER SYSTEM SET synchronized_standby_slots = 'away'",
@@ -294,7 +294,7 @@ class PostgresUpgradeIT {
             assertThat(
                     UpgradeChecks.obstacles(login, PostgresEngine.major(unit.instance()) + 1, "")
                         .getLast())
-                .startsWith("the failover slots feed can't be read"));
+                .startsWith("the failover slots feed can't be fully consumed"));
   }
 
   @Test
