@@ -39,11 +39,11 @@ spec:
             spec:
               properties:
                 aesSecret:
-                  description: "Where the AES key lies, when the passwords are in the old encrypted format."
+                  description: "Location of the AES key, if the passwords are in the legacy encrypted format."
                   properties:
                     key:
                       default: AES_SECRET_KEY
-                      description: Key in it.
+                      description: Key in the Secret.
                       minLength: 1
                       type: string
                     name:
@@ -54,22 +54,22 @@ spec:
                   type: object
                 failover:
                   default: {}
-                  description: When another server takes over from a primary that is lost.
+                  description: When a standby replaces a failed primary.
                   properties:
                     automatic:
                       default: true
-                      description: "Whether one does by itself, in mode rpl_sync, once it is proven that nothing acknowledged is lost and the old primary can acknowledge no more."
+                      description: Whether failover is automatic in mode rpl_sync. It starts only when it is proven that no acknowledged commit is lost and that the old primary can't acknowledge any more.
                       type: boolean
                     patienceSeconds:
                       default: 0
-                      description: How long a primary that nobody hears may take to come back.
+                      description: How long to wait for an unreachable primary before a failover.
                       format: int32
                       maximum: 3600
                       minimum: 0
                       type: integer
                     synchronousStandbys:
                       default: 1
-                      description: "How many standbys must have a commit before it is acknowledged, in mode rpl_sync; all, if there are fewer."
+                      description: "How many standbys must have a commit before it is acknowledged, in mode rpl_sync. If there are fewer standbys, all must have it."
                       format: int32
                       maximum: 16
                       minimum: 1
@@ -77,7 +77,7 @@ spec:
                   type: object
                 mode:
                   default: rpl_async
-                  description: "rpl_async; or rpl_sync, in which a commit is acknowledged when standbys have it too."
+                  description: "rpl_async, or rpl_sync, in which a commit is acknowledged only when standbys have it too."
                   minLength: 1
                   type: string
                 primary:
@@ -88,7 +88,7 @@ spec:
                       minLength: 1
                       type: string
                     name:
-                      description: "Name, that of the Unit where there is one."
+                      description: "Name of the server. For a Unit, the Unit's name."
                       minLength: 1
                       type: string
                     port:
@@ -103,19 +103,19 @@ spec:
                     - port
                   type: object
                 promotion:
-                  description: "Has a server take over at once; counts once, at the epoch that it names. Written by upm promote."
+                  description: "Requests the immediate promotion of a server. The request is used once, at the epoch that it names. Written by upm promote."
                   properties:
                     acceptDataLoss:
                       default: false
-                      description: Whether commits may be lost that were acknowledged and that the server lacks.
+                      description: Whether acknowledged commits that the server lacks may be lost.
                       type: boolean
                     epoch:
-                      description: status.epoch at which this is meant; at any other it is nothing.
+                      description: The status.epoch for which the request is valid. At any other epoch it is ignored.
                       format: int64
                       minimum: 0
                       type: integer
                     to:
-                      description: Name of the server that takes over.
+                      description: Name of the server to promote.
                       minLength: 1
                       type: string
                   required:
@@ -131,12 +131,12 @@ spec:
                       type: string
                     postgres:
                       default: postgres
-                      description: "Key, and superuser, that replication is managed with."
+                      description: Secret key and name of the superuser that manages replication.
                       minLength: 1
                       type: string
                     replication:
                       default: replication
-                      description: "Key, and user, that standbys log in with."
+                      description: Secret key and name of the user that standbys log in as.
                       minLength: 1
                       type: string
                   required:
@@ -148,7 +148,7 @@ spec:
                   properties:
                     maxLagSeconds:
                       default: 30
-                      description: "How far a standby may be behind and serve reads. Beyond that the read-only Service leaves it out until it is at most half as far behind, unless it is the last."
+                      description: "Maximum replication lag of a standby that serves reads. Above it, the standby is removed from the read-only Service until its lag is at most half of this, unless it is the last one."
                       format: int32
                       maximum: 86400
                       minimum: 1
@@ -160,7 +160,7 @@ spec:
                       type: string
                   type: object
                 standby:
-                  description: Servers that follow the primary.
+                  description: The standbys of the primary.
                   items:
                     properties:
                       host:
@@ -169,10 +169,10 @@ spec:
                         type: string
                       isolated:
                         default: false
-                        description: "Taken out: it receives nothing, is not served to clients, and is never chosen."
+                        description: "Whether the server is isolated: it receives no WAL, gets no client traffic, and is never promoted."
                         type: boolean
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. If it is a Unit, the Unit's name."
                         minLength: 1
                         type: string
                       port:
@@ -192,7 +192,7 @@ spec:
                 - secret
               type: object
             status:
-              description: What the runtime observed. Written by it alone.
+              description: The observed state. Only the runtime writes it.
               properties:
                 conditions:
                   description: Conditions by type.
@@ -203,14 +203,14 @@ spec:
                         format: date-time
                         type: string
                       message:
-                        description: "Why, as one sentence."
+                        description: The reason as a sentence.
                         type: string
                       observedGeneration:
-                        description: Generation of the spec that it speaks of.
+                        description: The generation of the spec that the condition describes.
                         format: int64
                         type: integer
                       reason:
-                        description: "Why, as one word."
+                        description: The reason as one CamelCase word.
                         type: string
                       status:
                         description: "True, False or Unknown."
@@ -220,7 +220,7 @@ spec:
                           - Unknown
                         type: string
                       type:
-                        description: What it is about.
+                        description: The type of the condition.
                         type: string
                     required:
                       - type
@@ -231,59 +231,59 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 epoch:
-                  description: Grows with each promotion; a node of an older epoch takes no writes.
+                  description: Increases with each promotion. A node of an older epoch accepts no writes.
                   format: int64
                   type: integer
                 facts:
                   additionalProperties:
                     type: string
-                  description: What else the runtime remembers between observations.
+                  description: Other state that the runtime persists between observations.
                   type: object
                 intent:
-                  description: "What is under way, if it takes several steps."
+                  description: The operation in progress that takes several steps.
                   properties:
                     began:
-                      description: When it was begun.
+                      description: When the operation started.
                       format: date-time
                       type: string
                     deadline:
-                      description: When it is abandoned and writes are restored.
+                      description: When the operation is aborted and writes are restored.
                       format: date-time
                       type: string
                     epoch:
-                      description: Epoch that it works at.
+                      description: The epoch at which the operation runs.
                       format: int64
                       type: integer
                     kind:
-                      description: What it is.
+                      description: The kind of operation.
                       type: string
                     notes:
                       additionalProperties:
                         type: string
-                      description: What was learned on the way.
+                      description: What was learned during the operation.
                       type: object
                     target:
-                      description: Node that it is about.
+                      description: The node that the operation is about.
                       type: string
                   type: object
                 message:
-                  description: "What is missing, or that all is well, as one sentence."
+                  description: One sentence that says what is wrong or that the topology is healthy.
                   type: string
                 observedGeneration:
-                  description: Generation of the spec that this status speaks of.
+                  description: The generation of the spec that this status describes.
                   format: int64
                   type: integer
                 readonlyService:
-                  description: Service that leads to the nodes serving reads.
+                  description: The Service that routes to the nodes that serve reads.
                   type: string
                 readwriteService:
-                  description: Service that leads to the node taking writes.
+                  description: The Service that routes to the primary.
                   type: string
                 ready:
-                  description: Whether everything is as the spec wants it.
+                  description: Whether the topology matches its spec.
                   type: boolean
                 source:
-                  description: Node that was last observed as the one taking writes.
+                  description: The node that was last observed as the primary.
                   type: string
                 topology:
                   additionalProperties:
@@ -292,7 +292,7 @@ spec:
                         description: DNS name or address.
                         type: string
                       lagSeconds:
-                        description: "How far it is behind, in seconds."
+                        description: Replication lag in seconds.
                         format: int64
                         type: integer
                       port:
@@ -300,13 +300,13 @@ spec:
                         format: int32
                         type: integer
                       position:
-                        description: "How far it has come, as the engine writes it."
+                        description: Replication position in the engine's notation.
                         type: string
                       problem:
                         description: "What is wrong, as one sentence."
                         type: string
                       ready:
-                        description: Whether it does what the spec wants of it.
+                        description: Whether the node is in the state that the spec asks for.
                         type: boolean
                       role:
                         description: "As observed: Primary, Standby or None."
@@ -316,20 +316,20 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
-                  description: "The nodes by name, as observed."
+                  description: The observed state of each node by name.
                   type: object
                 waitingFor:
-                  description: "What is awaited, if anything is."
+                  description: What the topology is waiting for. Absent if it is not waiting.
                   properties:
                     deadline:
-                      description: When something else is decided.
+                      description: When the wait times out.
                       format: date-time
                       type: string
                     predicate:
-                      description: What is awaited.
+                      description: The awaited state.
                       type: string
                     since:
-                      description: Since when.
+                      description: When the wait started.
                       format: date-time
                       type: string
                     unblock:

@@ -125,7 +125,7 @@ spec:
                 - secret
               type: object
             status:
-              description: What the runtime observed. Written by it alone.
+              description: The observed state. Only the runtime writes it.
               properties:
                 conditions:
                   description: Conditions by type.
@@ -136,14 +136,14 @@ spec:
                         format: date-time
                         type: string
                       message:
-                        description: "Why, as one sentence."
+                        description: The reason as a sentence.
                         type: string
                       observedGeneration:
-                        description: Generation of the spec that it speaks of.
+                        description: The generation of the spec that the condition describes.
                         format: int64
                         type: integer
                       reason:
-                        description: "Why, as one word."
+                        description: The reason as one CamelCase word.
                         type: string
                       status:
                         description: "True, False or Unknown."
@@ -153,7 +153,7 @@ spec:
                           - Unknown
                         type: string
                       type:
-                        description: What it is about.
+                        description: The type of the condition.
                         type: string
                     required:
                       - type
@@ -164,59 +164,59 @@ spec:
                     - type
                   x-kubernetes-list-type: map
                 epoch:
-                  description: Grows with each promotion; a node of an older epoch takes no writes.
+                  description: Increases with each promotion. A node of an older epoch accepts no writes.
                   format: int64
                   type: integer
                 facts:
                   additionalProperties:
                     type: string
-                  description: What else the runtime remembers between observations.
+                  description: Other state that the runtime persists between observations.
                   type: object
                 intent:
-                  description: "What is under way, if it takes several steps."
+                  description: The operation in progress that takes several steps.
                   properties:
                     began:
-                      description: When it was begun.
+                      description: When the operation started.
                       format: date-time
                       type: string
                     deadline:
-                      description: When it is abandoned and writes are restored.
+                      description: When the operation is aborted and writes are restored.
                       format: date-time
                       type: string
                     epoch:
-                      description: Epoch that it works at.
+                      description: The epoch at which the operation runs.
                       format: int64
                       type: integer
                     kind:
-                      description: What it is.
+                      description: The kind of operation.
                       type: string
                     notes:
                       additionalProperties:
                         type: string
-                      description: What was learned on the way.
+                      description: What was learned during the operation.
                       type: object
                     target:
-                      description: Node that it is about.
+                      description: The node that the operation is about.
                       type: string
                   type: object
                 message:
-                  description: "What is missing, or that all is well, as one sentence."
+                  description: One sentence that says what is wrong or that the topology is healthy.
                   type: string
                 observedGeneration:
-                  description: Generation of the spec that this status speaks of.
+                  description: The generation of the spec that this status describes.
                   format: int64
                   type: integer
                 readonlyService:
-                  description: Service that leads to the nodes serving reads.
+                  description: The Service that routes to the nodes that serve reads.
                   type: string
                 readwriteService:
-                  description: Service that leads to the node taking writes.
+                  description: The Service that routes to the primary.
                   type: string
                 ready:
-                  description: Whether everything is as the spec wants it.
+                  description: Whether the topology matches its spec.
                   type: boolean
                 source:
-                  description: Node that was last observed as the one taking writes.
+                  description: The node that was last observed as the primary.
                   type: string
                 topology:
                   additionalProperties:
@@ -225,7 +225,7 @@ spec:
                         description: DNS name or address.
                         type: string
                       lagSeconds:
-                        description: "How far it is behind, in seconds."
+                        description: Replication lag in seconds.
                         format: int64
                         type: integer
                       port:
@@ -233,13 +233,13 @@ spec:
                         format: int32
                         type: integer
                       position:
-                        description: "How far it has come, as the engine writes it."
+                        description: Replication position in the engine's notation.
                         type: string
                       problem:
                         description: "What is wrong, as one sentence."
                         type: string
                       ready:
-                        description: Whether it does what the spec wants of it.
+                        description: Whether the node is in the state that the spec asks for.
                         type: boolean
                       role:
                         description: "As observed: Original, Copy or None."
@@ -249,20 +249,20 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
-                  description: "The nodes by name, as observed."
+                  description: The observed state of each node by name.
                   type: object
                 waitingFor:
-                  description: "What is awaited, if anything is."
+                  description: What the topology is waiting for. Absent if it is not waiting.
                   properties:
                     deadline:
-                      description: When something else is decided.
+                      description: When the wait times out.
                       format: date-time
                       type: string
                     predicate:
-                      description: What is awaited.
+                      description: The awaited state.
                       type: string
                     since:
-                      description: Since when.
+                      description: When the wait started.
                       format: date-time
                       type: string
                     unblock:

@@ -14,7 +14,8 @@ class DeclaredNamesTest {
         .containsExactly("sales", "Two Words", "a,\"b\" ", "uuid-ossp");
     assertThat(DeclaredNames.list("f", "")).isEmpty();
     assertThatThrownBy(() -> DeclaredNames.list("options.schemas", "a, \"b"))
-        .hasMessageStartingWith("spec.options.schemas: \"a, \"b\" is not allowed: names between");
+        .hasMessageStartingWith(
+            "spec.options.schemas: \"a, \"b\" is not allowed: comma-separated names");
   }
 
   @Test

@@ -78,9 +78,9 @@ class PostgresConfigTest {
           synchronous_commit | local | on or remote_apply
           locale_provider | builtin | libc or icu
           require_tls | on | no certificate
-          client_networks | 10.0.0.0/33 | networks with commas
-          client_networks | 010.0.0.0/8 | networks with commas
-          client_networks | all trust | networks with commas
+          client_networks | 10.0.0.0/33 | comma-separated networks
+          client_networks | 010.0.0.0/8 | comma-separated networks
+          client_networks | all trust | comma-separated networks
           """)
   void refusesWithTheFieldAndWhatIsAllowed(String name, String value, String allowed) {
     var input = new ConfigInput(instance("16.14", 1024), Map.of(name, value));

@@ -175,7 +175,8 @@ class PostgresDecideTest {
     promotion = Optional.of(new Promotion("b", 3, true));
 
     assertThat(decide())
-        .isInstanceOfSatisfying(Remember.class, next -> assertThat(next.reason()).contains("void"));
+        .isInstanceOfSatisfying(
+            Remember.class, next -> assertThat(next.reason()).contains("has expired"));
   }
 
   @Test
