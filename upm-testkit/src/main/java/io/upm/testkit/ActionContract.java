@@ -53,16 +53,16 @@ public interface ActionContract extends PluginUnderTest {
   @Test
   default void whatGivesDatabasesAndUsersIsOnePerKindAndNamesTheActionThatRemovesThem() {
     List<AgentAction<?>> actions = plugin().actions(Samples.agentContext());
-    List<AgentAction<?>> givers =
+    List<AgentAction<?>> provisioners =
         actions.stream().filter(action -> action.provision().isPresent()).toList();
 
-    assertThat(givers)
+    assertThat(provisioners)
         .extracting(action -> action.provision().orElseThrow().subject())
         .doesNotHaveDuplicates();
-    for (AgentAction<?> giver : givers) {
-      ActionDescriptor<?> descriptor = giver.descriptor();
-      ProvisionDescriptor provision = giver.provision().orElseThrow();
-      Set<String> parameters = parameters(giver);
+    for (AgentAction<?> provisioner : provisioners) {
+      ActionDescriptor<?> descriptor = provisioner.descriptor();
+      ProvisionDescriptor provision = provisioner.provision().orElseThrow();
+      Set<String> parameters = parameters(provisioner);
       assertThat(descriptor.destructive()).as("%s is destructive", descriptor.name()).isFalse();
       assertThat(parameters).as(descriptor.name()).contains(ProvisionDescriptor.NAME);
       if (provision.subject() == ProvisionDescriptor.Subject.USER) {
@@ -93,10 +93,10 @@ public interface ActionContract extends PluginUnderTest {
   @Test
   default void whatChecksDataNeedsARunningEngineAndNamesActionsThatMakeBackups() {
     List<AgentAction<?>> actions = plugin().actions(Samples.agentContext());
-    Set<String> makers = new HashSet<>();
+    Set<String> backupActions = new HashSet<>();
     actions.stream()
         .filter(action -> action.backup().isPresent())
-        .forEach(action -> makers.add(action.descriptor().name()));
+        .forEach(action -> backupActions.add(action.descriptor().name()));
     for (AgentAction<?> action : actions) {
       ActionDescriptor<?> descriptor = action.descriptor();
       action
@@ -109,7 +109,7 @@ public interface ActionContract extends PluginUnderTest {
             assertThat(RecordSchema.of(descriptor.parameters()).path("required"))
                 .as("required parameters of %s", descriptor.name())
                 .isEmpty();
-            assertThat(check.backups()).as(descriptor.name()).isSubsetOf(makers);
+            assertThat(check.backups()).as(descriptor.name()).isSubsetOf(backupActions);
           });
     }
   }

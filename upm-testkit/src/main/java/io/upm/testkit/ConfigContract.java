@@ -57,25 +57,26 @@ public interface ConfigContract extends PluginUnderTest {
   default Stream<DynamicTest> everyParameterCanBeSetToItsBounds() {
     return versions().stream()
         .map(version ->
-            DynamicTest.dynamicTest(version.toString(), () -> setEachToItsBounds(usual(version))));
+            DynamicTest.dynamicTest(
+                version.toString(), () -> setEachToItsBounds(typicalSituation(version))));
   }
 
   @TestFactory
   default Stream<DynamicTest> tooLittleMemoryIsAProblem() {
-    Limits least = plugin().descriptor().minimum();
-    var less = new Limits(least.memoryBytes() / 4, least.cpuMillis());
+    Limits minimum = plugin().descriptor().minimum();
+    var tooSmall = new Limits(minimum.memoryBytes() / 4, minimum.cpuMillis());
     return versions().stream()
-        .filter(version -> less.memoryBytes() > 0)
+        .filter(version -> tooSmall.memoryBytes() > 0)
         .map(version ->
             DynamicTest.dynamicTest(
                 version.toString(),
                 () -> {
                   ConfigInput input =
-                      new Situation(version, modes().getFirst(), less).input(this, 0, Map.of());
+                      new Situation(version, modes().getFirst(), tooSmall).input(this, 0, Map.of());
 
                   List<Problem> problems = plugin().config().check(input);
 
-                  assertThat(problems).as("problems with %s", less).isNotEmpty();
+                  assertThat(problems).as("problems with %s", tooSmall).isNotEmpty();
                 }));
   }
 
@@ -109,7 +110,7 @@ public interface ConfigContract extends PluginUnderTest {
     assertThat(files).as("files").isNotEmpty();
     assertThat(files.stream().map(ConfigFile::path)).doesNotHaveDuplicates();
     assertThat(files).allSatisfy(file -> assertThat(file.content()).isNotBlank());
-    assertThat(FileDifference.first(files, elsewhere(input)))
+    assertThat(FileDifference.first(files, renderInOtherLocale(input)))
         .as(
             "difference when rendered again in another locale and time zone: format"
                 + " with Locale.ROOT, keep no state, and don't read a clock")
@@ -120,7 +121,7 @@ public interface ConfigContract extends PluginUnderTest {
    * Renders with a new plugin instance, in a locale and time zone that format numbers, letters and
    * dates differently.
    */
-  private List<ConfigFile> elsewhere(ConfigInput input) {
+  private List<ConfigFile> renderInOtherLocale(ConfigInput input) {
     Locale locale = Locale.getDefault();
     TimeZone zone = TimeZone.getDefault();
     try {
@@ -145,7 +146,7 @@ public interface ConfigContract extends PluginUnderTest {
     return situations.stream();
   }
 
-  private Situation usual(EngineVersion version) {
+  private Situation typicalSituation(EngineVersion version) {
     return new Situation(version, modes().getFirst(), new Limits(64L << 30, 8000));
   }
 

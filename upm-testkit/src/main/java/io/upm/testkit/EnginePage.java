@@ -42,7 +42,7 @@ public final class EnginePage {
   public static final String UPDATE = "upm.docs.update";
 
   /** Higher than any patch number that a vendor uses. */
-  private static final int LAST = 999_999;
+  private static final int MAX_PATCH = 999_999;
 
   private final EnginePlugin plugin;
   private final EngineDescriptor engine;
@@ -64,12 +64,12 @@ public final class EnginePage {
    * @throws AssertionError if they differ, with instructions
    */
   public static void assertUpToDate(Path file, EnginePlugin plugin) {
-    String wanted = of(plugin);
+    String expected = of(plugin);
     try {
       if (Boolean.getBoolean(UPDATE)) {
         Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-        Files.writeString(file, wanted);
-      } else if (!Files.exists(file) || !Files.readString(file).equals(wanted)) {
+        Files.writeString(file, expected);
+      } else if (!Files.exists(file) || !Files.readString(file).equals(expected)) {
         throw new AssertionError(
             "%s is out of date; run with -D%s=true and commit the difference"
                 .formatted(file, UPDATE));
@@ -89,39 +89,40 @@ public final class EnginePage {
         "Versions",
         "series | from | below | image",
         engine.series().stream()
-            .map(one -> row(code(one.name()), one.since(), one.until(), code(one.image()))));
+            .map(item -> row(code(item.name()), item.since(), item.until(), code(item.image()))));
     table(
         "Ports",
         "name | number | used by",
         engine.ports().stream()
-            .map(one ->
-                row(code(one.name()), one.number(), one.client() ? "clients" : "the units")));
+            .map(item ->
+                row(code(item.name()), item.number(), item.client() ? "clients" : "the units")));
     table(
         "Volumes",
         "name | purpose | required",
         engine.volumes().stream()
-            .map(one -> row(code(one.name()), word(one.purpose()), yes(one.required()))));
+            .map(
+                item -> row(code(item.name()), lowerCase(item.purpose()), yesNo(item.required()))));
     table(
         "Accounts",
         "purpose | variable in `spec.env` | default user | password required |" + " description",
         engine.accounts().stream()
-            .map(one ->
+            .map(item ->
                 row(
-                    one.purpose(),
-                    code(one.variable()),
-                    code(one.defaultUser()),
-                    yes(one.required()),
-                    one.description())));
+                    item.purpose(),
+                    code(item.variable()),
+                    code(item.defaultUser()),
+                    yesNo(item.required()),
+                    item.description())));
     table(
         "Modes",
         "`spec.topology.mode` | minimum units | kind | description",
         engine.modes().stream()
-            .map(one ->
+            .map(item ->
                 row(
-                    code(one.name()),
-                    one.minimumUnits(),
-                    one.topologyKind().isEmpty() ? "none" : code(one.topologyKind()),
-                    one.description())));
+                    code(item.name()),
+                    item.minimumUnits(),
+                    item.topologyKind().isEmpty() ? "none" : code(item.topologyKind()),
+                    item.description())));
     capabilities();
     metrics();
     parameters();
@@ -134,12 +135,12 @@ public final class EnginePage {
         "kind | `kubectl get` | roles | Pod label",
         plugin.topologies(Samples.runtimeContext()).stream()
             .<TopologyDescriptor<?>>map(TopologyManager::descriptor)
-            .map(one ->
+            .map(item ->
                 row(
-                    code(one.kind()),
-                    code(one.plural()) + ", " + code(one.shortName()),
-                    String.join(", ", one.roles()),
-                    code(one.labelPrefix() + ".name"))));
+                    code(item.kind()),
+                    code(item.plural()) + ", " + code(item.shortName()),
+                    String.join(", ", item.roles()),
+                    code(item.labelPrefix() + ".name"))));
     table(
         "Actions",
         "name | description | parameters | engine state | may lose data |"
@@ -162,9 +163,9 @@ public final class EnginePage {
         Stream.of(descriptor.parameters().getRecordComponents())
             .map(component -> code(component.getName()))
             .collect(Collectors.joining(", ")),
-        word(descriptor.engine()),
-        yes(descriptor.destructive()),
-        yes(descriptor.cancellable()),
+        lowerCase(descriptor.engine()),
+        yesNo(descriptor.destructive()),
+        yesNo(descriptor.cancellable()),
         action
             .backup()
             .map(BackupDescriptor::discard)
@@ -184,13 +185,13 @@ public final class EnginePage {
     Set<String> required = new HashSet<>();
     schema.path("required").forEach(name -> required.add(name.asText()));
     return schema.path("properties").properties().stream()
-        .map(one ->
+        .map(item ->
             row(
                 code(action.name()),
-                code(one.getKey()),
-                one.getValue().path("type").asText("any"),
-                yes(required.contains(one.getKey())),
-                one.getValue().path("description").asText()));
+                code(item.getKey()),
+                item.getValue().path("type").asText("any"),
+                yesNo(required.contains(item.getKey())),
+                item.getValue().path("description").asText()));
   }
 
   private void metrics() {
@@ -200,18 +201,21 @@ public final class EnginePage {
           "name | type | unit | labels | description",
           lifecycle.metrics().stream()
               .flatMap(metrics -> metrics.families().stream())
-              .map(one ->
+              .map(item ->
                   row(
-                      code(one.name()),
-                      word(one.type()),
-                      one.unit(),
-                      one.labels().stream().map(EnginePage::code).collect(Collectors.joining(", ")),
-                      one.help())));
+                      code(item.name()),
+                      lowerCase(item.type()),
+                      item.unit(),
+                      item.labels().stream()
+                          .map(EnginePage::code)
+                          .collect(Collectors.joining(", ")),
+                      item.help())));
     }
   }
 
   private void parameters() {
-    List<EngineVersion> versions = engine.series().stream().flatMap(this::ends).toList();
+    List<EngineVersion> versions =
+        engine.series().stream().flatMap(this::boundaryVersions).toList();
     Set<Parameter> all = new LinkedHashSet<>();
     versions.forEach(version -> all.addAll(plugin.parameters(version).all()));
     table(
@@ -219,36 +223,36 @@ public final class EnginePage {
         "name | value | default | a change takes effect | versions | description",
         all.stream()
             .sorted(Comparator.comparing(Parameter::name))
-            .map(one ->
+            .map(item ->
                 row(
-                    code(one.name()),
-                    one.allowed(),
-                    one.defaultValue().isEmpty() ? "" : code(one.defaultValue()),
-                    switch (one.impact()) {
+                    code(item.name()),
+                    item.allowed(),
+                    item.defaultValue().isEmpty() ? "" : code(item.defaultValue()),
+                    switch (item.impact()) {
                       case DYNAMIC -> "at once";
                       case RESTART -> "after a restart";
                       case IMMUTABLE -> "in a new set";
                     },
-                    served(one),
-                    one.description())));
+                    versionRange(item),
+                    item.description())));
   }
 
   /**
    * Returns the first and last version of a series. A parameter that is added or removed within the
    * series exists in one of them.
    */
-  private Stream<EngineVersion> ends(EngineSeries series) {
+  private Stream<EngineVersion> boundaryVersions(EngineSeries series) {
     List<Integer> numbers = series.since().numbers();
-    List<EngineVersion> ends = new ArrayList<>(List.of(series.since()));
+    List<EngineVersion> boundaryVersions = new ArrayList<>(List.of(series.since()));
     for (int kept = 2; kept > 0; kept--) {
       var last = new ArrayList<>(numbers.subList(0, Math.min(kept, numbers.size())));
-      last.add(LAST);
-      ends.add(new EngineVersion(last, ""));
+      last.add(MAX_PATCH);
+      boundaryVersions.add(new EngineVersion(last, ""));
     }
-    return ends.stream().filter(series::serves);
+    return boundaryVersions.stream().filter(series::serves);
   }
 
-  private static String served(Parameter parameter) {
+  private static String versionRange(Parameter parameter) {
     EngineVersion since = parameter.served().since();
     EngineVersion until = parameter.served().until();
     return Stream.of(since == null ? "" : "from " + since, until == null ? "" : "before " + until)
@@ -278,11 +282,11 @@ public final class EnginePage {
     return text.isEmpty() ? "" : "`" + text + "`";
   }
 
-  private static String word(Enum<?> value) {
+  private static String lowerCase(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  private static String yes(boolean value) {
+  private static String yesNo(boolean value) {
     return value ? "yes" : "no";
   }
 }

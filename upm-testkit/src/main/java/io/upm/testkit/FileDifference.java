@@ -17,11 +17,11 @@ final class FileDifference {
     if (!paths.equals(pathsAgain)) {
       return Optional.of("files %s, then %s".formatted(paths, pathsAgain));
     }
-    for (int at = 0; at < files.size(); at++) {
-      ConfigFile file = files.get(at);
-      ConfigFile other = again.get(at);
+    for (int index = 0; index < files.size(); index++) {
+      ConfigFile file = files.get(index);
+      ConfigFile other = again.get(index);
       if (!file.content().equals(other.content())) {
-        return Optional.of(line(file, other));
+        return Optional.of(firstDifferentLine(file, other));
       }
       if (file.secret() != other.secret()) {
         return Optional.of("%s is secret in only one rendering".formatted(file.path()));
@@ -30,19 +30,19 @@ final class FileDifference {
     return Optional.empty();
   }
 
-  private static String line(ConfigFile file, ConfigFile other) {
+  private static String firstDifferentLine(ConfigFile file, ConfigFile other) {
     // Keep trailing empty lines, so that a missing final newline counts as a difference.
     String[] lines = file.content().split("\n", -1);
     String[] others = other.content().split("\n", -1);
-    int at = 0;
-    while (at < Math.min(lines.length, others.length) && lines[at].equals(others[at])) {
-      at++;
+    int index = 0;
+    while (index < Math.min(lines.length, others.length) && lines[index].equals(others[index])) {
+      index++;
     }
     return "%s, line %d: %s, then %s"
-        .formatted(file.path(), at + 1, quoted(lines, at), quoted(others, at));
+        .formatted(file.path(), index + 1, quoted(lines, index), quoted(others, index));
   }
 
-  private static String quoted(String[] lines, int at) {
-    return at < lines.length ? '"' + lines[at] + '"' : "no such line";
+  private static String quoted(String[] lines, int index) {
+    return index < lines.length ? '"' + lines[index] + '"' : "no such line";
   }
 }

@@ -43,15 +43,15 @@ public interface LiveContract extends PluginUnderTest {
         return;
       }
       for (Instance instance : Samples.absentEngines(this, root)) {
-        Path given = renderDefaults(instance, root);
+        Path applied = renderDefaults(instance, root);
         Path again = renderDefaults(instance, root);
-        assertThat(live.get().changes(instance, given, again))
+        assertThat(live.get().changes(instance, applied, again))
             .as("changes between equal configurations")
             .isEmpty();
 
         for (Parameter parameter : plugin().parameters(instance.version()).all()) {
           if (parameter.impact() == Impact.DYNAMIC) {
-            assertNoticed(parameter, live.get(), instance, root);
+            assertChangeDetected(parameter, live.get(), instance, root);
           }
         }
       }
@@ -61,14 +61,15 @@ public interface LiveContract extends PluginUnderTest {
   /**
    * Compares the minimum with the maximum value, because one of them may be the engine's default.
    */
-  private void assertNoticed(Parameter parameter, LiveParameters live, Instance instance, Path root)
-      throws IOException {
+  private void assertChangeDetected(
+      Parameter parameter, LiveParameters live, Instance instance, Path root) throws IOException {
     var values = List.copyOf(ParameterRules.bounds(parameter));
     if (values.size() < 2) {
       return;
     }
-    Optional<Path> one = rendered(instance, Map.of(parameter.name(), values.getFirst()), root);
-    Optional<Path> other = rendered(instance, Map.of(parameter.name(), values.getLast()), root);
+    Optional<Path> one = renderIfValid(instance, Map.of(parameter.name(), values.getFirst()), root);
+    Optional<Path> other =
+        renderIfValid(instance, Map.of(parameter.name(), values.getLast()), root);
     if (one.isPresent() && other.isPresent()) {
       assertThat(live.changes(instance, one.get(), other.get()))
           .as("changes of %s from %s to %s", parameter.name(), values.getFirst(), values.getLast())
@@ -79,42 +80,42 @@ public interface LiveContract extends PluginUnderTest {
   @Test
   default void anEngineThatIsAwayTakesNoPasswordAndHasNoDrift(@TempDir Path root)
       throws IOException {
-    Accounts others = user -> Optional.of(Password.of(Samples.SECRET + "2"));
+    Accounts changed = user -> Optional.of(Password.of(Samples.SECRET + "2"));
     Accounts none = user -> Optional.empty();
     try (EngineLifecycle lifecycle = plugin().lifecycle(Samples.agentContext())) {
       for (Instance instance : Samples.absentEngines(this, root)) {
         if (lifecycle.live().isPresent()) {
           LiveParameters live = lifecycle.live().get();
-          Path given = renderDefaults(instance, root);
-          assertUnknown(() -> Optional.of(live.drift(instance, given).toString()));
+          Path applied = renderDefaults(instance, root);
+          assertTransientOrWaiting(() -> Optional.of(live.drift(instance, applied).toString()));
         }
         if (lifecycle.liveAccounts().isPresent()) {
           LiveAccounts live = lifecycle.liveAccounts().get();
-          assertUnknown(() -> live.change(instance, others, none));
+          assertTransientOrWaiting(() -> live.change(instance, changed, none));
         }
       }
     }
   }
 
   /** The call must either fail with a retryable error, or say what it waits for. */
-  private static void assertUnknown(Supplier<Optional<String>> asked) {
+  private static void assertTransientOrWaiting(Supplier<Optional<String>> call) {
     long began = System.nanoTime();
-    PluginException away =
+    PluginException failure =
         catchThrowableOfType(
             PluginException.class,
             () ->
-                assertThat(asked.get())
+                assertThat(call.get())
                     .as("what it waits for")
-                    .hasValueSatisfying(
-                        said -> assertThat(said).isNotBlank().doesNotContain(Samples.SECRET)));
-    if (away != null) {
-      assertThat(away.kind()).isNotEqualTo(PluginException.Kind.USER);
-      assertThat(away).hasMessageNotContaining(Samples.SECRET);
+                    .hasValueSatisfying(message ->
+                        assertThat(message).isNotBlank().doesNotContain(Samples.SECRET)));
+    if (failure != null) {
+      assertThat(failure.kind()).isNotEqualTo(PluginException.Kind.USER);
+      assertThat(failure).hasMessageNotContaining(Samples.SECRET);
     }
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(GIVEN_UP);
   }
 
-  private Optional<Path> rendered(Instance instance, Map<String, String> parameters, Path root)
+  private Optional<Path> renderIfValid(Instance instance, Map<String, String> parameters, Path root)
       throws IOException {
     var input = new ConfigInput(instance, parameters);
     return plugin().config().check(input).isEmpty()

@@ -51,7 +51,8 @@ public interface MetricsContract extends PluginUnderTest {
                 assertThatThrownBy(() -> metrics.collect(instance, LIMIT))
                     .isInstanceOfSatisfying(
                         PluginException.class,
-                        away -> assertThat(away.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
+                        failure ->
+                            assertThat(failure.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
                     .hasMessageNotContaining(Samples.SECRET));
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(PATIENCE);

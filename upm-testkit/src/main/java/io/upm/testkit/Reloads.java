@@ -26,14 +26,14 @@ public final class Reloads {
   /** The system property with the number of rounds. A certification needs 1,000. */
   public static final String ROUNDS = "upm.reloads";
 
-  private static final int USUAL = 40;
-  private static final int LOOKS = 10;
+  private static final int DEFAULT_ROUNDS = 40;
+  private static final int MEASUREMENTS = 10;
 
   /** The first rounds also load classes that are loaded only once. */
-  private static final int FIRST = 12;
+  private static final int WARM_UP_ROUNDS = 12;
 
-  private static final long MOST_METASPACE_KIB = 10 << 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final long MAX_METASPACE_GROWTH_KIB = 10 << 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private Reloads() {}
 
@@ -60,37 +60,38 @@ public final class Reloads {
    */
   public static void leaveNothing(PluginArchive archive, Path work, Consumer<LoadedPlugin> use)
       throws InterruptedException {
-    int rounds = Integer.getInteger(ROUNDS, USUAL);
-    if (rounds < 2 * FIRST) {
+    int rounds = Integer.getInteger(ROUNDS, DEFAULT_ROUNDS);
+    if (rounds < 2 * WARM_UP_ROUNDS) {
       throw new IllegalArgumentException(
           "%s is %d, but at least %d rounds are needed to detect a leak"
-              .formatted(ROUNDS, rounds, 2 * FIRST));
+              .formatted(ROUNDS, rounds, 2 * WARM_UP_ROUNDS));
     }
-    int step = rounds / LOOKS;
-    var after = new ArrayList<Footprint>();
+    int step = rounds / MEASUREMENTS;
+    var footprints = new ArrayList<Footprint>();
     try (var host =
         new PluginHost(work, EnginePlugin.SPI_VERSION, Optional.of(Containment.SHARED))) {
       for (int round = 1; round <= rounds; round++) {
         LoadedPlugin plugin = host.load(archive);
         inVirtualThread(() -> use.accept(plugin));
-        assertThat(plugin.drain(PATIENCE)).as("calls have ended").isTrue();
+        assertThat(plugin.drain(TIMEOUT)).as("calls have ended").isTrue();
         plugin.unload();
-        assertThat(plugin.reclaimed(PATIENCE)).as("loader of round %d", round).isTrue();
+        assertThat(plugin.reclaimed(TIMEOUT)).as("loader of round %d", round).isTrue();
         if (round % step == 0) {
-          after.add(Footprint.now());
+          footprints.add(Footprint.now());
         }
       }
     }
-    System.out.printf("%s after each %d of %d rounds: %s%n", archive.key(), step, rounds, after);
-    Footprint first = after.get(Math.ceilDiv(FIRST, step) - 1);
-    check(first, after.getLast(), rounds);
+    System.out.printf(
+        "%s after each %d of %d rounds: %s%n", archive.key(), step, rounds, footprints);
+    Footprint first = footprints.get(Math.ceilDiv(WARM_UP_ROUNDS, step) - 1);
+    check(first, footprints.getLast(), rounds);
   }
 
   private static void check(Footprint first, Footprint last, int rounds) {
     assertThat(last.threads()).as("threads").isLessThanOrEqualTo(first.threads() + 2);
     assertThat(last.metaspaceKiB() - first.metaspaceKiB())
         .as("growth of the metaspace in KiB")
-        .isLessThan(MOST_METASPACE_KIB);
+        .isLessThan(MAX_METASPACE_GROWTH_KIB);
     // The JVM generates a bounded number of classes for reflection and lambdas. The more a plugin
     // does, the longer that lasts: for MySQL's, 7 per round in the first 20 rounds, and 2 per round
     // in the tenth 20. A plugin that leaks its own classes adds hundreds per round.

@@ -51,16 +51,17 @@ final class Samples {
    * and no limit.
    */
   static List<Limits> sizes(EngineDescriptor descriptor) {
-    Limits least = descriptor.minimum();
+    Limits minimum = descriptor.minimum();
     return List.of(
-            least,
-            new Limits(Math.max(2 * least.memoryBytes(), GIB), Math.max(least.cpuMillis(), 1000)),
+            minimum,
+            new Limits(
+                Math.max(2 * minimum.memoryBytes(), GIB), Math.max(minimum.cpuMillis(), 1000)),
             new Limits(4 * GIB, 2000),
             new Limits(3 * GIB + 1, 1),
             new Limits(512 * GIB, 128_000),
             Limits.NONE)
         .stream()
-        .filter(limits -> limits.covers(least))
+        .filter(limits -> limits.covers(minimum))
         .toList();
   }
 

@@ -12,17 +12,17 @@ import java.util.function.Consumer;
 
 /** Generates specs that each differ from a valid one in one place, to imitate users' mistakes. */
 final class SpecVariants {
-  private final JsonNode good;
+  private final JsonNode valid;
   private final List<JsonNode> variants = new ArrayList<>();
 
-  private SpecVariants(JsonNode good) {
-    this.good = good;
+  private SpecVariants(JsonNode valid) {
+    this.valid = valid;
   }
 
-  static List<JsonNode> of(JsonNode good) {
-    var all = new SpecVariants(good);
+  static List<JsonNode> of(JsonNode valid) {
+    var all = new SpecVariants(valid);
     all.variants.add(JsonNodeFactory.instance.objectNode());
-    all.vary("", good);
+    all.vary("", valid);
     return all.variants;
   }
 
@@ -33,7 +33,7 @@ final class SpecVariants {
           .forEach(entry -> {
             String inner = path + "/" + entry.getKey();
             change(path, parent -> ((ObjectNode) parent).remove(entry.getKey()));
-            for (JsonNode other : instead(entry.getValue())) {
+            for (JsonNode other : invalidValues(entry.getValue())) {
               change(path, parent -> ((ObjectNode) parent).set(entry.getKey(), other));
             }
             vary(inner, entry.getValue());
@@ -48,7 +48,7 @@ final class SpecVariants {
     }
   }
 
-  private static List<JsonNode> instead(JsonNode value) {
+  private static List<JsonNode> invalidValues(JsonNode value) {
     if (value.isTextual()) {
       return List.of(
           TextNode.valueOf(""),
@@ -62,7 +62,7 @@ final class SpecVariants {
   }
 
   private void change(String path, Consumer<JsonNode> change) {
-    JsonNode variant = good.deepCopy();
+    JsonNode variant = valid.deepCopy();
     change.accept(variant.at(path));
     variants.add(variant);
   }

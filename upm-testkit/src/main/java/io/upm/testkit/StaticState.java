@@ -39,9 +39,9 @@ final class StaticState {
     for (Class<?> type : classes()) {
       for (Field field : type.getDeclaredFields()) {
         if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
-          String wrong = wrong(field);
-          if (!wrong.isEmpty()) {
-            findings.add("%s.%s %s".formatted(type.getName(), field.getName(), wrong));
+          String problem = problem(field);
+          if (!problem.isEmpty()) {
+            findings.add("%s.%s %s".formatted(type.getName(), field.getName(), problem));
           }
         }
       }
@@ -49,7 +49,7 @@ final class StaticState {
     return findings;
   }
 
-  private static String wrong(Field field) {
+  private static String problem(Field field) {
     if (!Modifier.isFinal(field.getModifiers())) {
       return "is not final";
     }
@@ -62,20 +62,20 @@ final class StaticState {
     try {
       field.setAccessible(true);
       Object value = field.get(null);
-      return value == null ? "" : wrong(value);
+      return value == null ? "" : problem(value);
     } catch (IllegalAccessException | RuntimeException | LinkageError e) {
       return "can't be inspected: " + e;
     }
   }
 
-  private static String wrong(Object value) {
+  private static String problem(Object value) {
     String type = value.getClass().getName();
     boolean collection = value instanceof Collection || value instanceof Map;
-    boolean fixed =
+    boolean immutable =
         type.startsWith("java.util.ImmutableCollections")
             || type.startsWith("java.util.Collections$");
     boolean mutable =
-        (collection && !fixed)
+        (collection && !immutable)
             || value instanceof Thread
             || value instanceof ThreadLocal
             || value instanceof Executor

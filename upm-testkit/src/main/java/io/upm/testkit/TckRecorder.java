@@ -35,10 +35,10 @@ import org.opentest4j.TestAbortedException;
  * tests ran and all passed, and so did the tests of the plugin as a whole.
  */
 final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, AfterAllCallback {
-  private static final Namespace SPACE = Namespace.create(TckRecorder.class);
+  private static final Namespace NAMESPACE = Namespace.create(TckRecorder.class);
 
   /** The capabilities that each contract's tests cover. */
-  private static final Map<Class<?>, Set<Capability>> ABOUT =
+  private static final Map<Class<?>, Set<Capability>> CAPABILITIES_BY_CONTRACT =
       Map.of(
           DescriptorContract.class, EnumSet.allOf(Capability.class),
           StateContract.class, EnumSet.allOf(Capability.class),
@@ -50,7 +50,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
           TopologyContract.class, EnumSet.of(Capability.TOPOLOGY));
 
   /** The results of one TCK run. */
-  private record Findings(
+  private record Results(
       Map<Class<?>, AtomicInteger> passed,
       Set<Class<?>> failed,
       AtomicReference<PluginUnderTest> subject) {}
@@ -58,10 +58,10 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
   @Override
   public void beforeAll(ExtensionContext context) {
     context
-        .getStore(SPACE)
+        .getStore(NAMESPACE)
         .put(
-            Findings.class,
-            new Findings(
+            Results.class,
+            new Results(
                 new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), new AtomicReference<>()));
   }
 
@@ -71,7 +71,7 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
       ReflectiveInvocationContext<Method> method,
       ExtensionContext context)
       throws Throwable {
-    remember(method, context);
+    recordSubject(method, context);
     record(invocation, context);
   }
 
@@ -81,9 +81,9 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
       ReflectiveInvocationContext<Method> method,
       ExtensionContext context)
       throws Throwable {
-    remember(method, context);
+    recordSubject(method, context);
     // Only the factory's dynamic tests count as passed, but the factory itself can fail.
-    return watch(invocation, findings(context), contract(context));
+    return recordFailure(invocation, results(context), contract(context));
   }
 
   @Override
@@ -93,57 +93,57 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
     record(invocation, context);
   }
 
-  private static void remember(
+  private static void recordSubject(
       ReflectiveInvocationContext<Method> method, ExtensionContext context) {
     if (method.getTarget().orElse(null) instanceof PluginUnderTest subject) {
-      findings(context).subject.set(subject);
+      results(context).subject.set(subject);
     }
   }
 
   private static void record(Invocation<Void> invocation, ExtensionContext context)
       throws Throwable {
-    Findings findings = findings(context);
+    Results results = results(context);
     Class<?> contract = contract(context);
-    watch(invocation, findings, contract);
-    findings.passed.computeIfAbsent(contract, one -> new AtomicInteger()).incrementAndGet();
+    recordFailure(invocation, results, contract);
+    results.passed.computeIfAbsent(contract, one -> new AtomicInteger()).incrementAndGet();
   }
 
-  private static <T> T watch(Invocation<T> invocation, Findings findings, Class<?> contract)
+  private static <T> T recordFailure(Invocation<T> invocation, Results results, Class<?> contract)
       throws Throwable {
     try {
       return invocation.proceed();
     } catch (TestAbortedException e) {
       throw e;
     } catch (Throwable e) {
-      findings.failed.add(contract);
+      results.failed.add(contract);
       throw e;
     }
   }
 
   /** Returns the interface that declares the test, or the factory of a dynamic test. */
   private static Class<?> contract(ExtensionContext context) {
-    Optional<ExtensionContext> at = Optional.of(context);
-    while (at.isPresent() && at.get().getTestMethod().isEmpty()) {
-      at = at.get().getParent();
+    Optional<ExtensionContext> current = Optional.of(context);
+    while (current.isPresent() && current.get().getTestMethod().isEmpty()) {
+      current = current.get().getParent();
     }
-    return at.orElseThrow().getRequiredTestMethod().getDeclaringClass();
+    return current.orElseThrow().getRequiredTestMethod().getDeclaringClass();
   }
 
-  private static Findings findings(ExtensionContext context) {
-    return Objects.requireNonNull(context.getStore(SPACE).get(Findings.class, Findings.class));
+  private static Results results(ExtensionContext context) {
+    return Objects.requireNonNull(context.getStore(NAMESPACE).get(Results.class, Results.class));
   }
 
   @Override
   public void afterAll(ExtensionContext context) throws IOException {
     String file = System.getProperty(EnginePluginContract.REPORT, "");
-    PluginUnderTest subject = findings(context).subject.get();
+    PluginUnderTest subject = results(context).subject.get();
     // If the zip is being tested, it is too late to put a report into it.
     if (!file.isEmpty()
         && System.getProperty(PackageContract.ZIP, "").isEmpty()
         && subject != null) {
       Path report = Path.of(file);
       Files.createDirectories(Objects.requireNonNull(report.toAbsolutePath().getParent()));
-      Files.write(report, report(subject.plugin(), findings(context)).json());
+      Files.write(report, report(subject.plugin(), results(context)).json());
       sign(report);
     }
   }
@@ -159,11 +159,11 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
     }
   }
 
-  private static TckReport report(EnginePlugin plugin, Findings findings) throws IOException {
+  private static TckReport report(EnginePlugin plugin, Results results) throws IOException {
     var passed = new EnumMap<Capability, Integer>(Capability.class);
     for (Capability capability : Capability.values()) {
-      int tests = proven(capability, findings);
-      if (tests > 0 && has(plugin, capability)) {
+      int tests = countPassedTests(capability, results);
+      if (tests > 0 && hasCapability(plugin, capability)) {
         passed.put(capability, tests);
       }
     }
@@ -172,22 +172,22 @@ final class TckRecorder implements InvocationInterceptor, BeforeAllCallback, Aft
   }
 
   /** Returns how many tests prove the capability, or 0 if a related test failed or none ran. */
-  private static int proven(Capability capability, Findings findings) {
+  private static int countPassedTests(Capability capability, Results results) {
     int own = 0;
-    for (Map.Entry<Class<?>, Set<Capability>> about : ABOUT.entrySet()) {
-      if (about.getValue().contains(capability)) {
-        int passed = findings.passed.getOrDefault(about.getKey(), new AtomicInteger()).get();
-        if (findings.failed.contains(about.getKey()) || passed == 0) {
+    for (Map.Entry<Class<?>, Set<Capability>> entry : CAPABILITIES_BY_CONTRACT.entrySet()) {
+      if (entry.getValue().contains(capability)) {
+        int passed = results.passed.getOrDefault(entry.getKey(), new AtomicInteger()).get();
+        if (results.failed.contains(entry.getKey()) || passed == 0) {
           return 0;
         }
-        own += about.getValue().size() == 1 ? passed : 0;
+        own += entry.getValue().size() == 1 ? passed : 0;
       }
     }
     return own;
   }
 
   /** A capability that the plugin doesn't have can't be proven. */
-  private static boolean has(EnginePlugin plugin, Capability capability) {
+  private static boolean hasCapability(EnginePlugin plugin, Capability capability) {
     return switch (capability) {
       case CONFIG, LIFECYCLE -> true;
       case ACTIONS -> !plugin.actions(Samples.agentContext()).isEmpty();

@@ -94,9 +94,9 @@ final class Topology<S extends Record, O> {
   /** Observes with every node unreachable, then decides and reports. */
   void replayUnreachable(JsonNode documented) {
     S spec = read(documented).orThrow();
-    O away = manager.observe(spec, new UnreachableNodes(manager.endpoints(spec)));
+    O unreachable = manager.observe(spec, new UnreachableNodes(manager.endpoints(spec)));
     for (Memory memory : memories(spec)) {
-      TopologyReport report = decideAndReport(spec, away, memory);
+      TopologyReport report = decideAndReport(spec, unreachable, memory);
       assertThat(report.ready()).as("ready although no node is reachable").isFalse();
       assertThat(report.message()).doesNotContain(Samples.SECRET);
       assertThat(report.nodes())
@@ -139,7 +139,7 @@ final class Topology<S extends Record, O> {
     return List.of(Memory.EMPTY, known, known.withIntent(intent), known.withSource("gone"));
   }
 
-  boolean serves(EngineDescriptor engine, Mode mode) {
+  boolean supportsMode(EngineDescriptor engine, Mode mode) {
     return manager.specFor(view(engine, mode), Optional.empty()).isPresent();
   }
 

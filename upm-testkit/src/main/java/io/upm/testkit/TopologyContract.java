@@ -34,13 +34,13 @@ public interface TopologyContract extends PluginUnderTest {
 
     assertThat(all.stream().map(TopologyDescriptor::kind)).doesNotHaveDuplicates();
     assertThat(all)
-        .allSatisfy(one -> {
-          assertThat(one.kind()).matches("[A-Z][A-Za-z0-9]{0,62}");
-          assertThat(one.plural()).matches("[a-z][a-z0-9]{0,62}");
-          assertThat(one.labelPrefix()).as("label prefix").contains("/");
-          assertThat(one.roles()).as("roles").isNotEmpty().doesNotHaveDuplicates();
-          assertThat(one.columns()).allMatch(column -> column.jsonPath().startsWith("."));
-          assertThat(TopologyCrd.yaml(one)).contains("kind: " + one.kind());
+        .allSatisfy(descriptor -> {
+          assertThat(descriptor.kind()).matches("[A-Z][A-Za-z0-9]{0,62}");
+          assertThat(descriptor.plural()).matches("[a-z][a-z0-9]{0,62}");
+          assertThat(descriptor.labelPrefix()).as("label prefix").contains("/");
+          assertThat(descriptor.roles()).as("roles").isNotEmpty().doesNotHaveDuplicates();
+          assertThat(descriptor.columns()).allMatch(column -> column.jsonPath().startsWith("."));
+          assertThat(TopologyCrd.yaml(descriptor)).contains("kind: " + descriptor.kind());
         });
   }
 
@@ -95,7 +95,7 @@ public interface TopologyContract extends PluginUnderTest {
 
   private void assertSpecFor(EngineDescriptor engine, Mode mode) {
     List<Topology<?, ?>> serving =
-        topologies().filter(topology -> topology.serves(engine, mode)).toList();
+        topologies().filter(topology -> topology.supportsMode(engine, mode)).toList();
 
     assertThat(serving).as("managers that support mode %s", mode.name()).hasSize(1);
     assertThat(serving.getFirst().kind()).isEqualTo(mode.topologyKind());

@@ -94,7 +94,7 @@ public record Parameter(
       return new Range(null, null, List.of(values));
     }
 
-    private boolean holds(BigDecimal value) {
+    private boolean contains(BigDecimal value) {
       return (minimum == null || value.compareTo(minimum) >= 0)
           && (maximum == null || value.compareTo(maximum) <= 0);
     }
@@ -141,30 +141,31 @@ public record Parameter(
   /** Validates a user's value. */
   public Optional<Problem> check(String value) {
     String clean = clean(value);
-    boolean fine =
+    boolean valid =
         switch (type) {
-          case INTEGER -> count(clean).filter(range::holds).isPresent();
+          case INTEGER -> count(clean).filter(range::contains).isPresent();
           case DECIMAL ->
-              clean.matches("-?\\d{1,20}(\\.\\d{1,20})?") && range.holds(new BigDecimal(clean));
-          case SIZE -> bytes(value).filter(range::holds).isPresent();
+              clean.matches("-?\\d{1,20}(\\.\\d{1,20})?") && range.contains(new BigDecimal(clean));
+          case SIZE -> bytes(value).filter(range::contains).isPresent();
           case BOOLEAN -> isOneOf(TRUE, clean) || isOneOf(FALSE, clean);
-          case ENUMERATION -> allows(word(value));
-          case SET -> value.isEmpty() || words(value).allMatch(this::allows);
+          case ENUMERATION -> allows(matchAllowedValue(value));
+          case SET -> value.isEmpty() || splitList(value).allMatch(this::allows);
           case STRING ->
               value.indexOf('\n') < 0
                   && value.indexOf('\0') < 0
                   && (range.values().isEmpty() || allows(value));
         };
-    return fine
+    return valid
         ? Optional.empty()
-        : Optional.of(new Problem("spec.parameters." + name, value, allowed() + share(value)));
+        : Optional.of(
+            new Problem("spec.parameters." + name, value, allowed() + defaultHint(value)));
   }
 
   /**
    * A user who writes a percentage for a size is shown the default, because many defaults are a
    * share of the memory.
    */
-  private String share(String value) {
+  private String defaultHint(String value) {
     return type == ParameterType.SIZE
             && value.strip().endsWith("%")
             && defaultValue.startsWith("(")
@@ -187,8 +188,8 @@ public record Parameter(
    */
   public String normalize(String value) {
     return switch (type) {
-      case SET -> words(value).collect(Collectors.joining(","));
-      case ENUMERATION -> word(value);
+      case SET -> splitList(value).collect(Collectors.joining(","));
+      case ENUMERATION -> matchAllowedValue(value);
       case STRING -> range.values().isEmpty() ? value : value.strip();
       case SIZE -> size(value);
       case INTEGER ->
@@ -220,7 +221,8 @@ public record Parameter(
     }
     BigDecimal bytes =
         matcher.group(3) == null
-            ? new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(1000).pow(power(letter)))
+            ? new BigDecimal(matcher.group(1))
+                .multiply(BigDecimal.valueOf(1000).pow(exponent(letter)))
             : bytes(value).orElseThrow();
     // The bounds are validated with a factor of 1024, so that previously valid values stay valid.
     return (range.minimum() == null ? bytes : bytes.max(range.minimum())).toPlainString();
@@ -229,10 +231,12 @@ public record Parameter(
   /** Whether two values mean the same, such as {@code 1M} and {@code 1048576}. */
   public boolean same(String one, String other) {
     return one.equals(other)
-        || check(one).isEmpty() && check(other).isEmpty() && meaning(one).equals(meaning(other));
+        || check(one).isEmpty()
+            && check(other).isEmpty()
+            && canonicalValue(one).equals(canonicalValue(other));
   }
 
-  private Object meaning(String value) {
+  private Object canonicalValue(String value) {
     return switch (type) {
       case INTEGER -> count(clean(value)).orElse(BigDecimal.ZERO).stripTrailingZeros();
       case DECIMAL -> new BigDecimal(clean(value)).stripTrailingZeros();
@@ -240,7 +244,7 @@ public record Parameter(
           bytes(normalize(value)).map(BigDecimal::stripTrailingZeros).orElse(BigDecimal.ZERO);
       case BOOLEAN -> isOneOf(TRUE, value.strip());
       case ENUMERATION -> normalize(value).toLowerCase(Locale.ROOT);
-      case SET -> words(value.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+      case SET -> splitList(value.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
       case STRING -> normalize(value);
     };
   }
@@ -256,7 +260,7 @@ public record Parameter(
    * Returns the allowed value that is meant: a manifest's {@code true} may be yes or ON, and {@code
    * 16k} is 16384 bytes.
    */
-  private String word(String value) {
+  private String matchAllowedValue(String value) {
     String clean = value.strip();
     if (unit.equals(BYTES) && !allows(clean)) {
       return range.values().stream()
@@ -278,7 +282,7 @@ public record Parameter(
     return words.contains(value.toLowerCase(Locale.ROOT));
   }
 
-  private static Stream<String> words(String value) {
+  private static Stream<String> splitList(String value) {
     return Stream.of(value.split(",", -1)).map(String::strip);
   }
 
@@ -314,10 +318,10 @@ public record Parameter(
     String letter = matcher.group(2);
     return Optional.of(
         new BigDecimal(matcher.group(1))
-            .multiply(BigDecimal.valueOf(1024).pow(letter == null ? 0 : power(letter))));
+            .multiply(BigDecimal.valueOf(1024).pow(letter == null ? 0 : exponent(letter))));
   }
 
-  private static int power(String letter) {
+  private static int exponent(String letter) {
     return "KMGT".indexOf(letter.toUpperCase(Locale.ROOT)) + 1;
   }
 

@@ -67,26 +67,26 @@ public final class ParameterCatalog {
   /** The longest matching wildcard describes the parameter, which keeps the user's name for it. */
   private Optional<Parameter> findByWildcard(String name) {
     return byName.values().stream()
-        .filter(one ->
-            one.name().endsWith("*")
-                && name.startsWith(one.name().substring(0, one.name().length() - 1)))
-        .max(Comparator.comparingInt(one -> one.name().length()))
-        .map(one ->
+        .filter(candidate ->
+            candidate.name().endsWith("*")
+                && name.startsWith(candidate.name().substring(0, candidate.name().length() - 1)))
+        .max(Comparator.comparingInt(candidate -> candidate.name().length()))
+        .map(candidate ->
             new Parameter(
                 name,
-                one.type(),
-                one.unit(),
-                one.range(),
-                one.defaultValue(),
-                one.impact(),
-                one.served(),
-                one.description()));
+                candidate.type(),
+                candidate.unit(),
+                candidate.range(),
+                candidate.defaultValue(),
+                candidate.impact(),
+                candidate.served(),
+                candidate.description()));
   }
 
   private Optional<Parameter> findIgnoringCase(String name) {
     String wanted = withUnderscores(name);
     return byName.values().stream()
-        .filter(one -> withUnderscores(one.name()).equalsIgnoreCase(wanted))
+        .filter(candidate -> withUnderscores(candidate.name()).equalsIgnoreCase(wanted))
         .findFirst();
   }
 
@@ -101,13 +101,13 @@ public final class ParameterCatalog {
       String name = entry.getKey();
       Parameter parameter = find(name).orElse(null);
       if (parameter == null) {
-        problems.add(new Problem("spec.parameters", name, instead(name)));
-      } else if (!name.equals(written(parameter, values))) {
+        problems.add(new Problem("spec.parameters", name, suggestion(name)));
+      } else if (!name.equals(chosenSpelling(parameter, values))) {
         problems.add(
             new Problem(
                 "spec.parameters",
                 name,
-                "only one spelling; %s is set too".formatted(written(parameter, values))));
+                "only one spelling; %s is set too".formatted(chosenSpelling(parameter, values))));
       } else {
         parameter
             .check(entry.getValue())
@@ -122,7 +122,7 @@ public final class ParameterCatalog {
    * Returns the user's spelling of a parameter. If there are several, the engine's own is
    * preferred.
    */
-  private String written(Parameter parameter, Map<String, String> values) {
+  private String chosenSpelling(Parameter parameter, Map<String, String> values) {
     return values.containsKey(parameter.name())
         ? parameter.name()
         : values.keySet().stream()
@@ -131,9 +131,9 @@ public final class ParameterCatalog {
             .orElse(parameter.name());
   }
 
-  private String instead(String name) {
-    List<String> meant = Spelling.meant(name, byName.keySet());
-    return meant.isEmpty() ? UNKNOWN : "write " + String.join(" or ", meant);
+  private String suggestion(String name) {
+    List<String> suggestions = Spelling.meant(name, byName.keySet());
+    return suggestions.isEmpty() ? UNKNOWN : "write " + String.join(" or ", suggestions);
   }
 
   /**
@@ -145,15 +145,15 @@ public final class ParameterCatalog {
    */
   public List<Problem> checkChange(Map<String, String> former, Map<String, String> wanted) {
     var problems = new ArrayList<Problem>();
-    Map<String, String> served = named(former);
-    Map<String, String> given = named(wanted);
+    Map<String, String> served = withCanonicalNames(former);
+    Map<String, String> given = withCanonicalNames(wanted);
     for (Parameter parameter : byName.values()) {
       String before = served.getOrDefault(parameter.name(), parameter.defaultValue());
       String after = given.getOrDefault(parameter.name(), parameter.defaultValue());
       if (parameter.impact() == Impact.IMMUTABLE && !parameter.same(before, after)) {
         problems.add(
             new Problem(
-                FIELD + written(parameter, wanted),
+                FIELD + chosenSpelling(parameter, wanted),
                 after,
                 ("%s, which the data was created with; for another value, create a new"
                         + " UnitSet and load a backup into it")
@@ -167,19 +167,20 @@ public final class ParameterCatalog {
    * Returns the values as they are written for the engine. Values of unknown names are unchanged.
    */
   public Map<String, String> normalize(Map<String, String> values) {
-    var normal = new TreeMap<String, String>();
-    named(values)
+    var normalized = new TreeMap<String, String>();
+    withCanonicalNames(values)
         .forEach((name, value) -> {
           Parameter parameter = find(name).orElse(null);
-          normal.put(name, parameter == null ? value : parameter.normalize(value));
+          normalized.put(name, parameter == null ? value : parameter.normalize(value));
         });
-    return normal;
+    return normalized;
   }
 
   /** Replaces each name with the engine's spelling. */
-  private Map<String, String> named(Map<String, String> values) {
-    var named = new TreeMap<String, String>();
-    values.forEach((name, value) -> named.put(find(name).map(Parameter::name).orElse(name), value));
-    return named;
+  private Map<String, String> withCanonicalNames(Map<String, String> values) {
+    var withCanonicalNames = new TreeMap<String, String>();
+    values.forEach((name, value) ->
+        withCanonicalNames.put(find(name).map(Parameter::name).orElse(name), value));
+    return withCanonicalNames;
   }
 }

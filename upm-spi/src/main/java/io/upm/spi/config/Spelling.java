@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** Name suggestions ("did you mean") for a name that has a typo or other separators. */
 public final class Spelling {
-  private static final int NAMED = 3;
+  private static final int MAX_SUGGESTIONS = 3;
 
   private Spelling() {}
 
@@ -16,12 +16,12 @@ public final class Spelling {
     String plain = plain(written);
     List<String> same = names.stream().filter(name -> plain(name).equals(plain)).toList();
     // Allow about one typo in five letters, so that merely similar names aren't suggested.
-    int most = Math.max(1, plain.length() / 5);
+    int maxDistance = Math.max(1, plain.length() / 5);
     return same.isEmpty()
         ? names.stream()
-            .filter(name -> distance(plain, plain(name)) <= most)
+            .filter(name -> distance(plain, plain(name)) <= maxDistance)
             .sorted(Comparator.comparingInt(name -> distance(plain, plain(name))))
-            .limit(NAMED)
+            .limit(MAX_SUGGESTIONS)
             .toList()
         : same;
   }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  */
 public record EngineVersion(List<Integer> numbers, String suffix)
     implements Comparable<EngineVersion> {
-  private static final Pattern FORM =
+  private static final Pattern PATTERN =
       Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9}){0,3})([-+][\\w.+-]{1,40})?");
 
   public EngineVersion {
@@ -33,7 +33,7 @@ public record EngineVersion(List<Integer> numbers, String suffix)
   }
 
   public static Optional<EngineVersion> tryParse(String text) {
-    var matcher = FORM.matcher(text);
+    var matcher = PATTERN.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
     }
@@ -60,8 +60,8 @@ public record EngineVersion(List<Integer> numbers, String suffix)
 
   @Override
   public int compareTo(EngineVersion other) {
-    int places = Math.max(numbers.size(), other.numbers.size());
-    for (int place = 0; place < places; place++) {
+    int length = Math.max(numbers.size(), other.numbers.size());
+    for (int place = 0; place < length; place++) {
       int order = Integer.compare(at(place), other.at(place));
       if (order != 0) {
         return order;

@@ -51,8 +51,8 @@ public record MetricFamily(
     return new MetricSample(this, List.of(labels), value);
   }
 
-  private static void check(boolean holds, String name, String problem) {
-    if (!holds) {
+  private static void check(boolean condition, String name, String problem) {
+    if (!condition) {
       throw new IllegalArgumentException("metric \"%s\" %s".formatted(name, problem));
     }
   }

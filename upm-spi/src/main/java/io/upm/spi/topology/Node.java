@@ -93,6 +93,6 @@ public record Node(
    * that fact.
    */
   public Optional<String> fact(String name) {
-    return health.map(said -> said.facts().get(name));
+    return health.map(reported -> reported.facts().get(name));
   }
 }

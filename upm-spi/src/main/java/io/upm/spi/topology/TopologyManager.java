@@ -26,7 +26,7 @@ public interface TopologyManager<S extends Record, O> {
 
   /** Returns the nodes that a spec names. The default delegates to {@link TopologySpec}. Pure. */
   default List<Endpoint> endpoints(S spec) {
-    return speaking(spec, "endpoints").endpoints();
+    return asTopologySpec(spec, "endpoints").endpoints();
   }
 
   /**
@@ -54,7 +54,7 @@ public interface TopologyManager<S extends Record, O> {
    * Pure.
    */
   default List<CredentialRef> credentials(S spec) {
-    return speaking(spec, "credentials").credentials();
+    return asTopologySpec(spec, "credentials").credentials();
   }
 
   /**
@@ -62,7 +62,7 @@ public interface TopologyManager<S extends Record, O> {
    * default delegates to {@link TopologySpec}. Pure.
    */
   default String serviceType(S spec) {
-    return speaking(spec, "serviceType").serviceType();
+    return asTopologySpec(spec, "serviceType").serviceType();
   }
 
   /**
@@ -148,9 +148,9 @@ public interface TopologyManager<S extends Record, O> {
     return Optional.empty();
   }
 
-  private TopologySpec speaking(S spec, String method) {
-    if (spec instanceof TopologySpec speaking) {
-      return speaking;
+  private TopologySpec asTopologySpec(S spec, String method) {
+    if (spec instanceof TopologySpec topologySpec) {
+      return topologySpec;
     }
     throw new IllegalStateException(
         "%s has to implement %s(spec), or %s has to implement TopologySpec"

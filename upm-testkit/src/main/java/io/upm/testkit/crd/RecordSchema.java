@@ -100,9 +100,9 @@ public final class RecordSchema {
   private static void makeInclusive(ObjectNode schema) {
     JsonNode exclusive = schema.remove("exclusiveMinimum");
     if (exclusive != null) {
-      boolean whole = schema.path("type").asText().equals("integer");
-      schema.put("minimum", whole ? exclusive.asLong() + 1 : exclusive.asLong());
-      if (!whole) {
+      boolean isInteger = schema.path("type").asText().equals("integer");
+      schema.put("minimum", isInteger ? exclusive.asLong() + 1 : exclusive.asLong());
+      if (!isInteger) {
         schema.put("exclusiveMinimum", true);
       }
     }

@@ -22,10 +22,10 @@ final class StatusSchema {
     fields.set(
         "message", text("One sentence that says what is wrong or that the topology is healthy."));
     fields.set(
-        "observedGeneration", whole("The generation of the spec that this status describes."));
+        "observedGeneration", int64("The generation of the spec that this status describes."));
     fields.set(
         "epoch",
-        whole("Increases with each promotion. A node of an older epoch accepts no writes."));
+        int64("Increases with each promotion. A node of an older epoch accepts no writes."));
     fields.set("source", text("The node that was last observed as the primary."));
     fields.set(
         "topology", mapOf(node(descriptor.roles()), "The observed state of each node by name."));
@@ -50,7 +50,7 @@ final class StatusSchema {
     fields.set(
         "ready", typed("boolean", "Whether the node is in the state that the spec asks for."));
     fields.set("problem", text("What is wrong, as one sentence."));
-    fields.set("lagSeconds", whole("Replication lag in seconds."));
+    fields.set("lagSeconds", int64("Replication lag in seconds."));
     fields.set("position", text("Replication position in the engine's notation."));
     return node.put("x-kubernetes-preserve-unknown-fields", true);
   }
@@ -66,7 +66,7 @@ final class StatusSchema {
     fields.set("message", text("The reason as a sentence."));
     fields.set("lastTransitionTime", time("When its status last changed."));
     fields.set(
-        "observedGeneration", whole("The generation of the spec that the condition describes."));
+        "observedGeneration", int64("The generation of the spec that the condition describes."));
     condition.putArray("required").add("type").add("status");
     ObjectNode conditions = typed("array", "Conditions by type.");
     conditions.set("items", condition);
@@ -90,7 +90,7 @@ final class StatusSchema {
     ObjectNode fields = properties(intent);
     fields.set("kind", text("The kind of operation."));
     fields.set("target", text("The node that the operation is about."));
-    fields.set("epoch", whole("The epoch at which the operation runs."));
+    fields.set("epoch", int64("The epoch at which the operation runs."));
     fields.set("began", time("When the operation started."));
     fields.set("deadline", time("When the operation is aborted and writes are restored."));
     fields.set("notes", mapOf(text(""), "What was learned during the operation."));
@@ -119,7 +119,7 @@ final class StatusSchema {
     return text(description).put("format", "date-time");
   }
 
-  private static ObjectNode whole(String description) {
+  private static ObjectNode int64(String description) {
     return typed("integer", description).put("format", "int64");
   }
 

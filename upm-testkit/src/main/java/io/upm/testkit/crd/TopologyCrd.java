@@ -90,12 +90,12 @@ public final class TopologyCrd {
     List<String> stale = new ArrayList<>();
     for (TopologyDescriptor<?> descriptor : descriptors) {
       Path file = directory.resolve(name(descriptor) + ".yaml");
-      String wanted = yaml(descriptor);
+      String expected = yaml(descriptor);
       try {
         if (Boolean.getBoolean(UPDATE)) {
           Files.createDirectories(directory);
-          Files.writeString(file, wanted);
-        } else if (!Files.exists(file) || !Files.readString(file).equals(wanted)) {
+          Files.writeString(file, expected);
+        } else if (!Files.exists(file) || !Files.readString(file).equals(expected)) {
           stale.add(file.toString());
         }
       } catch (IOException e) {

@@ -37,18 +37,18 @@ import java.util.function.Predicate;
  * @param <S> the record of {@code spec}
  */
 public abstract class DecisionLoop<S extends Record> {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(3);
 
   /** Another step may follow a step at once, but servers that are waited for take longer. */
-  private static final Duration AT_ONCE = Duration.ofMillis(20);
+  private static final Duration DELAY_AFTER_STEP = Duration.ofMillis(20);
 
-  private static final Duration SOON = Duration.ofMillis(100);
+  private static final Duration DELAY_WHILE_WAITING = Duration.ofMillis(100);
 
   private final TopologyManager<S, ?> manager;
   private final List<String> journal = new CopyOnWriteArrayList<>();
-  private final List<String> story = new CopyOnWriteArrayList<>();
+  private final List<String> log = new CopyOnWriteArrayList<>();
   private final Map<Endpoint, AutoCloseable> sessions = new ConcurrentHashMap<>();
-  private boolean turning;
+  private boolean running;
   private Optional<SetView> followed = Optional.empty();
   private Optional<S> spec = Optional.empty();
   private Memory memory = Memory.EMPTY;
@@ -118,36 +118,36 @@ public abstract class DecisionLoop<S extends Record> {
    */
   public final Decision turn() {
     try {
-      return lookAndAct();
+      return reconcileOnce();
     } finally {
-      if (!turning) {
+      if (!running) {
         closeSessions();
       }
     }
   }
 
-  private Decision lookAndAct() {
-    S present = spec();
-    Nodes nodes = new KeepingNodes(nodes(manager.endpoints(present)), sessions);
-    Decision decision = decide(manager, present, nodes);
+  private Decision reconcileOnce() {
+    S currentSpec = spec();
+    Nodes nodes = new SessionCachingNodes(nodes(manager.endpoints(currentSpec)), sessions);
+    Decision decision = decide(manager, currentSpec, nodes);
     switch (decision) {
       case Decision.Perform(Step step) -> {
-        note(step.kind() + " " + step.node(), step.reason());
-        manager.act(step, present, nodes);
+        recordAction(step.kind() + " " + step.node(), step.reason());
+        manager.act(step, currentSpec, nodes);
       }
       case Decision.Call call -> {
-        note(call.action() + " " + call.node(), call.reason());
+        recordAction(call.action() + " " + call.node(), call.reason());
         call(call);
       }
       case Decision.Remember remember -> {
         if (!remember.memory().source().equals(memory.source())) {
           journal.add("remember " + remember.memory().source().orElse(""));
         }
-        tell("remember: " + remember.reason());
+        appendToLog("remember: " + remember.reason());
         memory = remember.memory();
       }
-      case Decision.WaitFor wait -> tell("wait: " + wait.predicate());
-      case Decision.Nothing _ -> tell("nothing to do");
+      case Decision.WaitFor wait -> appendToLog("wait: " + wait.predicate());
+      case Decision.Nothing _ -> appendToLog("nothing to do");
     }
     return decision;
   }
@@ -161,7 +161,7 @@ public abstract class DecisionLoop<S extends Record> {
       return turn();
     } catch (PluginException e) {
       journal.add("failed: " + e.getMessage());
-      tell("failed: " + e.getMessage());
+      appendToLog("failed: " + e.getMessage());
       return new Decision.WaitFor("another attempt", Instant.now(), "");
     }
   }
@@ -179,7 +179,7 @@ public abstract class DecisionLoop<S extends Record> {
 
   /** Reconciles until the condition holds for a decision, for at most three minutes. */
   public final Decision until(Predicate<Decision> condition) {
-    return until(PATIENCE, condition);
+    return until(DEFAULT_TIMEOUT, condition);
   }
 
   /**
@@ -190,11 +190,11 @@ public abstract class DecisionLoop<S extends Record> {
    * @throws AssertionError with everything that was done, if the timeout passes
    */
   public final Decision until(Duration patience, Predicate<Decision> condition) {
-    turning = true;
+    running = true;
     try {
-      return turnUntil(patience, condition);
+      return reconcileUntil(patience, condition);
     } finally {
-      turning = false;
+      running = false;
       closeSessions();
     }
   }
@@ -210,7 +210,7 @@ public abstract class DecisionLoop<S extends Record> {
     sessions.clear();
   }
 
-  private Decision turnUntil(Duration patience, Predicate<Decision> condition) {
+  private Decision reconcileUntil(Duration patience, Predicate<Decision> condition) {
     long began = System.nanoTime();
     while (true) {
       Decision last = turnOrRetry();
@@ -220,7 +220,10 @@ public abstract class DecisionLoop<S extends Record> {
       if (System.nanoTime() - began > patience.toNanos()) {
         throw new AssertionError("not reached within " + patience + ":\n" + this);
       }
-      pause(last instanceof Decision.Nothing || last instanceof Decision.WaitFor ? SOON : AT_ONCE);
+      pause(
+          last instanceof Decision.Nothing || last instanceof Decision.WaitFor
+              ? DELAY_WHILE_WAITING
+              : DELAY_AFTER_STEP);
     }
   }
 
@@ -247,37 +250,38 @@ public abstract class DecisionLoop<S extends Record> {
 
   @Override
   public final String toString() {
-    return String.join("\n", story) + "\n" + lastReport;
+    return String.join("\n", log) + "\n" + lastReport;
   }
 
-  private <O> Decision decide(TopologyManager<S, O> typed, S present, Nodes nodes) {
-    O observed = typed.observe(present, nodes);
-    lastReport = typed.report(present, observed, memory);
-    return typed.decide(present, observed, memory);
+  private <O> Decision decide(TopologyManager<S, O> typed, S currentSpec, Nodes nodes) {
+    O observed = typed.observe(currentSpec, nodes);
+    lastReport = typed.report(currentSpec, observed, memory);
+    return typed.decide(currentSpec, observed, memory);
   }
 
-  private <O> TopologyReport report(TopologyManager<S, O> typed, S present) {
-    return typed.report(present, typed.observe(present, nodes(typed.endpoints(present))), memory);
+  private <O> TopologyReport report(TopologyManager<S, O> typed, S currentSpec) {
+    return typed.report(
+        currentSpec, typed.observe(currentSpec, nodes(typed.endpoints(currentSpec))), memory);
   }
 
-  private void note(String what, String reason) {
+  private void recordAction(String what, String reason) {
     journal.add(what);
-    tell(what + ": " + reason);
+    appendToLog(what + ": " + reason);
   }
 
   /**
    * Logs with the time, so that a long gap can be explained. Consecutive repetitions are logged
    * once.
    */
-  private void tell(String what) {
-    if (story.isEmpty() || !story.getLast().endsWith(" " + what)) {
-      story.add(Instant.now() + " " + what);
+  private void appendToLog(String what) {
+    if (log.isEmpty() || !log.getLast().endsWith(" " + what)) {
+      log.add(Instant.now() + " " + what);
     }
   }
 
-  private static void pause(Duration length) {
+  private static void pause(Duration duration) {
     try {
-      Thread.sleep(length);
+      Thread.sleep(duration);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

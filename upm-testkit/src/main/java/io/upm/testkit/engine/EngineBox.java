@@ -167,7 +167,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   /** Sends a signal, such as TERM, to the engine's server. */
   public void signal(String name) {
     signalled = servers().toList();
-    signalled.forEach(server -> outside("kill", "-" + name, server.pid()));
+    signalled.forEach(server -> runOnHost("kill", "-" + name, server.pid()));
   }
 
   public boolean isRunning() {
@@ -233,7 +233,7 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
    */
   public void own() {
     // Files may be deleted concurrently.
-    outside("chown", "-R", "--quiet", USER, root);
+    runOnHost("chown", "-R", "--quiet", USER, root);
   }
 
   @Override
@@ -253,12 +253,12 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
   }
 
   private static void mount(Object... command) throws IOException {
-    if (outside(command) != 0) {
+    if (runOnHost(command) != 0) {
       throw new IOException("%s failed: it requires root".formatted(List.of(command)));
     }
   }
 
-  private static int outside(Object... command) {
+  private static int runOnHost(Object... command) {
     try {
       return new ProcessBuilder(Stream.of(command).map(Object::toString).toList())
           .redirectOutput(Redirect.DISCARD)

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
  * Nothing is compressed or encrypted, because that is the mover's job and is tested there.
  */
 public final class FolderStore implements ObjectStore {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final int HEAD = 64 << 10;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final int HEAD_BYTES = 64 << 10;
 
   private final EngineBox box;
   private final Path folder;
@@ -54,12 +54,12 @@ public final class FolderStore implements ObjectStore {
 
   @Override
   public Stored put(String key, Encoding encoding, Feed writer, LongConsumer progress) {
-    shell(words(writer.program()) + " >" + file(key), writer.input());
+    shell(shellCommand(writer.program()) + " >" + file(key), writer.input());
     try {
       byte[] content = Files.readAllBytes(file(key));
-      int head = Math.min(HEAD, content.length);
+      int head = Math.min(HEAD_BYTES, content.length);
       return new Stored(
-          new StoredObject(key, content.length, sum(content), content.length, sum(content)),
+          new StoredObject(key, content.length, sha256(content), content.length, sha256(content)),
           new String(content, 0, head, StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -69,7 +69,7 @@ public final class FolderStore implements ObjectStore {
   @Override
   public void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress) {
     check(object, encoding, progress);
-    String first = words(reader.program()) + " <" + file(object.key());
+    String first = shellCommand(reader.program()) + " <" + file(object.key());
     if (reader.next().isEmpty()) {
       shell(first, new byte[0]);
       return;
@@ -77,7 +77,7 @@ public final class FolderStore implements ObjectStore {
     Path code = folder.resolve("code");
     shell(
         "{ %s; echo $? >%s; } | %s && exit $(cat %s)"
-            .formatted(first, code, words(reader.next().get()), code),
+            .formatted(first, code, shellCommand(reader.next().get()), code),
         new byte[0]);
   }
 
@@ -99,7 +99,7 @@ public final class FolderStore implements ObjectStore {
   @Override
   public void check(StoredObject object, Encoding encoding, LongConsumer progress) {
     try {
-      if (!sum(Files.readAllBytes(file(object.key()))).equals(object.sha256())) {
+      if (!sha256(Files.readAllBytes(file(object.key()))).equals(object.sha256())) {
         throw PluginException.user(object.key() + " is damaged");
       }
     } catch (IOException e) {
@@ -143,19 +143,19 @@ public final class FolderStore implements ObjectStore {
 
   private void shell(String line, byte[] input) {
     ProcessRunner.Result result =
-        box.run(new ProcessSpec(List.of("sh", "-c", line), Map.of(), box.root()), input, LIMIT);
+        box.run(new ProcessSpec(List.of("sh", "-c", line), Map.of(), box.root()), input, TIMEOUT);
     if (!result.succeeded()) {
       throw PluginException.user("exit code %d: %s".formatted(result.exitCode(), result.output()));
     }
   }
 
-  private static String words(ProcessSpec spec) {
+  private static String shellCommand(ProcessSpec spec) {
     return spec.command().stream()
         .map(word -> "'" + word.replace("'", "'\\''") + "'")
         .collect(Collectors.joining(" "));
   }
 
-  private static String sum(byte[] content) {
+  private static String sha256(byte[] content) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
     } catch (NoSuchAlgorithmException e) {

@@ -95,8 +95,8 @@ public final class LiveNodes implements Nodes {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       return threads.submit(() -> call.on(found)).get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof PluginException told) {
-        throw told;
+      if (e.getCause() instanceof PluginException failure) {
+        throw failure;
       }
       throw PluginException.retryable(String.valueOf(e.getCause()), e);
     } catch (TimeoutException e) {

@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A real object store, which the real mover accesses from a server's container. */
 public final class S3Store implements ObjectStore {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /**
    * The mover exits when its input ends, so this script keeps the writing end of its input open.
    */
-  private static final String OPEN =
+  private static final String KEEP_INPUT_OPEN =
       "mkfifo \"$1\"; exec 3<>\"$1\"; cat >&3; exec <\"$1\"; rm \"$1\"; exec \"$0\"";
 
   private static @Nullable Path built;
@@ -51,11 +51,11 @@ public final class S3Store implements ObjectStore {
     this.box = box;
     this.location = location;
     this.mover = box.root().resolve("mover");
-    provide(mover);
+    installMover(mover);
   }
 
   /** The mover is built once for all containers. */
-  private static synchronized void provide(Path mover) {
+  private static synchronized void installMover(Path mover) {
     try {
       if (built == null) {
         Path program = Files.createTempFile("mover", "");
@@ -211,13 +211,13 @@ public final class S3Store implements ObjectStore {
                 List.of(
                     "sh",
                     "-c",
-                    OPEN,
+                    KEEP_INPUT_OPEN,
                     mover.toString(),
                     box.root().resolve("task-" + UUID.randomUUID()).toString()),
                 Map.of(),
                 box.root()),
             (task + "\n").getBytes(StandardCharsets.UTF_8),
-            LIMIT);
+            TIMEOUT);
     JsonNode last = last(result.output());
     if (last.has("error")) {
       JsonNode error = last.path("error");

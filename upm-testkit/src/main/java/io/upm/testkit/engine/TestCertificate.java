@@ -129,13 +129,13 @@ public final class TestCertificate {
   private static SSLSocket connect(String host, int port)
       throws IOException, GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {new Anyone()}, new SecureRandom());
+    context.init(null, new TrustManager[] {new TrustAll()}, new SecureRandom());
     var plain = new Socket(host, port);
     return (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true);
   }
 
   /** Trusts every certificate, because the test inspects the presented one itself. */
-  private static final class Anyone implements X509TrustManager {
+  private static final class TrustAll implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

@@ -20,23 +20,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class ControlLoop<S extends Record, R, O> {
   /** After this time a node is unknown. */
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration SHORTEST_ANSWER = Duration.ofSeconds(1);
+  private static final Duration MIN_READ_TIMEOUT = Duration.ofSeconds(1);
 
   /** A step that has not taken effect after this time never will. */
-  private static final Duration STEP = Duration.ofSeconds(20);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(20);
 
-  private static final int MOST_ATTEMPTS = 4;
-  private static final Duration SOON = Duration.ofMillis(30);
-  private static final Duration INSTANT = Duration.ofNanos(100_000);
-  private static final Duration UNDER_WAY = Duration.ofMillis(250);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-  private static final Duration WATCHFUL = Duration.ofSeconds(5);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
+  private static final int MAX_ATTEMPTS = 4;
+  private static final Duration SHORT_DELAY = Duration.ofMillis(30);
+  private static final Duration MIN_DELAY = Duration.ofNanos(100_000);
+  private static final Duration INTENT_INTERVAL = Duration.ofMillis(250);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(60);
 
   /** The input that one reconciliation started with. */
-  private record Look<S extends Record>(int life, S spec, Memory memory, int version) {}
+  private record Reconciliation<S extends Record>(
+      int incarnation, S spec, Memory memory, int version) {}
 
   private final World world;
   private final Engines<S, R, O> engines;
@@ -48,14 +49,14 @@ final class ControlLoop<S extends Record, R, O> {
 
   private final Set<String> calls = new HashSet<>();
 
-  private int life;
+  private int incarnation;
   private long epoch;
-  private int turn;
-  private int looks;
-  private int sameAgain;
+  private int scheduleId;
+  private int reconciliations;
+  private int repeatedDecisions;
   private boolean slow;
-  private boolean dying;
-  private boolean looking;
+  private boolean replacementPending;
+  private boolean reconciling;
 
   /** Whether an event has arrived since the current reconciliation started. */
   private boolean woken;
@@ -79,12 +80,12 @@ final class ControlLoop<S extends Record, R, O> {
   }
 
   /** Returns how many times in a row the latest decision was repeated. */
-  int sameAgain() {
-    return sameAgain;
+  int repeatedDecisions() {
+    return repeatedDecisions;
   }
 
-  int looks() {
-    return looks;
+  int reconciliations() {
+    return reconciliations;
   }
 
   void setSlow(boolean value) {
@@ -92,7 +93,7 @@ final class ControlLoop<S extends Record, R, O> {
   }
 
   void replaceAtNextStep() {
-    dying = true;
+    replacementPending = true;
   }
 
   /** Signals that another writer has changed the object. */
@@ -103,40 +104,41 @@ final class ControlLoop<S extends Record, R, O> {
 
   /** Signals that an agent has reported, or that the object has changed. */
   void wake() {
-    if (looking) {
+    if (reconciling) {
       woken = true;
     } else {
-      next(SOON);
+      scheduleNext(SHORT_DELAY);
     }
   }
 
   /** Schedules the next reconciliation, replacing one that was already scheduled. */
-  void next(Duration pause) {
-    looking = false;
-    int own = ++turn;
+  void scheduleNext(Duration pause) {
+    reconciling = false;
+    int own = ++scheduleId;
     world.after(
         pause,
         () -> {
-          if (own == turn) {
-            look();
+          if (own == scheduleId) {
+            observe();
           }
         });
   }
 
-  private void look() {
-    looking = true;
+  private void observe() {
+    reconciling = true;
     woken = false;
-    var look = new Look<>(life, engines.spec(), raised(memory), version);
+    var reconciliation =
+        new Reconciliation<>(incarnation, engines.spec(), withMonotonicEpoch(memory), version);
     var readings = new HashMap<String, Reading<R>>();
     Duration longest = Duration.ZERO;
     for (String node : engines.nodes()) {
-      Duration takes = world.chance().between(INSTANT, slow ? ANSWER : SOON);
+      Duration latency = world.chance().between(MIN_DELAY, slow ? READ_TIMEOUT : SHORT_DELAY);
       boolean silent = !reaches(node) && !world.network().refuses(World.RUNTIME, node);
-      takes = silent ? world.chance().between(SHORTEST_ANSWER, ANSWER) : takes;
-      longest = takes.compareTo(longest) > 0 ? takes : longest;
-      world.after(takes, () -> readings.put(node, read(node)));
+      latency = silent ? world.chance().between(MIN_READ_TIMEOUT, READ_TIMEOUT) : latency;
+      longest = latency.compareTo(longest) > 0 ? latency : longest;
+      world.after(latency, () -> readings.put(node, read(node)));
     }
-    world.after(longest, () -> decide(look, readings));
+    world.after(longest, () -> decide(reconciliation, readings));
   }
 
   private Reading<R> read(String node) {
@@ -149,37 +151,40 @@ final class ControlLoop<S extends Record, R, O> {
     return world.network().connects(World.RUNTIME, node);
   }
 
-  private void decide(Look<S> look, Map<String, Reading<R>> readings) {
-    if (look.life() != life) {
+  private void decide(Reconciliation<S> reconciliation, Map<String, Reading<R>> readings) {
+    if (reconciliation.incarnation() != incarnation) {
       return;
     }
-    Decision decision = decider.decide(look.spec(), engines.observation(readings), look.memory());
-    sameAgain = decision.equals(latest) ? sameAgain + 1 : 0;
-    if (sameAgain == 0 && world.isTraced()) {
-      world.note("decided: %s", Telling.of(decision));
+    Decision decision =
+        decider.decide(
+            reconciliation.spec(), engines.observation(readings), reconciliation.memory());
+    repeatedDecisions = decision.equals(latest) ? repeatedDecisions + 1 : 0;
+    if (repeatedDecisions == 0 && world.isTraced()) {
+      world.note("decided: %s", DecisionFormatter.of(decision));
     }
-    looks++;
+    reconciliations++;
     latest = decision;
     switch (decision) {
-      case Decision.Perform perform -> perform(look, perform.step());
-      case Decision.Remember remember -> remember(look, remember.memory());
-      case Decision.WaitFor wait -> await(look, wait);
-      case Decision.Call call -> call(look, call);
-      case Decision.Nothing nothing -> rest(WATCHFUL);
+      case Decision.Perform perform -> perform(reconciliation, perform.step());
+      case Decision.Remember remember -> remember(reconciliation, remember.memory());
+      case Decision.WaitFor wait -> await(reconciliation, wait);
+      case Decision.Call call -> call(reconciliation, call);
+      case Decision.Nothing nothing -> idle(IDLE_INTERVAL);
     }
   }
 
   /** A call runs once for each epoch, node and purpose, and is retried if it fails. */
-  private void call(Look<S> look, Decision.Call call) {
-    if (calls.add("%d %s %s".formatted(look.memory().epoch(), call.node(), call.purpose()))) {
-      attempt(call, MOST_ATTEMPTS);
+  private void call(Reconciliation<S> reconciliation, Decision.Call call) {
+    if (calls.add(
+        "%d %s %s".formatted(reconciliation.memory().epoch(), call.node(), call.purpose()))) {
+      attempt(call, MAX_ATTEMPTS);
     }
-    rest(WATCHFUL);
+    idle(IDLE_INTERVAL);
   }
 
-  private void attempt(Decision.Call call, int left) {
+  private void attempt(Decision.Call call, int attemptsLeft) {
     world.after(
-        world.chance().between(SHORTEST_ANSWER, STEP),
+        world.chance().between(MIN_READ_TIMEOUT, STEP_TIMEOUT),
         () -> {
           try {
             engines.call(call);
@@ -188,44 +193,44 @@ final class ControlLoop<S extends Record, R, O> {
             wake();
           } catch (PluginException e) {
             world.note("failed: %s on %s: %s", call.action(), call.node(), e.getMessage());
-            if (left > 1) {
-              attempt(call, left - 1);
+            if (attemptsLeft > 1) {
+              attempt(call, attemptsLeft - 1);
             }
           }
         });
   }
 
-  private void await(Look<S> look, Decision.WaitFor wait) {
+  private void await(Reconciliation<S> reconciliation, Decision.WaitFor wait) {
     if (wait.deadline().filter(until -> !until.isAfter(world.clock(World.RUNTIME))).isPresent()) {
-      throw new RuleBrokenException("a wait whose deadline has passed: " + wait);
+      throw new InvariantViolationException("a wait whose deadline has passed: " + wait);
     }
-    rest(look.memory().intent().isPresent() ? UNDER_WAY : WATCHFUL);
+    idle(reconciliation.memory().intent().isPresent() ? INTENT_INTERVAL : IDLE_INTERVAL);
   }
 
-  private void rest(Duration most) {
+  private void idle(Duration maxDelay) {
     last = null;
-    next(woken ? SOON : world.chance().between(SOON, most));
+    scheduleNext(woken ? SHORT_DELAY : world.chance().between(SHORT_DELAY, maxDelay));
   }
 
-  private void remember(Look<S> look, Memory next) {
-    boolean dies = dies();
-    if (dies && world.chance().oneIn(2)) {
+  private void remember(Reconciliation<S> reconciliation, Memory next) {
+    boolean replaced = replaceIfPending();
+    if (replaced && world.chance().oneIn(2)) {
       return;
     }
-    if (look.version() == version) {
+    if (reconciliation.version() == version) {
       if (!next.source().equals(memory.source()) && next.epoch() <= memory.epoch()) {
-        throw new RuleBrokenException("a new source without a new epoch: " + next);
+        throw new InvariantViolationException("a new source without a new epoch: " + next);
       }
       version++;
-      memory = raised(next);
+      memory = withMonotonicEpoch(next);
       world.count("remembered");
     }
-    if (!dies) {
-      next(INSTANT);
+    if (!replaced) {
+      scheduleNext(MIN_DELAY);
     }
   }
 
-  private Memory raised(Memory read) {
+  private Memory withMonotonicEpoch(Memory read) {
     epoch = Math.max(epoch, read.epoch());
     return epoch == read.epoch() ? read : read.withEpoch(epoch);
   }
@@ -234,23 +239,24 @@ final class ControlLoop<S extends Record, R, O> {
    * Returns whether the runtime is replaced at this point. The next one starts after a short or a
    * long delay.
    */
-  private boolean dies() {
-    if (!dying) {
+  private boolean replaceIfPending() {
+    if (!replacementPending) {
       return false;
     }
     world.note("the runtime is replaced");
-    dying = false;
-    life++;
+    replacementPending = false;
+    incarnation++;
     epoch = 0;
     last = null;
-    next(world.chance().between(INSTANT, world.chance().oneIn(2) ? SOON : WATCHFUL));
+    scheduleNext(
+        world.chance().between(MIN_DELAY, world.chance().oneIn(2) ? SHORT_DELAY : IDLE_INTERVAL));
     return true;
   }
 
-  private void perform(Look<S> look, Step step) {
-    Duration toLook = world.chance().between(INSTANT, SOON);
-    Duration toLand = world.chance().between(INSTANT, SOON);
-    if (dies()) {
+  private void perform(Reconciliation<S> reconciliation, Step step) {
+    Duration checkDelay = world.chance().between(MIN_DELAY, SHORT_DELAY);
+    Duration applyDelay = world.chance().between(MIN_DELAY, SHORT_DELAY);
+    if (replaceIfPending()) {
       switch (world.chance().below(4)) {
         case 0 -> {
           return;
@@ -259,25 +265,26 @@ final class ControlLoop<S extends Record, R, O> {
           // The runtime is killed while its last statement is in flight.
         }
         // The runtime is paused until another one has taken over, and then continues.
-        case 2 -> toLook = world.chance().between(SOON, STEP);
-        default -> toLand = world.chance().between(SOON, STEP);
+        case 2 -> checkDelay = world.chance().between(SHORT_DELAY, STEP_TIMEOUT);
+        default -> applyDelay = world.chance().between(SHORT_DELAY, STEP_TIMEOUT);
       }
     }
-    Duration landing = toLand;
+    Duration finalApplyDelay = applyDelay;
     world.after(
-        toLook,
+        checkDelay,
         () -> {
-          if (attempt(look, step, "checked", () -> engines.check(step))) {
-            world.after(landing, () -> land(look, step));
+          if (attempt(reconciliation, step, "checked", () -> engines.check(step))) {
+            world.after(finalApplyDelay, () -> applyStep(reconciliation, step));
           }
         });
   }
 
-  private void land(Look<S> look, Step step) {
-    if (attempt(look, step, "done", () -> change(step)) && look.life() == life) {
+  private void applyStep(Reconciliation<S> reconciliation, Step step) {
+    if (attempt(reconciliation, step, "done", () -> change(step))
+        && reconciliation.incarnation() == incarnation) {
       repeats = step.equals(last) ? repeats + 1 : 0;
       last = step;
-      next(repeats > 0 ? doubled(repeats) : INSTANT);
+      scheduleNext(repeats > 0 ? backoff(repeats) : MIN_DELAY);
     }
   }
 
@@ -289,24 +296,24 @@ final class ControlLoop<S extends Record, R, O> {
     world.count(step.kind());
   }
 
-  private boolean attempt(Look<S> look, Step step, String how, Runnable what) {
-    String whose = look.life() == life ? "" : " (of a previous runtime)";
+  private boolean attempt(Reconciliation<S> reconciliation, Step step, String how, Runnable what) {
+    String origin = reconciliation.incarnation() == incarnation ? "" : " (of a previous runtime)";
     try {
       what.run();
-      world.note("%s: %s on %s%s", how, step.kind(), step.node(), whose);
+      world.note("%s: %s on %s%s", how, step.kind(), step.node(), origin);
       return true;
     } catch (PluginException e) {
-      world.note("failed: %s on %s%s: %s", step.kind(), step.node(), whose, e.getMessage());
-      if (look.life() == life) {
+      world.note("failed: %s on %s%s: %s", step.kind(), step.node(), origin, e.getMessage());
+      if (reconciliation.incarnation() == incarnation) {
         repeats++;
-        next(doubled(repeats));
+        scheduleNext(backoff(repeats));
       }
       return false;
     }
   }
 
-  private static Duration doubled(int times) {
-    Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(times - 1, 10));
-    return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+  private static Duration backoff(int times) {
+    Duration pause = INITIAL_BACKOFF.multipliedBy(1L << Math.min(times - 1, 10));
+    return pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF;
   }
 }

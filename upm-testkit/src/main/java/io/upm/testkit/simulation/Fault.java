@@ -48,26 +48,28 @@ record Fault(Kind kind, Duration at, Duration lasts, String place, String other)
   static final String SOURCE = "the source";
 
   private static final List<Kind> KINDS = List.of(Kind.values());
-  private static final int MOST = 12;
-  private static final Duration SHORTEST = Duration.ofMillis(10);
+  private static final int MAX_FAULTS = 12;
+  private static final Duration MIN_DURATION = Duration.ofMillis(10);
   private static final Duration SHORT = Duration.ofSeconds(3);
   private static final Duration LONG = Duration.ofSeconds(20);
 
   /** Returns random faults, ordered by their start. */
-  static List<Fault> draw(
+  static List<Fault> generate(
       Chance chance, List<String> nodes, List<String> incidents, Duration within) {
     var places = new ArrayList<>(nodes);
     places.add(World.RUNTIME);
     var faults = new ArrayList<Fault>();
     // Prefer few faults, because many of them mask each other's effects.
-    for (int left = 1 + chance.below(1 + chance.below(MOST)); left > 0; left--) {
+    for (int remaining = 1 + chance.below(1 + chance.below(MAX_FAULTS));
+        remaining > 0;
+        remaining--) {
       Kind kind = chance.pick(KINDS);
       String other = kind == Kind.INCIDENT ? incident(chance, incidents) : chance.pick(places);
       faults.add(
           new Fault(
               kind,
               chance.between(Duration.ZERO, within),
-              chance.between(SHORTEST, chance.oneIn(2) ? SHORT : LONG),
+              chance.between(MIN_DURATION, chance.oneIn(2) ? SHORT : LONG),
               chance.oneIn(2) ? SOURCE : chance.pick(nodes),
               other));
     }

@@ -15,21 +15,21 @@ final class History<S extends Record, R, O> {
    * The topology must converge within this many reconciliations after the last fault, and again
    * after the last write.
    */
-  private static final int MOST_LOOKS = 400;
+  private static final int MAX_RECONCILIATIONS = 400;
 
   /** The same limit in virtual time, for a loop that has stopped reconciling. */
-  private static final Duration LONGEST = Duration.ofHours(2);
+  private static final Duration MAX_CONVERGENCE_TIME = Duration.ofHours(2);
 
   /** After this many identical waits, the simulated user follows the hint. */
-  private static final int PATIENCE = 5;
+  private static final int WAITS_BEFORE_USER_ACTS = 5;
 
-  private static final Duration BETWEEN_WRITES = Duration.ofMillis(900);
+  private static final Duration MAX_WRITE_INTERVAL = Duration.ofMillis(900);
 
   private final World world;
   private final Engines<S, R, O> engines;
   private final ControlLoop<S, R, O> loop;
   private final List<Fault> faults;
-  private final Duration troubled;
+  private final Duration faultPeriod;
   private boolean writing = true;
 
   History(Simulation<S, R, O> simulation, Script script, boolean traced) {
@@ -37,21 +37,21 @@ final class History<S extends Record, R, O> {
     this.engines = simulation.engines().apply(world);
     this.loop = new ControlLoop<>(world, engines, simulation.decider());
     this.faults = script.faults();
-    this.troubled = simulation.troubled();
+    this.faultPeriod = simulation.troubled();
   }
 
   /** Runs the history, and returns the violated invariant, if any. */
   Optional<String> run() {
     try {
       begin();
-      Duration calm =
-          faults.stream().map(Fault::ends).reduce(troubled, (one, other) -> longer(one, other));
-      while (world.elapsed().compareTo(calm) < 0) {
-        next();
+      Duration lastFaultEnd =
+          faults.stream().map(Fault::ends).reduce(faultPeriod, (one, other) -> longer(one, other));
+      while (world.elapsed().compareTo(lastFaultEnd) < 0) {
+        runNextEvent();
       }
-      end();
+      verifyRecovery();
       return Optional.empty();
-    } catch (RuleBrokenException e) {
+    } catch (InvariantViolationException e) {
       world.note("BROKEN %s", e.getMessage());
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
@@ -69,37 +69,37 @@ final class History<S extends Record, R, O> {
   }
 
   private void begin() {
-    loop.next(Duration.ZERO);
+    loop.scheduleNext(Duration.ZERO);
     write();
-    var happening = new Faults(world, engines, loop);
-    faults.forEach(happening::plan);
+    var injector = new FaultInjector(world, engines, loop);
+    faults.forEach(injector::schedule);
   }
 
-  private void next() {
+  private void runNextEvent() {
     world.next();
-    Optional<String> wrong = engines.wrong();
-    if (wrong.isPresent()) {
-      throw new RuleBrokenException(wrong.get());
+    Optional<String> violation = engines.wrong();
+    if (violation.isPresent()) {
+      throw new InvariantViolationException(violation.get());
     }
   }
 
   private void write() {
     if (writing) {
       engines.write(world.chance().pick(engines.nodes()), world.writes().next());
-      world.after(world.chance().between(Duration.ZERO, BETWEEN_WRITES), this::write);
+      world.after(world.chance().between(Duration.ZERO, MAX_WRITE_INTERVAL), this::write);
     }
   }
 
-  private void end() {
+  private void verifyRecovery() {
     world.note("no more faults");
     int acknowledged = world.writes().acknowledged();
-    calm(() ->
+    awaitConvergence(() ->
         world.writes().acknowledged() > acknowledged
             ? Optional.empty()
             : Optional.of("no write was acknowledged any more"));
     writing = false;
     world.note("no more writes");
-    calm(() ->
+    awaitConvergence(() ->
         loop.latest() instanceof Decision.Perform || loop.latest() instanceof Decision.Remember
             ? Optional.of("it still goes on")
             : engines.unsettled(loop.memory()));
@@ -107,24 +107,26 @@ final class History<S extends Record, R, O> {
   }
 
   /** Runs until nothing is missing. The simulated user follows the hints of waits. */
-  private void calm(Supplier<Optional<String>> missing) {
-    int looks = loop.looks();
-    int seen = looks;
-    Duration latest = world.elapsed().plus(LONGEST);
-    while (loop.looks() - looks < MOST_LOOKS && world.elapsed().compareTo(latest) < 0) {
-      next();
-      if (loop.looks() > seen) {
-        seen = loop.looks();
+  private void awaitConvergence(Supplier<Optional<String>> missing) {
+    int initialCount = loop.reconciliations();
+    int lastCount = initialCount;
+    Duration deadline = world.elapsed().plus(MAX_CONVERGENCE_TIME);
+    while (loop.reconciliations() - initialCount < MAX_RECONCILIATIONS
+        && world.elapsed().compareTo(deadline) < 0) {
+      runNextEvent();
+      if (loop.reconciliations() > lastCount) {
+        lastCount = loop.reconciliations();
         if (missing.get().isEmpty()) {
           return;
         }
-        if (loop.latest() instanceof Decision.WaitFor awaited && loop.sameAgain() >= PATIENCE) {
+        if (loop.latest() instanceof Decision.WaitFor awaited
+            && loop.repeatedDecisions() >= WAITS_BEFORE_USER_ACTS) {
           engines.help(awaited);
         }
       }
     }
-    throw new RuleBrokenException(
+    throw new InvariantViolationException(
         "%d reconciliations after all faults had ended: %s; latest decision: %s"
-            .formatted(MOST_LOOKS, missing.get().orElse(""), loop.latest()));
+            .formatted(MAX_RECONCILIATIONS, missing.get().orElse(""), loop.latest()));
   }
 }

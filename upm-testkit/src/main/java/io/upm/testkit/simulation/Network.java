@@ -60,18 +60,18 @@ public final class Network {
   }
 
   void thaw(String place) {
-    lessen(frozen, place);
+    decrement(frozen, place);
   }
 
   void cut(String from, String to) {
     cuts.merge(new Link(from, to), 1, Integer::sum);
   }
 
-  void mend(String from, String to) {
-    lessen(cuts, new Link(from, to));
+  void heal(String from, String to) {
+    decrement(cuts, new Link(from, to));
   }
 
-  private static <K> void lessen(Map<K, Integer> counts, K key) {
+  private static <K> void decrement(Map<K, Integer> counts, K key) {
     counts.computeIfPresent(key, (same, count) -> count > 1 ? count - 1 : null);
   }
 }

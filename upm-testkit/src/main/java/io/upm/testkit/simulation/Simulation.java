@@ -28,7 +28,7 @@ public record Simulation<S extends Record, R, O>(
     IntStream.range(0, Runtime.getRuntime().availableProcessors())
         .parallel()
         .forEach(core -> {
-          var own = new TreeMap<String, Long>();
+          var localTally = new TreeMap<String, Long>();
           for (long seed = next.getAndIncrement();
               seed < first + count && seed < failed.get();
               seed = next.getAndIncrement()) {
@@ -36,11 +36,11 @@ public record Simulation<S extends Record, R, O>(
             if (history.run().isPresent()) {
               failed.accumulateAndGet(seed, Math::min);
             } else {
-              add(history.world().tally(), own);
+              add(history.world().tally(), localTally);
             }
           }
           synchronized (tally) {
-            add(own, tally);
+            add(localTally, tally);
           }
         });
     return new Outcome(
@@ -55,37 +55,37 @@ public record Simulation<S extends Record, R, O>(
     if (new History<>(this, script, false).run().isEmpty()) {
       return Optional.empty();
     }
-    Script shortest = shortened(script);
-    var told = new History<>(this, shortest, true);
-    String rule = told.run().orElseThrow();
+    Script shortest = shrink(script);
+    var traced = new History<>(this, shortest, true);
+    String rule = traced.run().orElseThrow();
     return Optional.of(
         new Failure(
             seed,
             rule,
             shortest.faults().stream().map(Fault::toString).toList(),
-            told.world().trace()));
+            traced.world().trace()));
   }
 
   /** Returns the trace of one history. */
   public List<String> trace(long seed) {
-    var told = new History<>(this, script(seed), true);
-    told.run();
-    return told.world().trace();
+    var traced = new History<>(this, script(seed), true);
+    traced.run();
+    return traced.world().trace();
   }
 
   private Script script(long seed) {
     var world = new World(Chance.of(seed), false);
     Engines<S, R, O> nodes = engines.apply(world);
     return new Script(
-        seed, Fault.draw(world.chance().split(), nodes.nodes(), nodes.incidents(), troubled));
+        seed, Fault.generate(world.chance().split(), nodes.nodes(), nodes.incidents(), troubled));
   }
 
   /** Removes one fault after another, as long as some invariant is still violated. */
-  private Script shortened(Script script) {
+  private Script shrink(Script script) {
     Script shortest = script;
-    for (int place = script.faults().size() - 1; place >= 0; place--) {
+    for (int index = script.faults().size() - 1; index >= 0; index--) {
       var fewer = new ArrayList<>(shortest.faults());
-      fewer.remove(place);
+      fewer.remove(index);
       var candidate = new Script(script.seed(), fewer);
       if (new History<>(this, candidate, false).run().isPresent()) {
         shortest = candidate;

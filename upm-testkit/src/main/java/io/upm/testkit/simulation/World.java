@@ -19,7 +19,7 @@ public final class World {
    */
   public static final String RUNTIME = "runtime";
 
-  private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   /** Events at the same time run in the order in which they were scheduled. */
   private record Event(long at, long order, Runnable what) implements Comparable<Event> {
@@ -38,7 +38,7 @@ public final class World {
   private final Network network = new Network();
   private final Writes writes = new Writes();
   private long now;
-  private long planned;
+  private long nextOrder;
 
   World(Chance chance, boolean traced) {
     this.chance = chance;
@@ -60,7 +60,7 @@ public final class World {
 
   /** Returns the true time, which no process knows. */
   public Instant now() {
-    return BEGIN.plusNanos(now);
+    return START.plusNanos(now);
   }
 
   /** Returns the time on a process's own clock. */
@@ -68,8 +68,8 @@ public final class World {
     return now().plus(clocks.getOrDefault(place, Duration.ZERO));
   }
 
-  void setClock(String place, Duration ahead) {
-    clocks.put(place, ahead);
+  void setClock(String place, Duration skew) {
+    clocks.put(place, skew);
   }
 
   /** Returns the time since the history started. */
@@ -79,7 +79,7 @@ public final class World {
 
   /** Schedules an event. */
   public void after(Duration delay, Runnable what) {
-    events.add(new Event(now + delay.toNanos(), planned++, what));
+    events.add(new Event(now + delay.toNanos(), nextOrder++, what));
   }
 
   /** Runs the next event. */

@@ -24,7 +24,7 @@ public final class KafkaEngine {
   public static final String CONTROLLERS_SET = "KAFKA_CONTROLLERS";
 
   /** The first node id of dedicated controllers. A broker's id is its Unit's ordinal. */
-  public static final int FIRST_CONTROLLER = 9000;
+  public static final int FIRST_CONTROLLER_ID = 9000;
 
   public static final Port CLIENT = new Port("kafka", 9092, true);
   public static final Port TLS = new Port("kafka-tls", 9093, true);
@@ -97,7 +97,7 @@ public final class KafkaEngine {
 
   /** Returns the {@code node.id}. */
   public static int id(String mode, int ordinal) {
-    return mode.equals(CONTROLLERS) ? FIRST_CONTROLLER + ordinal : ordinal;
+    return mode.equals(CONTROLLERS) ? FIRST_CONTROLLER_ID + ordinal : ordinal;
   }
 
   public static int id(Instance instance) {

@@ -1,14 +1,14 @@
 package io.upm.plugin.kafka;
 
-import io.upm.plugin.kafka.action.ApplyKafkaUser;
-import io.upm.plugin.kafka.action.ApplyTopic;
-import io.upm.plugin.kafka.action.DropKafkaUser;
-import io.upm.plugin.kafka.action.DropTopic;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
+import io.upm.plugin.kafka.provision.ApplyKafkaUser;
+import io.upm.plugin.kafka.provision.ApplyTopic;
+import io.upm.plugin.kafka.provision.DropKafkaUser;
+import io.upm.plugin.kafka.provision.DropTopic;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CertificateRenewal {
   private final InstantSource clock;
-  private final Duration pause;
+  private final Duration retryDelay;
   private final Loader loader;
   private @Nullable FileTime loaded;
   private @Nullable FileTime refused;
-  private Instant again = Instant.MIN;
-  private Optional<String> why = Optional.empty();
+  private Instant retryAt = Instant.MIN;
+  private Optional<String> loadFailure = Optional.empty();
 
   /** Loads certificate files into an engine. */
   @FunctionalInterface
@@ -33,11 +33,12 @@ public final class CertificateRenewal {
   }
 
   /**
-   * @param pause the delay before rejected files are tried again; changed files are tried at once
+   * @param retryDelay the delay before rejected files are tried again; changed files are tried at
+   *     once
    */
-  public CertificateRenewal(InstantSource clock, Duration pause, Loader loader) {
+  public CertificateRenewal(InstantSource clock, Duration retryDelay, Loader loader) {
     this.clock = clock;
-    this.pause = pause;
+    this.retryDelay = retryDelay;
     this.loader = loader;
   }
 
@@ -53,17 +54,17 @@ public final class CertificateRenewal {
       return Optional.empty();
     }
     Instant now = clock.instant();
-    if (!written.equals(refused) || !now.isBefore(again)) {
-      why = loader.load(instance, files.get());
-      if (why.isEmpty()) {
+    if (!written.equals(refused) || !now.isBefore(retryAt)) {
+      loadFailure = loader.load(instance, files.get());
+      if (loadFailure.isEmpty()) {
         loaded = written;
         LastGoodCertificate.update(instance);
       } else {
         refused = written;
-        again = now.plus(pause);
+        retryAt = now.plus(retryDelay);
       }
     }
-    return why;
+    return loadFailure;
   }
 
   /** Makes the next {@link #refresh} load the files. Call it when a server starts without them. */

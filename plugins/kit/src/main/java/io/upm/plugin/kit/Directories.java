@@ -53,10 +53,10 @@ public final class Directories {
    * permissions.
    */
   public static void write(Path file, String content) throws IOException {
-    Path draft = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(draft, content);
-    flush(draft);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    Files.writeString(temporary, content);
+    flush(temporary);
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     flush(file.resolveSibling(""));
   }
 
@@ -65,15 +65,15 @@ public final class Directories {
    *
    * @return the deleted names, sorted
    */
-  public static List<String> deleteAll(Path parent, String beginning) throws IOException {
-    var gone = new TreeSet<String>();
-    try (DirectoryStream<Path> content = Files.newDirectoryStream(parent, beginning + "*")) {
+  public static List<String> deleteAll(Path parent, String prefix) throws IOException {
+    var deleted = new TreeSet<String>();
+    try (DirectoryStream<Path> content = Files.newDirectoryStream(parent, prefix + "*")) {
       for (Path each : content) {
         delete(each);
-        gone.add(each.getFileName().toString());
+        deleted.add(each.getFileName().toString());
       }
     }
-    return List.copyOf(gone);
+    return List.copyOf(deleted);
   }
 
   /** Deletes a file or a directory tree if it exists. Symbolic links are not followed. */

@@ -25,10 +25,10 @@ public final class ParameterTable {
   private ParameterTable() {}
 
   /**
-   * @param beside a class in the same package as the table
+   * @param anchor a class in the same package as the table
    */
-  public static List<Parameter> read(Class<?> beside) {
-    try (InputStream file = beside.getResourceAsStream(FILE)) {
+  public static List<Parameter> read(Class<?> anchor) {
+    try (InputStream file = anchor.getResourceAsStream(FILE)) {
       String text =
           new String(Objects.requireNonNull(file, FILE).readAllBytes(), StandardCharsets.UTF_8);
       return text.lines()

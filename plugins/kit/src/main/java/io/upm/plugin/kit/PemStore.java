@@ -52,9 +52,9 @@ public final class PemStore {
   public static Optional<String> write(Instance instance, CertificateFiles files) {
     try {
       String chain = Files.readString(files.chain());
-      PublicKey shown = first(chain).getPublicKey();
-      byte[] key = pkcs8(Files.readString(files.key()), shown);
-      checkPair(key, shown);
+      PublicKey publicKey = firstCertificate(chain).getPublicKey();
+      byte[] key = pkcs8(Files.readString(files.key()), publicKey);
+      checkPair(key, publicKey);
       Path run = instance.layout().run();
       // Some issuers leave ca.crt empty.
       String trusted = Files.readString(files.authority().orElse(files.chain()));
@@ -78,7 +78,7 @@ public final class PemStore {
     try {
       String chain =
           Files.readString(instance.layout().run().resolve(KEYS)).split("END PRIVATE KEY-+", 2)[1];
-      return Optional.of(first(chain).getNotAfter().toInstant());
+      return Optional.of(firstCertificate(chain).getNotAfter().toInstant());
     } catch (IOException | GeneralSecurityException e) {
       return Optional.empty();
     }
@@ -89,50 +89,51 @@ public final class PemStore {
     try {
       var certificates = new ArrayList<X509Certificate>();
       for (MatchResult block : CERTIFICATE.matcher(chain).results().toList()) {
-        certificates.add(first(block.group()));
+        certificates.add(firstCertificate(block.group()));
       }
       if (certificates.isEmpty()) {
         return false;
       }
-      PublicKey shown = certificates.getFirst().getPublicKey();
-      if (SIGNATURES.containsKey(shown.getAlgorithm())) {
-        checkPair(pkcs8(key, shown), shown);
+      PublicKey publicKey = certificates.getFirst().getPublicKey();
+      if (SIGNATURES.containsKey(publicKey.getAlgorithm())) {
+        checkPair(pkcs8(key, publicKey), publicKey);
       }
       // OpenSSL refuses shorter keys at the security level that current distributions set.
-      return !(shown instanceof RSAPublicKey rsa) || rsa.getModulus().bitLength() >= 2048;
+      return !(publicKey instanceof RSAPublicKey rsa) || rsa.getModulus().bitLength() >= 2048;
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return false;
     }
   }
 
-  private static X509Certificate first(String chain) throws GeneralSecurityException {
+  private static X509Certificate firstCertificate(String chain) throws GeneralSecurityException {
     return (X509Certificate)
         CertificateFactory.getInstance("X.509")
             .generateCertificate(new ByteArrayInputStream(chain.getBytes(UTF_8)));
   }
 
-  private static void checkPair(byte[] key, PublicKey shown) throws GeneralSecurityException {
+  private static void checkPair(byte[] key, PublicKey publicKey) throws GeneralSecurityException {
     var signature =
         java.security.Signature.getInstance(
-            SIGNATURES.getOrDefault(shown.getAlgorithm(), "SHA256withRSA"));
+            SIGNATURES.getOrDefault(publicKey.getAlgorithm(), "SHA256withRSA"));
     signature.initSign(
-        KeyFactory.getInstance(shown.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(key)));
+        KeyFactory.getInstance(publicKey.getAlgorithm())
+            .generatePrivate(new PKCS8EncodedKeySpec(key)));
     byte[] signed = signature.sign();
-    signature.initVerify(shown);
+    signature.initVerify(publicKey);
     if (!signature.verify(signed)) {
       throw new GeneralSecurityException("the key doesn't match the certificate");
     }
   }
 
   /** Wraps a PKCS #1 or SEC 1 key in PKCS #8, with the algorithm of its public key (RFC 5208). */
-  private static byte[] pkcs8(String pem, PublicKey shown) {
+  private static byte[] pkcs8(String pem, PublicKey publicKey) {
     byte[] key =
         Base64.getMimeDecoder()
             .decode(pem.replaceFirst("(?s).*?BEGIN [A-Z ]*PRIVATE KEY-+(.*?)-+END.*", "$1"));
     if (pem.contains("BEGIN PRIVATE KEY")) {
       return key;
     }
-    byte[] info = shown.getEncoded();
+    byte[] info = publicKey.getEncoded();
     int algorithm = 2 + (info[1] < 0 ? info[1] & 0x7f : 0);
     var content = new ByteArrayOutputStream();
     content.writeBytes(new byte[] {2, 1, 0});

@@ -10,11 +10,11 @@ public final class Questions {
 
   /** Calls the suppliers in order and returns the first result that is present. */
   @SafeVarargs
-  public static <T> Optional<T> first(Supplier<Optional<T>>... questions) {
-    for (var question : questions) {
-      Optional<T> answer = Objects.requireNonNull(question.get());
-      if (answer.isPresent()) {
-        return answer;
+  public static <T> Optional<T> first(Supplier<Optional<T>>... suppliers) {
+    for (var supplier : suppliers) {
+      Optional<T> result = Objects.requireNonNull(supplier.get());
+      if (result.isPresent()) {
+        return result;
       }
     }
     return Optional.empty();

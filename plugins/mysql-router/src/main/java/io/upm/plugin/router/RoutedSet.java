@@ -23,7 +23,7 @@ record RoutedSet(String namespace, String name, String port) {
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,51}[a-z0-9])?");
 
   private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_PORT = 65_535;
 
   static RoutedSet of(Instance instance) {
     return new RoutedSet(
@@ -33,7 +33,7 @@ record RoutedSet(String namespace, String name, String port) {
   }
 
   ConfigCheck check(ConfigCheck check) {
-    boolean isPort = PORT.matcher(port).matches() && Integer.parseInt(port) <= LAST_PORT;
+    boolean isPort = PORT.matcher(port).matches() && Integer.parseInt(port) <= MAX_PORT;
     return check
         .require(
             NAME.matcher(name).matches(),
@@ -63,7 +63,7 @@ record RoutedSet(String namespace, String name, String port) {
   }
 
   /** Returns the message for when none of its topologies has a Service. */
-  String notFound() {
+  String notFoundMessage() {
     return ("%s is \"%s\", but namespace %s has no Service %s: name a UnitSet of MySQL with"
             + " spec.topology, or apply its replication object")
         .formatted(

@@ -35,7 +35,7 @@ final class RouterConfig implements ConfigRenderer {
   private static final String READ_TIMEOUT = "read_timeout";
 
   private static final int THREADS_WITHOUT_LIMIT = 4;
-  private static final int MOST_THREADS = 1024;
+  private static final int MAX_THREADS = 1024;
 
   @Override
   public List<Problem> check(ConfigInput input) {
@@ -100,6 +100,6 @@ final class RouterConfig implements ConfigRenderer {
   private static long threads(Limits limits) {
     return limits.cpuMillis() == 0
         ? THREADS_WITHOUT_LIMIT
-        : Math.min(Math.ceilDiv(limits.cpuMillis(), 1000), MOST_THREADS);
+        : Math.min(Math.ceilDiv(limits.cpuMillis(), 1000), MAX_THREADS);
   }
 }

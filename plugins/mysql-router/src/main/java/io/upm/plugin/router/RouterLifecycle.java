@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class RouterLifecycle implements EngineLifecycle {
   /** What {@link #awaits} resolved for the following start. */
-  private record Found(String topology, boolean ipv6) {}
+  private record Destination(String topology, boolean ipv6) {}
 
-  private final Function<String, Optional<InetAddress>> names;
-  private volatile @Nullable Found found;
+  private final Function<String, Optional<InetAddress>> resolver;
+  private volatile @Nullable Destination destination;
 
   /**
-   * @param names resolves a host name; empty if it has no address
+   * @param resolver resolves a host name; empty if it has no address
    */
-  RouterLifecycle(Function<String, Optional<InetAddress>> names) {
-    this.names = names;
+  RouterLifecycle(Function<String, Optional<InetAddress>> resolver) {
+    this.resolver = resolver;
   }
 
   static Optional<InetAddress> lookUp(String host) {
@@ -51,16 +51,16 @@ final class RouterLifecycle implements EngineLifecycle {
 
   @Override
   public boolean isInitialized(Instance instance) {
-    return Files.exists(mark(instance));
+    return Files.exists(marker(instance));
   }
 
   /** A router has no data, so this only writes a marker. */
   @Override
   public void initialize(Instance instance) {
     try {
-      Files.write(mark(instance), new byte[0]);
+      Files.write(marker(instance), new byte[0]);
     } catch (IOException e) {
-      throw PluginException.retryable("%s can't be written: %s".formatted(mark(instance), e), e);
+      throw PluginException.retryable("%s can't be written: %s".formatted(marker(instance), e), e);
     }
   }
 
@@ -68,19 +68,20 @@ final class RouterLifecycle implements EngineLifecycle {
   public Optional<Health> awaits(Instance instance) {
     RoutedSet set = RoutedSet.of(instance);
     for (String topology : set.topologies()) {
-      Optional<InetAddress> address = names.apply(set.host(RouterRoute.READ_WRITE, topology));
+      Optional<InetAddress> address = resolver.apply(set.host(RouterRoute.READ_WRITE, topology));
       if (address.isPresent()) {
-        found = new Found(topology, address.get() instanceof Inet6Address);
+        destination = new Destination(topology, address.get() instanceof Inet6Address);
         return Optional.empty();
       }
     }
-    return Optional.of(Health.down(set.notFound()));
+    return Optional.of(Health.down(set.notFoundMessage()));
   }
 
   @Override
   public ProcessSpec start(Instance instance) {
     RoutedSet set = RoutedSet.of(instance);
-    Found to = Optional.ofNullable(found).orElseGet(() -> new Found(set.name(), false));
+    Destination to =
+        Optional.ofNullable(destination).orElseGet(() -> new Destination(set.name(), false));
     Path file = instance.layout().config().resolve(RouterConfig.FILE);
     var command = new ArrayList<>(List.of("mysqlrouter", "--config", file.toString()));
     for (RouterRoute route : RouterRoute.values()) {
@@ -101,7 +102,7 @@ final class RouterLifecycle implements EngineLifecycle {
     return RouterProbe.read(instance, RouterConfig.PROBE_PORT);
   }
 
-  private static Path mark(Instance instance) {
+  private static Path marker(Instance instance) {
     return instance.layout().data().resolve("initialized");
   }
 }

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  * long as one port is open, and reads continue while a primary is elected.
  */
 final class RouterProbe {
-  private static final int PATIENCE_MILLIS = 1400;
-  private static final String ANSWER = "HTTP/";
+  private static final int TIMEOUT_MILLIS = 1400;
+  private static final String RESPONSE_PREFIX = "HTTP/";
   private static final List<Path> SOCKETS =
       List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
 
@@ -33,8 +33,8 @@ final class RouterProbe {
 
   static Health read(Instance instance, int httpPort) {
     try {
-      ask(httpPort);
-      if (listens(instance)) {
+      requestHttp(httpPort);
+      if (hasListeningRoute(instance)) {
         return new Health(true, true, "", "", Map.of(), Map.of());
       }
     } catch (IOException e) {
@@ -48,23 +48,23 @@ final class RouterProbe {
   }
 
   /** Any HTTP status shows that the router is running. */
-  private static void ask(int port) throws IOException {
+  private static void requestHttp(int port) throws IOException {
     try (var socket = new Socket()) {
-      socket.connect(new InetSocketAddress("127.0.0.1", port), PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress("127.0.0.1", port), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       socket
           .getOutputStream()
           .write(
               "GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII));
-      byte[] beginning = socket.getInputStream().readNBytes(ANSWER.length());
-      if (!ANSWER.equals(new String(beginning, US_ASCII))) {
+      byte[] beginning = socket.getInputStream().readNBytes(RESPONSE_PREFIX.length());
+      if (!RESPONSE_PREFIX.equals(new String(beginning, US_ASCII))) {
         throw new IOException("port " + port + " gave no HTTP response");
       }
     }
   }
 
   /** Reads the kernel's socket tables, in which ports are hexadecimal and state 0A is LISTEN. */
-  private static boolean listens(Instance instance) throws IOException {
+  private static boolean hasListeningRoute(Instance instance) throws IOException {
     String ports =
         Arrays.stream(RouterRoute.values())
             .map(route -> String.format(Locale.ROOT, "%04X", route.port(instance)))

@@ -11,24 +11,24 @@ enum RouterRoute {
   READ_ONLY("mysql-readonly", 6448, "classic", "-readonly");
 
   private final String portName;
-  private final int usualPort;
+  private final int defaultPort;
   private final String protocol;
   private final String suffix;
 
-  RouterRoute(String portName, int usualPort, String protocol, String suffix) {
+  RouterRoute(String portName, int defaultPort, String protocol, String suffix) {
     this.portName = portName;
-    this.usualPort = usualPort;
+    this.defaultPort = defaultPort;
     this.protocol = protocol;
     this.suffix = suffix;
   }
 
   Port port() {
-    return new Port(portName, usualPort, true);
+    return new Port(portName, defaultPort, true);
   }
 
   /** Returns the unit's number for the port, or the default. */
   int port(Instance instance) {
-    return instance.ports().getOrDefault(portName, usualPort);
+    return instance.ports().getOrDefault(portName, defaultPort);
   }
 
   String protocol() {

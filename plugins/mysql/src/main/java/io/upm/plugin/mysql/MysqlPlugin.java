@@ -7,22 +7,22 @@ import io.upm.plugin.mysql.action.CutLog;
 import io.upm.plugin.mysql.action.GtidPurge;
 import io.upm.plugin.mysql.action.LoadTimeZones;
 import io.upm.plugin.mysql.action.MysqlSetVariable;
-import io.upm.plugin.mysql.backup.Archive;
-import io.upm.plugin.mysql.backup.BinlogBackup;
-import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.backup.pitr.BackupArchive;
+import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.plugin.mysql.clone.CloneUnit;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
-import io.upm.plugin.mysql.config.OwnOptions;
+import io.upm.plugin.mysql.config.UnsupportedOptions;
+import io.upm.plugin.mysql.engine.BinlogTruncation;
+import io.upm.plugin.mysql.engine.DataReplacement;
 import io.upm.plugin.mysql.engine.HeldStart;
-import io.upm.plugin.mysql.engine.LogCut;
 import io.upm.plugin.mysql.engine.MysqlLifecycle;
-import io.upm.plugin.mysql.engine.Replacement;
 import io.upm.plugin.mysql.event.EnableEvents;
-import io.upm.plugin.mysql.event.EventNews;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.group.MysqlGroupReplication;
 import io.upm.plugin.mysql.group.ReplicationOrGroup;
 import io.upm.plugin.mysql.provision.ApplyDatabase;
@@ -45,7 +45,7 @@ import java.util.Optional;
 /** The plugin for MySQL 8.0, 8.4 and 9.x. */
 public final class MysqlPlugin implements EnginePlugin {
   private final MysqlConfig config = new MysqlConfig();
-  private final EventNews news = new EventNews();
+  private final EventRefresh news = new EventRefresh();
   private final HeldStart start = new HeldStart();
 
   @Override
@@ -60,7 +60,7 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return OwnOptions.instead(name, version);
+    return UnsupportedOptions.advice(name, version);
   }
 
   @Override
@@ -94,8 +94,8 @@ public final class MysqlPlugin implements EnginePlugin {
         new CutLog(start, context.clock()),
         new RestoreDatabase(),
         new EnableEvents(news),
-        new DiscardReplaced(Replacement.DIVERGED, LogCut.ASIDE),
-        Archive.discarding(),
+        new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
+        BackupArchive.discardAction(),
         new ApplyDatabase(),
         new DropDatabase(),
         new ApplyUser(),

@@ -75,12 +75,12 @@ public final class PostgresEngine {
   }
 
   /** Returns the major version that the instance must run, such as 17. */
-  public static int major(Instance instance) {
+  public static int majorVersion(Instance instance) {
     return instance.version().at(0);
   }
 
   /** Whether instances of a mode are a primary and its standbys. */
-  public static boolean replicates(String mode) {
+  public static boolean isReplicated(String mode) {
     return mode.equals(ASYNC) || mode.equals(SYNC);
   }
 }

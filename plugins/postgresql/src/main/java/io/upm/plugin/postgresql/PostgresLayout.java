@@ -29,7 +29,7 @@ public record PostgresLayout(Layout layout) {
   }
 
   /** The marker file that exists while a rewind changes the data. */
-  public Path rewinding() {
+  public Path rewindMarker() {
     return layout.data().resolve("rewinding");
   }
 
@@ -66,14 +66,14 @@ public record PostgresLayout(Layout layout) {
   }
 
   /** The file with the settings that are derived from the volume's size and the certificate. */
-  public Path foundSettings() {
+  public Path derivedSettings() {
     return layout.run().resolve("found.conf");
   }
 
   /**
    * The file with the standbys that consumers of logical slots wait for. It is reset at each start.
    */
-  public Path awaitedSlots() {
+  public Path synchronizedStandbySlots() {
     return layout.run().resolve("slots.conf");
   }
 

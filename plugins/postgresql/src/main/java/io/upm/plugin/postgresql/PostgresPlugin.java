@@ -1,10 +1,6 @@
 package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.volume.DiscardReplaced;
-import io.upm.plugin.postgresql.account.ApplyPostgresDatabase;
-import io.upm.plugin.postgresql.account.ApplyPostgresUser;
-import io.upm.plugin.postgresql.account.DropPostgresDatabase;
-import io.upm.plugin.postgresql.account.DropPostgresUser;
 import io.upm.plugin.postgresql.archive.DiscardOnceArchived;
 import io.upm.plugin.postgresql.backup.BaseBackup;
 import io.upm.plugin.postgresql.backup.CheckRelations;
@@ -17,13 +13,17 @@ import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.engine.PostgresLifecycle;
 import io.upm.plugin.postgresql.live.PostgresSetVariable;
+import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
+import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
+import io.upm.plugin.postgresql.provision.DropPostgresDatabase;
+import io.upm.plugin.postgresql.provision.DropPostgresUser;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
-import io.upm.plugin.postgresql.upgrade.DataFitting;
-import io.upm.plugin.postgresql.upgrade.Preparation;
+import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
+import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -57,7 +57,7 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
-    return DataFitting.obstacle(from, to);
+    return DataCompatibility.obstacle(from, to);
   }
 
   @Override
@@ -94,7 +94,7 @@ public final class PostgresPlugin implements EnginePlugin {
         new DropPostgresUser(),
         new PrepareUpgrade(),
         new RebuildIndexes(),
-        new DiscardOnceArchived(new DiscardReplaced(Preparation.FOLDERS)));
+        new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX)));
   }
 
   private void initialize(Instance instance, AgentContext context) {

@@ -52,7 +52,7 @@ public record RedisDataLayout(
    * Exists while the server has started with an empty volume and received no data since. It is on
    * the volume, because that can last for several starts.
    */
-  public Path newVolume() {
+  public Path newVolumeMarker() {
     return server.resolveSibling("new-volume");
   }
 
@@ -66,13 +66,13 @@ public record RedisDataLayout(
    * started from files without a current AOF and has not resynced since. It is in the data
    * directory, so that it is replaced together with the data.
    */
-  public Path outdated() {
+  public Path outdatedMarker() {
     return server.resolve("appendonly-outdated");
   }
 
-  public void outdate() throws IOException {
-    if (!Files.exists(outdated())) {
-      Files.write(outdated(), new byte[0]);
+  public void markOutdated() throws IOException {
+    if (!Files.exists(outdatedMarker())) {
+      Files.write(outdatedMarker(), new byte[0]);
     }
   }
 
@@ -85,7 +85,7 @@ public record RedisDataLayout(
    * Exists if the data was written with modules loaded. It is in the data directory, so that it is
    * replaced together with the data.
    */
-  public Path modules() {
+  public Path modulesMarker() {
     return server.resolve("written-with-modules");
   }
 
@@ -98,7 +98,7 @@ public record RedisDataLayout(
    * Exists while the server's {@code appendonly} differs from its configuration. If a user has set
    * a value since the start, the file contains it.
    */
-  public Path switching() {
+  public Path switchingMarker() {
     return start.resolveSibling("appendonly-differs");
   }
 
@@ -106,7 +106,7 @@ public record RedisDataLayout(
    * Records when the data files were last written before the server began waiting for its role. It
    * is kept until the server has a role, because the server may restart meanwhile.
    */
-  public Path readUntil() {
+  public Path readUntilMarker() {
     return server.resolve("read-until");
   }
 

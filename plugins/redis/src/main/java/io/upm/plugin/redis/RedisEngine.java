@@ -42,18 +42,18 @@ public final class RedisEngine {
 
   public static final String CLUSTER_KIND = "RedisCluster";
 
-  private static final int CLUSTER_UNITS = 3;
+  private static final int MIN_CLUSTER_UNITS = 3;
 
   /** Fewer Sentinels have no majority once one fails. */
-  private static final int SENTINEL_UNITS = 3;
+  private static final int MIN_SENTINEL_UNITS = 3;
 
   /**
    * An address at which nothing listens. Replicating from it is the only way to make Redis reject
    * both writes and replicas, which would replace their data with its own.
    */
-  public static final String NOBODY_HOST = "127.0.0.1";
+  public static final String NO_SOURCE_HOST = "127.0.0.1";
 
-  public static final int NOBODY_PORT = 1;
+  public static final int NO_SOURCE_PORT = 1;
 
   public static final Account ADMIN =
       new Account(
@@ -130,14 +130,14 @@ public final class RedisEngine {
           .mode(
               new Mode(
                   SENTINEL_MODE,
-                  SENTINEL_UNITS,
+                  MIN_SENTINEL_UNITS,
                   REPLICATION_KIND,
                   "Replication with a Sentinel in each server's Pod. The Sentinels perform"
                       + " failovers, and Sentinel-aware clients ask them for the source."))
           .mode(
               new Mode(
                   CLUSTER_MODE,
-                  CLUSTER_UNITS,
+                  MIN_CLUSTER_UNITS,
                   CLUSTER_KIND,
                   "Redis Cluster, which shards the keys. With six or more units, each shard"
                       + " has a replica that takes over when its master fails. Requires"

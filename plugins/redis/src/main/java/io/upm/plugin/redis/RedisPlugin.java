@@ -9,9 +9,9 @@ import io.upm.plugin.redis.backup.RedisBackup;
 import io.upm.plugin.redis.backup.RedisRestore;
 import io.upm.plugin.redis.cluster.ClusterLayout;
 import io.upm.plugin.redis.cluster.RedisCluster;
-import io.upm.plugin.redis.config.OwnSettings;
 import io.upm.plugin.redis.config.RedisConfig;
 import io.upm.plugin.redis.config.RedisParameters;
+import io.upm.plugin.redis.config.ReservedSettings;
 import io.upm.plugin.redis.engine.RedisLifecycle;
 import io.upm.plugin.redis.provision.ApplyAclUser;
 import io.upm.plugin.redis.provision.DropAclUser;
@@ -46,13 +46,13 @@ public final class RedisPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return OwnSettings.instead(name, version);
+    return ReservedSettings.alternativeTo(name, version);
   }
 
   @Override
   public Set<Integer> copies(String mode, int ordinal, int units) {
     return RedisEngine.isCluster(mode)
-        ? ClusterLayout.mates(ordinal, units)
+        ? ClusterLayout.shardPeers(ordinal, units)
         : EnginePlugin.super.copies(mode, ordinal, units);
   }
 

@@ -1,8 +1,8 @@
 package io.upm.plugin.kafka.action;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.upm.plugin.kafka.engine.NodeNote;
-import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
+import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kafka.engine.NodeStart;
 import io.upm.plugin.kafka.engine.NodeVolumes;
 import io.upm.spi.PluginException;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Assigns a stopped node its cluster id and its placement, as the topology has decided. */
-public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
+public final class PlaceNode implements AgentAction<PlaceNode.Parameters> {
   public static final String NAME = "place";
 
   static final String ID = "[A-Za-z0-9_-]{22}";
@@ -24,7 +24,7 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
       "the volume has changed since this call was decided, so nothing was done";
 
   /** Parameters of the action. */
-  public record Placing(
+  public record Parameters(
       @JsonPropertyDescription(
               "Token of the volume state that this call was decided for. The topology sets it.")
           @NotNull
@@ -38,7 +38,7 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
       @JsonPropertyDescription(
               "Rack, external host and its two ports, separated by commas; or retired.")
           @NotNull
-          @Pattern(regexp = NodePlace.TEXT)
+          @Pattern(regexp = NodePlacement.PATTERN)
           String place) {}
 
   @Override
@@ -48,37 +48,40 @@ public final class PlaceNode implements AgentAction<PlaceNode.Placing> {
   }
 
   @Override
-  public ActionDescriptor<Placing> descriptor() {
+  public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        NAME, Placing.class, false, ActionDescriptor.Engine.STOPPED, false);
+        NAME, Parameters.class, false, ActionDescriptor.Engine.STOPPED, false);
   }
 
   @Override
-  public ActionResult run(Placing wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     var volumes = new NodeVolumes(context.instance());
-    Optional<NodeNote> note = unchangedNote(volumes, wanted.token(), wanted.cluster());
+    Optional<KafkaVolumeState> note =
+        unchangedNote(volumes, parameters.token(), parameters.cluster());
     note.ifPresent(one ->
         volumes.place(
             one,
-            wanted.cluster(),
-            wanted.place(),
+            parameters.cluster(),
+            parameters.place(),
             new NodeStart(context.instance(), context.accounts(), context.processes())));
     return new ActionResult(
-        note.isPresent() ? "the node belongs to cluster " + wanted.cluster() : CHANGED, Map.of());
+        note.isPresent() ? "the node belongs to cluster " + parameters.cluster() : CHANGED,
+        Map.of());
   }
 
   /**
    * Returns the volume state if it is still what the topology observed. Fails for foreign volumes.
    */
-  static Optional<NodeNote> unchangedNote(NodeVolumes volumes, String token, String cluster) {
+  static Optional<KafkaVolumeState> unchangedNote(
+      NodeVolumes volumes, String token, String cluster) {
     volumes
-        .misfit()
-        .ifPresent(why -> {
-          throw PluginException.user(why);
+        .mismatch()
+        .ifPresent(reason -> {
+          throw PluginException.user(reason);
         });
     return volumes
-        .note()
+        .state()
         .filter(one -> one.token().equals(token))
-        .filter(one -> one.cluster().isEmpty() || one.cluster().equals(cluster));
+        .filter(one -> one.clusterId().isEmpty() || one.clusterId().equals(cluster));
   }
 }

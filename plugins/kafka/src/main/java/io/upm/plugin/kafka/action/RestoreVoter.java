@@ -44,14 +44,14 @@ public final class RestoreVoter implements AgentAction<RestoreVoter.PreviousVote
   }
 
   @Override
-  public ActionResult run(PreviousVoter wanted, ActionContext context) {
+  public ActionResult run(PreviousVoter parameters, ActionContext context) {
     var volumes = new NodeVolumes(context.instance());
-    if (PlaceNode.unchangedNote(volumes, wanted.token(), wanted.cluster())
-        .filter(note -> note.directory().isEmpty())
+    if (PlaceNode.unchangedNote(volumes, parameters.token(), parameters.cluster())
+        .filter(note -> note.directoryId().isEmpty())
         .isEmpty()) {
       return new ActionResult(PlaceNode.CHANGED, Map.of());
     }
-    volumes.restoreVoter(wanted.cluster(), wanted.directory(), wanted.epoch());
-    return new ActionResult("it votes with directory id " + wanted.directory(), Map.of());
+    volumes.restoreVoter(parameters.cluster(), parameters.directory(), parameters.epoch());
+    return new ActionResult("it votes with directory id " + parameters.directory(), Map.of());
   }
 }

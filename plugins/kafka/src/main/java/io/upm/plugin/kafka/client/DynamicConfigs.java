@@ -36,7 +36,7 @@ public final class DynamicConfigs {
 
   /** Returns the settings by topic and name, except those without a value. */
   public static Map<String, Map<String, Value>> read(
-      KafkaWire wire, Collection<String> topics, Collection<String> names) {
+      KafkaConnection wire, Collection<String> topics, Collection<String> names) {
     var request = new DescribeConfigsRequestData();
     topics.forEach(topic ->
         request
@@ -46,9 +46,9 @@ public final class DynamicConfigs {
                     .setResourceType(type(topic))
                     .setResourceName(topic)
                     .setConfigurationKeys(List.copyOf(names))));
-    DescribeConfigsResponseData answer = wire.ask(request, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    DescribeConfigsResponseData response = wire.send(request, Errors.UNKNOWN_TOPIC_OR_PARTITION);
     var found = new HashMap<String, Map<String, Value>>();
-    for (var result : answer.results()) {
+    for (var result : response.results()) {
       var values = new HashMap<String, Value>();
       boolean ofTopic = !result.resourceName().equals(ALL_BROKERS);
       result.configs().stream()
@@ -62,15 +62,16 @@ public final class DynamicConfigs {
   }
 
   /** Alters the settings atomically. An empty value deletes a setting. */
-  public static void alter(KafkaWire wire, String topic, Map<String, String> values) {
+  public static void alter(KafkaConnection wire, String topic, Map<String, String> values) {
     alter(wire, type(topic), topic, values);
   }
 
-  public static void alterBroker(KafkaWire wire, int id, Map<String, String> values) {
+  public static void alterBroker(KafkaConnection wire, int id, Map<String, String> values) {
     alter(wire, type(ALL_BROKERS), String.valueOf(id), values);
   }
 
-  private static void alter(KafkaWire wire, byte type, String name, Map<String, String> values) {
+  private static void alter(
+      KafkaConnection wire, byte type, String name, Map<String, String> values) {
     var resource = new AlterConfigsResource().setResourceType(type).setResourceName(name);
     values.forEach((key, value) ->
         resource
@@ -82,7 +83,7 @@ public final class DynamicConfigs {
                     .setConfigOperation(value.isEmpty() ? DELETE : SET)));
     var request = new IncrementalAlterConfigsRequestData();
     request.resources().add(resource);
-    wire.ask(request);
+    wire.send(request);
   }
 
   private static byte type(String topic) {

@@ -26,7 +26,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
 
   public static final String RUNNING = "3";
 
-  private static final Duration USUAL = Duration.ofSeconds(20);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   public static LocalNode of(ActionContext context) {
     return new LocalNode(context.instance(), context.accounts());
@@ -51,23 +51,23 @@ public record LocalNode(Instance instance, Accounts accounts) {
   }
 
   /** Whether it is a broker that accepts clients. Fails if the server is not running. */
-  public boolean serves() {
+  public boolean isRunningBroker() {
     return RUNNING.equals(beans(List.of(STATE)).get(STATE));
   }
 
   /** Connects to the local broker. */
-  public KafkaWire connect() {
-    if (!serves()) {
+  public KafkaConnection connect() {
+    if (!isRunningBroker()) {
       throw KafkaEngine.isBroker(instance)
           ? PluginException.retryable("its broker is still starting", null)
           : PluginException.user("these units are controllers: use the UnitSet of their brokers");
     }
-    return connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), USUAL);
+    return connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), DEFAULT_TIMEOUT);
   }
 
   /** Connects to any node of the cluster. */
-  public KafkaWire connect(String host, int port, Duration limit) {
-    return KafkaWire.open(host, port, password(KafkaEngine.NODE), limit);
+  public KafkaConnection connect(String host, int port, Duration timeout) {
+    return KafkaConnection.open(host, port, password(KafkaEngine.NODE), timeout);
   }
 
   /** Returns an account's password. Fails if the Secret has none. */
@@ -82,7 +82,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
   }
 
   /** Sets the administrator's SCRAM password for the client listeners. */
-  public void setAdmin(KafkaWire wire) {
+  public void setAdminPassword(KafkaConnection wire) {
     ScramUsers.set(wire, instance.user(KafkaEngine.ADMIN), password(KafkaEngine.ADMIN));
   }
 }

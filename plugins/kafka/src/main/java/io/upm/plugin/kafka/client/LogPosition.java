@@ -42,7 +42,7 @@ public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
   }
 
   /** Reads the position of the connected broker's own replica, which need not be the leader. */
-  public static LogPosition read(KafkaWire wire, String topic, int partition) {
+  public static LogPosition read(KafkaConnection wire, String topic, int partition) {
     long start = offset(wire, topic, partition, ListOffsetsRequest.EARLIEST_TIMESTAMP).offset();
     ListOffsetsPartitionResponse end =
         offset(wire, topic, partition, ListOffsetsRequest.LATEST_TIMESTAMP);
@@ -68,21 +68,21 @@ public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
 
   /** A follower returns its offsets only for the debugging replica id. */
   private static ListOffsetsPartitionResponse offset(
-      KafkaWire wire, String topic, int partition, long timestamp) {
-    var wanted =
+      KafkaConnection wire, String topic, int partition, long timestamp) {
+    var query =
         new ListOffsetsRequestData.ListOffsetsPartition()
             .setPartitionIndex(partition)
             .setTimestamp(timestamp);
-    ListOffsetsResponseData answer =
-        wire.ask(
+    ListOffsetsResponseData response =
+        wire.send(
             new ListOffsetsRequestData()
                 .setReplicaId(ListOffsetsRequest.DEBUGGING_REPLICA_ID)
                 .setTopics(
                     List.of(
                         new ListOffsetsRequestData.ListOffsetsTopic()
                             .setName(topic)
-                            .setPartitions(List.of(wanted)))));
-    return answer.topics().getFirst().partitions().getFirst();
+                            .setPartitions(List.of(query)))));
+    return response.topics().getFirst().partitions().getFirst();
   }
 
   /**
@@ -90,15 +90,15 @@ public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
    * that is earlier. For an epoch after its last one, it answers that the offset is out of range.
    */
   private static boolean hasRecordsOfLaterEpoch(
-      KafkaWire wire, String topic, FetchRequestData.FetchPartition probe) {
-    var wanted = new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(probe));
-    FetchResponseData answer =
-        wire.askInVersion(
+      KafkaConnection wire, String topic, FetchRequestData.FetchPartition probe) {
+    var query = new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(probe));
+    FetchResponseData response =
+        wire.sendInVersion(
             FETCH_VERSION,
-            new FetchRequestData().setTopics(List.of(wanted)),
+            new FetchRequestData().setTopics(List.of(query)),
             Errors.OFFSET_OUT_OF_RANGE);
     long epochEnd =
-        answer.responses().getFirst().partitions().getFirst().divergingEpoch().endOffset();
+        response.responses().getFirst().partitions().getFirst().divergingEpoch().endOffset();
     return epochEnd >= 0 && epochEnd < probe.fetchOffset();
   }
 }

@@ -30,37 +30,37 @@ public record PartitionState(
     List<Integer> inSync,
     List<Integer> adding,
     List<Integer> removing) {
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
    * Reads the matching partitions, with metadata at least as new as the controller's at the start
    * of the call. Reassignments are listed before and after, because a partition that is being
    * reassigned seems to have more replicas.
    */
-  public static List<PartitionState> read(KafkaWire wire, Predicate<PartitionState> wanted) {
-    return read(wire, new DescribeTopicPartitionsRequestData(), wanted);
+  public static List<PartitionState> read(KafkaConnection wire, Predicate<PartitionState> filter) {
+    return read(wire, new DescribeTopicPartitionsRequestData(), filter);
   }
 
   /**
    * Reads one topic's partitions without listing other topics. Returns none if the topic doesn't
    * exist.
    */
-  public static List<PartitionState> readTopic(KafkaWire wire, String topic) {
+  public static List<PartitionState> readTopic(KafkaConnection wire, String topic) {
     var request = new DescribeTopicPartitionsRequestData();
     request.topics().add(new DescribeTopicPartitionsRequestData.TopicRequest().setName(topic));
     return read(wire, request, _ -> true);
   }
 
   private static List<PartitionState> read(
-      KafkaWire wire,
+      KafkaConnection wire,
       DescribeTopicPartitionsRequestData request,
-      Predicate<PartitionState> wanted) {
+      Predicate<PartitionState> filter) {
     Map<String, OngoingPartitionReassignment> moves = moves(wire);
     awaitMetadata(wire);
     var found = new ArrayList<PartitionState>();
     do {
       DescribeTopicPartitionsResponseData page =
-          wire.ask(request, Errors.LEADER_NOT_AVAILABLE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+          wire.send(request, Errors.LEADER_NOT_AVAILABLE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
       page.topics()
           .forEach(topic ->
               topic.partitions().stream()
@@ -73,7 +73,7 @@ public record PartitionState(
                           one.isrNodes(),
                           List.of(),
                           List.of()))
-                  .filter(wanted)
+                  .filter(filter)
                   .forEach(found::add));
       var next = page.nextCursor();
       request.setCursor(
@@ -84,25 +84,26 @@ public record PartitionState(
                   .setPartitionIndex(next.partitionIndex()));
     } while (request.cursor() != null);
     moves.putAll(moves(wire));
-    return found.stream().map(one -> one.in(moves.get(one.name()))).toList();
+    return found.stream().map(one -> one.withReassignment(moves.get(one.name()))).toList();
   }
 
   /**
    * Waits until the broker has applied all metadata that is committed now. It reports its applied
    * offset as the finalized features epoch.
    */
-  public static void awaitMetadata(KafkaWire wire) {
+  public static void awaitMetadata(KafkaConnection wire) {
     long committed = QuorumState.read(wire).committed();
-    while (NodeAnswer.versions(wire).finalizedFeaturesEpoch() < committed - 1) {
-      LockSupport.parkNanos(PAUSE.toNanos());
+    while (KafkaNodeState.versions(wire).finalizedFeaturesEpoch() < committed - 1) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
-  private static Map<String, OngoingPartitionReassignment> moves(KafkaWire wire) {
-    ListPartitionReassignmentsResponseData answer =
-        wire.ask(new ListPartitionReassignmentsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS));
+  private static Map<String, OngoingPartitionReassignment> moves(KafkaConnection wire) {
+    ListPartitionReassignmentsResponseData response =
+        wire.send(
+            new ListPartitionReassignmentsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS));
     var moves = new HashMap<String, OngoingPartitionReassignment>();
-    answer
+    response
         .topics()
         .forEach(topic ->
             topic
@@ -111,7 +112,7 @@ public record PartitionState(
     return moves;
   }
 
-  private PartitionState in(@Nullable OngoingPartitionReassignment move) {
+  private PartitionState withReassignment(@Nullable OngoingPartitionReassignment move) {
     return move == null
         ? this
         : new PartitionState(
@@ -127,12 +128,15 @@ public record PartitionState(
   }
 
   /** The replicas after the reassignment. */
-  public List<Integer> target() {
+  public List<Integer> targetReplicas() {
     return replicas.stream().filter(id -> !removing.contains(id)).toList();
   }
 
   /** Whether the broker has a replica that should be in the ISR, but is not. */
-  public boolean isBehindOn(int id) {
-    return leader >= 0 && target().contains(id) && !inSync.contains(id) && !adding.contains(id);
+  public boolean isOutOfSyncOn(int id) {
+    return leader >= 0
+        && targetReplicas().contains(id)
+        && !inSync.contains(id)
+        && !adding.contains(id);
   }
 }

@@ -14,22 +14,22 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
  * @param committed the high watermark
  * @param replicas the voters, and the observers that have fetched recently, including brokers
  */
-public record QuorumState(int leader, long committed, List<LogReader> readers) {
-  private static final long IN_STEP_MS = 3000;
+public record QuorumState(int leader, long committed, List<QuorumReplica> replicas) {
+  private static final long MAX_LAG_MS = 3000;
 
   /**
    * A voter or an observer.
    *
    * @param directory the directory id of its metadata log, which changes with the volume
    */
-  public record LogReader(int id, String directory, boolean votes, boolean inStep) {}
+  public record QuorumReplica(int id, String directory, boolean votes, boolean caughtUp) {}
 
   /** Reads the state from the leader, or from a broker, which forwards the request. */
-  public static QuorumState read(KafkaWire wire) {
-    DescribeQuorumResponseData answer =
-        wire.ask(
+  public static QuorumState read(KafkaConnection wire) {
+    DescribeQuorumResponseData response =
+        wire.send(
             DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)));
-    var log = answer.topics().getFirst().partitions().getFirst();
+    var log = response.topics().getFirst().partitions().getFirst();
     // The leader's own last caught-up time is its current clock.
     long now =
         log.currentVoters().stream().mapToLong(ReplicaState::lastCaughtUpTimestamp).max().orElse(0);
@@ -38,19 +38,19 @@ public record QuorumState(int leader, long committed, List<LogReader> readers) {
         log.highWatermark(),
         Stream.concat(log.currentVoters().stream(), log.observers().stream())
             .map(one ->
-                new LogReader(
+                new QuorumReplica(
                     one.replicaId(),
                     one.replicaDirectoryId().toString(),
                     log.currentVoters().contains(one),
-                    now - one.lastCaughtUpTimestamp() < IN_STEP_MS))
+                    now - one.lastCaughtUpTimestamp() < MAX_LAG_MS))
             .toList());
   }
 
-  public List<LogReader> voters() {
-    return readers.stream().filter(LogReader::votes).toList();
+  public List<QuorumReplica> voters() {
+    return replicas.stream().filter(QuorumReplica::votes).toList();
   }
 
-  public Optional<LogReader> voter(int id) {
+  public Optional<QuorumReplica> voter(int id) {
     return voters().stream().filter(voter -> voter.id() == id).findFirst();
   }
 }

@@ -20,13 +20,13 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
  */
 public final class ScramUsers {
   public static final String NAME = "[A-Za-z0-9_.@-]{1,253}";
-  public static final String NAME_WORDS = "letters, digits and any of _ . @ -";
+  public static final String NAME_REQUIREMENT = "letters, digits and any of _ . @ -";
 
   private static final int ITERATIONS = 4096;
 
   private ScramUsers() {}
 
-  public static void set(KafkaWire wire, String user, Password password) {
+  public static void set(KafkaConnection wire, String user, Password password) {
     for (ScramMechanism mechanism : ScramMechanism.values()) {
       byte[] salt = UUID.randomUUID().toString().getBytes(UTF_8);
       var credential =
@@ -36,14 +36,14 @@ public final class ScramUsers {
               .setIterations(ITERATIONS)
               .setSalt(salt)
               .setSaltedPassword(salted(mechanism, password, salt));
-      wire.ask(new AlterUserScramCredentialsRequestData().setUpsertions(List.of(credential)));
+      wire.send(new AlterUserScramCredentialsRequestData().setUpsertions(List.of(credential)));
     }
   }
 
-  public static void drop(KafkaWire wire, String user) {
+  public static void drop(KafkaConnection wire, String user) {
     for (ScramMechanism mechanism : ScramMechanism.values()) {
       var credential = new ScramCredentialDeletion().setName(user).setMechanism(mechanism.type());
-      wire.ask(
+      wire.send(
           new AlterUserScramCredentialsRequestData().setDeletions(List.of(credential)),
           Errors.RESOURCE_NOT_FOUND);
     }

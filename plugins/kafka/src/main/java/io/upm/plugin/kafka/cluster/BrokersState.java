@@ -1,8 +1,8 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.spi.PluginException;
 import java.util.List;
@@ -34,14 +34,14 @@ public record BrokersState(
     Map<String, Map<String, DynamicConfigs.Value>> settings,
     Optional<String> upgradeRefusal) {
   public static final String MIN_ISR = "min.insync.replicas";
-  public static final String THROTTLED = "follower.replication.throttled.replicas";
-  public static final String RATE = "follower.replication.throttled.rate";
+  public static final String THROTTLED_REPLICAS = "follower.replication.throttled.replicas";
+  public static final String THROTTLE_RATE = "follower.replication.throttled.rate";
 
-  static BrokersState read(KafkaWire wire, KafkaMember via, KafkaClusterSpec spec) {
+  static BrokersState read(KafkaConnection wire, KafkaMember via, KafkaClusterSpec spec) {
     // Read the brokers before the partitions. Otherwise a broker that is fenced in between would
     // seem gone while its partitions seem healthy.
     PartitionState.awaitMetadata(wire);
-    NodeAnswer cluster = NodeAnswer.read(wire, true);
+    KafkaNodeState cluster = KafkaNodeState.read(wire, true);
     List<PartitionState> partitions = PartitionState.read(wire, _ -> true);
     List<String> topics =
         Stream.concat(
@@ -49,7 +49,8 @@ public record BrokersState(
                 partitions.stream().map(PartitionState::topic))
             .distinct()
             .toList();
-    var settings = DynamicConfigs.read(wire, topics, List.of(MIN_ISR, THROTTLED, RATE));
+    var settings =
+        DynamicConfigs.read(wire, topics, List.of(MIN_ISR, THROTTLED_REPLICAS, THROTTLE_RATE));
     Set<Integer> registered =
         spec.leaving().stream()
             .map(spec::id)
@@ -64,10 +65,10 @@ public record BrokersState(
         upgradeRefusal(wire, cluster));
   }
 
-  private static Optional<String> upgradeRefusal(KafkaWire wire, NodeAnswer cluster) {
+  private static Optional<String> upgradeRefusal(KafkaConnection wire, KafkaNodeState cluster) {
     try {
       if (cluster.supported() > cluster.finalized()) {
-        wire.ask(KafkaSteps.upgrade(cluster.supported()).setValidateOnly(true));
+        wire.send(KafkaSteps.upgradeRequest(cluster.supported()).setValidateOnly(true));
       }
       return Optional.empty();
     } catch (PluginException e) {
@@ -82,22 +83,24 @@ public record BrokersState(
    * Kafka 3.9 doesn't list fenced brokers, so this validates a topic that is assigned to the
    * broker.
    */
-  private static boolean isRegistered(KafkaWire wire, int serving, int id) {
+  private static boolean isRegistered(KafkaConnection wire, int liveBroker, int id) {
     var topic =
         new CreatableTopic()
             .setName("__upm_never_made")
             .setNumPartitions(-1)
             .setReplicationFactor((short) -1);
-    topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(List.of(serving, id)));
+    topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(List.of(liveBroker, id)));
     var request =
-        new CreateTopicsRequestData().setValidateOnly(true).setTimeoutMs(KafkaWire.TIMEOUT_MS);
+        new CreateTopicsRequestData()
+            .setValidateOnly(true)
+            .setTimeoutMs(KafkaConnection.TIMEOUT_MS);
     request.topics().add(topic);
-    CreateTopicsResponseData answer = wire.ask(request, Errors.INVALID_REPLICA_ASSIGNMENT);
-    return answer.topics().find(topic.name()).errorCode() == Errors.NONE.code();
+    CreateTopicsResponseData response = wire.send(request, Errors.INVALID_REPLICA_ASSIGNMENT);
+    return response.topics().find(topic.name()).errorCode() == Errors.NONE.code();
   }
 
   /** The topic's own value of a setting, or an empty string if it inherits the value. */
-  String own(String topic, String name) {
+  String topicOverride(String topic, String name) {
     return value(topic, name)
         .filter(value -> !value.inherited())
         .map(DynamicConfigs.Value::text)
@@ -112,7 +115,7 @@ public record BrokersState(
     return Optional.ofNullable(settings.getOrDefault(topic, Map.of()).get(name));
   }
 
-  Stream<PartitionState> on(int id) {
-    return partitions.stream().filter(one -> one.replicas().contains(id));
+  Stream<PartitionState> partitionsOn(int id) {
+    return partitions.stream().filter(partition -> partition.replicas().contains(id));
   }
 }

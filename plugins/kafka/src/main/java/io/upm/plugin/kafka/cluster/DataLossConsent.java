@@ -1,6 +1,6 @@
 package io.upm.plugin.kafka.cluster;
 
-import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.topology.Decision;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param kind the kind of data that is lost; consent to one kind doesn't cover another
  * @param emptied the Units whose volumes are empty
  */
-record DataLossConsent(KafkaScene scene, String kind, List<KafkaMember> emptied) {
+record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> emptied) {
   /**
    * Asks for consent, or records it. Returns empty once it is recorded.
    *
@@ -27,30 +27,30 @@ record DataLossConsent(KafkaScene scene, String kind, List<KafkaMember> emptied)
     var accepted = new NamesFact("accepted." + kind);
     List<String> tokens =
         emptied.stream()
-            .flatMap(member -> scene.note(member).stream())
-            .map(NodeNote::token)
+            .flatMap(member -> situation.note(member).stream())
+            .map(KafkaVolumeState::token)
             .sorted()
             .toList();
-    if (accepted.in(scene.memory()).containsAll(tokens)) {
+    if (accepted.in(situation.memory()).containsAll(tokens)) {
       return Optional.empty();
     }
     String name = kind + "-" + Integer.toHexString(tokens.hashCode());
-    if (scene.spec().acceptDataLoss().map(String::strip).equals(Optional.of(name))) {
+    if (situation.spec().acceptDataLoss().map(String::strip).equals(Optional.of(name))) {
       return Optional.of(
           new Decision.Remember(
-              accepted.into(scene.memory(), tokens),
+              accepted.into(situation.memory(), tokens),
               "spec.acceptDataLoss accepts the loss of the volumes of %s"
-                  .formatted(KafkaScene.someOf(emptied))));
+                  .formatted(KafkaSituation.abbreviateNames(emptied))));
     }
     return Optional.of(
         Decision.WaitFor.forUser(
             awaited,
             "restore the volumes of %s if you can. %s To accept that: %s"
-                .formatted(KafkaScene.someOf(emptied), explanation, command(name))));
+                .formatted(KafkaSituation.abbreviateNames(emptied), explanation, command(name))));
   }
 
   private String command(String name) {
-    KafkaMember first = scene.spec().members().getFirst();
+    KafkaMember first = situation.spec().members().getFirst();
     return "kubectl patch kafkacluster %s%s --type merge -p '{\"spec\":{\"acceptDataLoss\":\"%s\"}}'"
         .formatted(
             KafkaClusterSpec.setOf(first.name()),

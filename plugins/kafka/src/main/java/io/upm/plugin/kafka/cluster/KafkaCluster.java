@@ -1,8 +1,8 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.QuorumState;
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.topology.AesKeyRef;
@@ -33,9 +33,9 @@ import java.util.function.Function;
 /**
  * Forms a Kafka cluster from Units, and changes it online. Kafka performs leader elections itself.
  */
-public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, KafkaLook> {
-  private static final Duration READ = Duration.ofSeconds(3);
-  private static final Duration LONG = Duration.ofSeconds(15);
+public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, KafkaObservation> {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(15);
 
   /** Extra time for the connection to time out first, with a more specific error. */
   private static final Duration GRACE = Duration.ofSeconds(1);
@@ -70,38 +70,50 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
   }
 
   @Override
-  public KafkaLook observe(KafkaClusterSpec spec, Nodes nodes) {
+  public KafkaObservation observe(KafkaClusterSpec spec, Nodes nodes) {
     var agents = new HashMap<String, Health>();
     nodes.all().forEach(node -> node.health().ifPresent(health -> agents.put(node.name(), health)));
-    Map<String, Reading<NodeAnswer>> answers =
+    Map<String, Reading<KafkaNodeState>> answers =
         nodes.readAll(
-            READ.plus(GRACE),
-            node -> ask(spec, nodes, node, READ, wire -> NodeAnswer.read(wire, spec.hasBrokers())));
+            READ_TIMEOUT.plus(GRACE),
+            node ->
+                withConnection(
+                    spec,
+                    nodes,
+                    node,
+                    READ_TIMEOUT,
+                    wire -> KafkaNodeState.read(wire, spec.hasBrokers())));
     Function<KafkaMember, Optional<QuorumState>> quorum =
         member ->
             Optional.ofNullable(answers.get(member.name()))
                 .flatMap(Reading::value)
-                .flatMap(NodeAnswer::quorum);
+                .flatMap(KafkaNodeState::quorum);
     List<KafkaMember> connected =
         spec.all().stream().filter(member -> quorum.apply(member).isPresent()).toList();
     Optional<BrokersState> brokers =
         connected.stream()
             .filter(_ -> spec.hasBrokers())
             .limit(2)
-            .flatMap(member -> brokers(spec, nodes, member).stream())
+            .flatMap(member -> readBrokers(spec, nodes, member).stream())
             .findFirst();
-    return new KafkaLook(
+    return new KafkaObservation(
         agents, answers, connected.stream().findFirst().flatMap(quorum), brokers, nodes.now());
   }
 
-  private static Optional<BrokersState> brokers(
+  private static Optional<BrokersState> readBrokers(
       KafkaClusterSpec spec, Nodes nodes, KafkaMember via) {
     try {
       return Optional.of(
           nodes.on(
               via.name(),
-              LONG.plus(GRACE),
-              node -> ask(spec, nodes, node, LONG, wire -> BrokersState.read(wire, via, spec))));
+              LONG_TIMEOUT.plus(GRACE),
+              node ->
+                  withConnection(
+                      spec,
+                      nodes,
+                      node,
+                      LONG_TIMEOUT,
+                      wire -> BrokersState.read(wire, via, spec))));
     } catch (PluginException e) {
       // The broker or the active controller has stopped since it answered.
       return Optional.empty();
@@ -109,8 +121,8 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
   }
 
   @Override
-  public Decision decide(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
-    return new KafkaDecisions(new KafkaScene(spec, look, memory)).next();
+  public Decision decide(KafkaClusterSpec spec, KafkaObservation observation, Memory memory) {
+    return new KafkaDecide(new KafkaSituation(spec, observation, memory)).next();
   }
 
   @Override
@@ -118,8 +130,11 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
     var brokers =
         new LeaderElection.Brokers() {
           @Override
-          public <T> T on(String unit, Function<KafkaWire, T> work) {
-            return nodes.on(unit, LONG.plus(GRACE), node -> ask(spec, nodes, node, LONG, work));
+          public <T> T on(String unit, Function<KafkaConnection, T> work) {
+            return nodes.on(
+                unit,
+                LONG_TIMEOUT.plus(GRACE),
+                node -> withConnection(spec, nodes, node, LONG_TIMEOUT, work));
           }
         };
     if (step.kind().equals(KafkaSteps.ELECT)) {
@@ -134,30 +149,30 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
         });
   }
 
-  private static <T> T ask(
+  private static <T> T withConnection(
       KafkaClusterSpec spec,
       Nodes nodes,
       Node node,
-      Duration limit,
-      Function<KafkaWire, T> question) {
-    try (KafkaWire wire =
-        new FirstPassword<>(PluginException.class, KafkaWire::isWrongPassword)
+      Duration timeout,
+      Function<KafkaConnection, T> request) {
+    try (KafkaConnection wire =
+        new FirstPassword<>(PluginException.class, KafkaConnection::isWrongPassword)
             .open(
                 nodes.credential(KafkaEngine.NODE.purpose()),
-                limit,
+                timeout,
                 (password, left) ->
-                    KafkaWire.open(
+                    KafkaConnection.open(
                         node.endpoint().host(),
                         KafkaEngine.nodePort(spec.roles()),
                         password,
                         left))) {
-      return question.apply(wire);
+      return request.apply(wire);
     }
   }
 
   @Override
-  public TopologyReport report(KafkaClusterSpec spec, KafkaLook look, Memory memory) {
-    return new KafkaReport(new KafkaScene(spec, look, memory)).report();
+  public TopologyReport report(KafkaClusterSpec spec, KafkaObservation observation, Memory memory) {
+    return new KafkaReport(new KafkaSituation(spec, observation, memory)).report();
   }
 
   @Override
@@ -174,8 +189,8 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
     }
     List<KafkaMember> members =
         set.units().stream().map(unit -> KafkaMember.of(unit, set)).toList();
-    Set<String> settled = KafkaScene.RELEASED.in(memory);
-    members.forEach(member -> settled.add(member.name()));
+    Set<String> notLeaving = KafkaSituation.RELEASED.in(memory);
+    members.forEach(member -> notLeaving.add(member.name()));
     Account node = KafkaEngine.NODE;
     return Optional.of(
         new KafkaClusterSpec(
@@ -186,11 +201,13 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
             members,
             current.stream()
                 .flatMap(spec -> spec.all().stream())
-                .filter(member -> !settled.contains(member.name()))
+                .filter(member -> !notLeaving.contains(member.name()))
                 .toList(),
-            current.map(KafkaClusterSpec::rebalance).orElse(KafkaClusterSpec.Rebalancing.USUAL),
+            current.map(KafkaClusterSpec::rebalance).orElse(KafkaClusterSpec.Rebalancing.DEFAULT),
             current.map(KafkaClusterSpec::unguardedTopics).orElse(List.of()),
-            current.map(KafkaClusterSpec::upgradeHoldSeconds).orElse(KafkaClusterSpec.HOLD_SECONDS),
+            current
+                .map(KafkaClusterSpec::upgradeHoldSeconds)
+                .orElse(KafkaClusterSpec.DEFAULT_HOLD_SECONDS),
             current.flatMap(KafkaClusterSpec::acceptDataLoss),
             new ClientServices(set.serviceType())));
   }

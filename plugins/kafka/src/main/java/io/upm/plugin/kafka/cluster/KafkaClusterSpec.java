@@ -58,7 +58,7 @@ public record KafkaClusterSpec(
     @JsonPropertyDescription("The Services.") @JsonProperty(defaultValue = "{}") @NotNull
         ClientServices service)
     implements TopologySpec {
-  static final int HOLD_SECONDS = 3600;
+  static final int DEFAULT_HOLD_SECONDS = 3600;
 
   public KafkaClusterSpec {
     members = List.copyOf(members);
@@ -92,7 +92,7 @@ public record KafkaClusterSpec(
           @Min(1)
           @Max(9)
           int leastReplicas) {
-    static final Rebalancing USUAL = new Rebalancing(false, Optional.empty(), 50, 1);
+    static final Rebalancing DEFAULT = new Rebalancing(false, Optional.empty(), 50, 1);
   }
 
   @Override

@@ -3,7 +3,7 @@ package io.upm.plugin.kafka.cluster;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.spi.engine.Port;
 import io.upm.spi.topology.Endpoint;
@@ -45,20 +45,22 @@ public record KafkaMember(
         unit.port(),
         zone.filter(name -> !name.isEmpty()),
         Optional.ofNullable(set.outside().get(unit.name()))
-            .map(at ->
+            .map(address ->
                 new OutsidePorts(
-                    at.host(), port(at, KafkaEngine.OUTSIDE), port(at, KafkaEngine.OUTSIDE_TLS))),
+                    address.host(),
+                    port(address, KafkaEngine.OUTSIDE),
+                    port(address, KafkaEngine.OUTSIDE_TLS))),
         zone.isEmpty());
   }
 
-  private static int port(Outside at, Port port) {
-    return at.ports().getOrDefault(port.name(), port.number());
+  private static int port(Outside address, Port port) {
+    return address.ports().getOrDefault(port.name(), port.number());
   }
 
-  NodePlace place() {
+  NodePlacement placement() {
     String rack = zone.orElse("");
     return outside
-        .map(at -> new NodePlace(rack, at.host(), at.port(), at.tlsPort()))
-        .orElse(new NodePlace(rack, "", 0, 0));
+        .map(address -> new NodePlacement(rack, address.host(), address.port(), address.tlsPort()))
+        .orElse(new NodePlacement(rack, "", 0, 0));
   }
 }

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
  * Builds the status for users, and reports to the runtime which nodes can be restarted. Has no side
  * effects.
  */
-record KafkaReport(KafkaScene scene) {
+record KafkaReport(KafkaSituation situation) {
   static final List<String> ROLES =
       List.of("ActiveController", "Voter", "Observer", "Broker", "None");
 
   TopologyReport report() {
-    List<NodeReport> nodes = scene.spec().all().stream().map(this::node).toList();
-    Optional<String> missing =
-        new KafkaDecisions(scene)
-            .change()
+    List<NodeReport> nodes = situation.spec().all().stream().map(this::node).toList();
+    Optional<String> problem =
+        new KafkaDecide(situation)
+            .nextChange()
             .map(decision ->
                 switch (decision) {
                   case Decision.WaitFor wait -> "waiting until " + wait.predicate();
@@ -39,24 +39,24 @@ record KafkaReport(KafkaScene scene) {
                     .map(node -> node.name() + ": " + node.problem())
                     .findFirst())
             .or(this::leaderless);
-    return new TopologyReport(nodes, missing.isEmpty(), missing.orElseGet(this::well));
+    return new TopologyReport(nodes, problem.isEmpty(), problem.orElseGet(this::healthySummary));
   }
 
   private Optional<String> leaderless() {
     List<String> names =
-        scene.brokers().stream()
+        situation.brokers().stream()
             .flatMap(state -> state.partitions().stream())
-            .filter(one -> one.leader() < 0)
+            .filter(partition -> partition.leader() < 0)
             .map(PartitionState::name)
             .toList();
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of(KafkaScene.some(names) + " has no leader");
+        : Optional.of(KafkaSituation.abbreviate(names) + " has no leader");
   }
 
-  private String well() {
-    int voters = scene.quorum().orElseThrow().voters().size();
-    return scene
+  private String healthySummary() {
+    int voters = situation.quorum().orElseThrow().voters().size();
+    return situation
             .brokers()
             .map(state ->
                 "%s brokers are online, and all replicas are in sync; "
@@ -69,18 +69,18 @@ record KafkaReport(KafkaScene scene) {
   private NodeReport node(KafkaMember member) {
     String problem = problem(member);
     boolean routed =
-        scene.spec().hasBrokers()
-            && scene.answer(member).isPresent()
-            && !scene.isStranger(member)
-            && !scene.spec().leaving().contains(member);
+        situation.spec().hasBrokers()
+            && situation.answer(member).isPresent()
+            && !situation.hasForeignData(member)
+            && !situation.spec().leaving().contains(member);
     Map<String, Object> details =
         Map.of(
             "id",
-            scene.spec().id(member),
+            situation.spec().id(member),
             "partitions",
-            scene.partitions(member).count(),
+            situation.partitions(member).count(),
             NodeReport.NEEDED,
-            needed(member));
+            restartBlocker(member));
     return new NodeReport(
         member.name(),
         role(member),
@@ -96,74 +96,77 @@ record KafkaReport(KafkaScene scene) {
    * If two nodes could each be restarted, one of them goes first. The runtime restarts all Units
    * that aren't ready at once, and doesn't know of the restarts that this topology triggers.
    */
-  private String needed(KafkaMember member) {
-    List<KafkaMember> members = scene.spec().members();
-    Predicate<KafkaMember> first =
-        scene.isReady(member)
-            ? other -> !other.equals(member) && scene.isMisplaced(other)
+  private String restartBlocker(KafkaMember member) {
+    List<KafkaMember> members = situation.spec().members();
+    Predicate<KafkaMember> goesFirst =
+        situation.isReady(member)
+            ? other -> !other.equals(member) && situation.needsRestartForPlacement(other)
             : other ->
                 members.indexOf(other) < members.indexOf(member)
-                    && !scene.isReady(other)
-                    && scene.counts(other);
-    String own = scene.needed(member);
+                    && !situation.isReady(other)
+                    && situation.isInIsrOrQuorum(other);
+    String ownBlocker = situation.restartBlocker(member);
     return members.stream()
         .filter(other ->
-            own.isEmpty()
-                && first.test(other)
-                && scene.counts(member)
-                && scene.needed(other).isEmpty())
+            ownBlocker.isEmpty()
+                && goesFirst.test(other)
+                && situation.isInIsrOrQuorum(member)
+                && situation.restartBlocker(other).isEmpty())
         .findFirst()
         .map(other ->
             "it can't be unavailable at the same time as "
                 + other.name()
-                + (scene.isReady(other) ? "" : "; check that unit if it doesn't become ready"))
-        .orElse(own);
+                + (situation.isReady(other) ? "" : "; check that unit if it doesn't become ready"))
+        .orElse(ownBlocker);
   }
 
   private String role(KafkaMember member) {
-    if (scene.answer(member).isEmpty() || scene.quorum().isEmpty()) {
+    if (situation.answer(member).isEmpty() || situation.quorum().isEmpty()) {
       return "None";
     }
-    if (scene.votes(member)) {
-      return scene.quorum().orElseThrow().leader() == scene.spec().id(member)
+    if (situation.isVoter(member)) {
+      return situation.quorum().orElseThrow().leader() == situation.spec().id(member)
           ? "ActiveController"
           : "Voter";
     }
-    return scene.spec().hasBrokers() ? "Broker" : "Observer";
+    return situation.spec().hasBrokers() ? "Broker" : "Observer";
   }
 
   private String problem(KafkaMember member) {
-    if (scene.spec().leaving().contains(member)) {
+    if (situation.spec().leaving().contains(member)) {
       return "it is being removed";
     }
-    if (scene.isStranger(member)) {
+    if (situation.hasForeignData(member)) {
       return "its data belongs to another cluster or mode";
     }
-    if (!scene.isReady(member)) {
-      return scene
+    if (!situation.isReady(member)) {
+      return situation
           .agent(member)
           .map(Health::reason)
           .filter(reason -> !reason.isEmpty())
           .orElse("its agent reports no running server");
     }
-    if (scene.answer(member).isEmpty()) {
+    if (situation.answer(member).isEmpty()) {
       return "unknown: "
-          + Optional.ofNullable(scene.look().answers().get(member.name()))
+          + Optional.ofNullable(situation.observation().answers().get(member.name()))
               .map(Reading::why)
               .orElse("");
     }
-    if (scene.quorum().isEmpty() || (scene.spec().hasBrokers() && !scene.serves(member))) {
+    if (situation.quorum().isEmpty()
+        || (situation.spec().hasBrokers() && !situation.isLiveBroker(member))) {
       return "no controller reports it as online";
     }
     List<String> behind =
-        scene
+        situation
             .partitions(member)
-            .filter(one -> one.isBehindOn(scene.spec().id(member)))
+            .filter(partition -> partition.isOutOfSyncOn(situation.spec().id(member)))
             .map(PartitionState::name)
             .toList();
     if (!behind.isEmpty()) {
-      return "it is out of sync for " + KafkaScene.some(behind);
+      return "it is out of sync for " + KafkaSituation.abbreviate(behind);
     }
-    return scene.voters().contains(member) && !scene.votes(member) ? "it is not a voter yet" : "";
+    return situation.desiredVoters().contains(member) && !situation.isVoter(member)
+        ? "it is not a voter yet"
+        : "";
   }
 }

@@ -2,8 +2,8 @@ package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaWire;
-import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.topology.Step;
 import java.util.Map;
@@ -39,13 +39,13 @@ public final class KafkaSteps {
 
   private KafkaSteps() {}
 
-  static void perform(Step step, KafkaWire wire) {
+  static void perform(Step step, KafkaConnection wire) {
     switch (step.kind()) {
       case ADD_VOTER -> {
         var request =
             new AddRaftVoterRequestData()
                 .setClusterId(step.argument("cluster"))
-                .setTimeoutMs(KafkaWire.TIMEOUT_MS)
+                .setTimeoutMs(KafkaConnection.TIMEOUT_MS)
                 .setVoterId(id(step))
                 .setVoterDirectoryId(directory(step));
         request
@@ -55,20 +55,20 @@ public final class KafkaSteps {
                     .setName("CONTROLLER")
                     .setHost(step.argument("host"))
                     .setPort(KafkaEngine.CONTROLLER.number()));
-        wire.ask(request, Errors.DUPLICATE_VOTER);
+        wire.send(request, Errors.DUPLICATE_VOTER);
       }
       case REMOVE_VOTER ->
-          wire.ask(
+          wire.send(
               new RemoveRaftVoterRequestData()
                   .setClusterId(step.argument("cluster"))
                   .setVoterId(id(step))
                   .setVoterDirectoryId(directory(step)),
               Errors.VOTER_NOT_FOUND);
       case UNREGISTER ->
-          wire.ask(
+          wire.send(
               new UnregisterBrokerRequestData().setBrokerId(id(step)),
               Errors.BROKER_ID_NOT_REGISTERED);
-      case UPGRADE -> wire.ask(upgrade(Integer.parseInt(step.argument("level"))));
+      case UPGRADE -> wire.send(upgradeRequest(Integer.parseInt(step.argument("level"))));
       case CONFIGURE ->
           byTopic(step.arguments())
               .forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
@@ -77,19 +77,20 @@ public final class KafkaSteps {
     }
   }
 
-  static UpdateFeaturesRequestData upgrade(int level) {
-    var request = new UpdateFeaturesRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+  static UpdateFeaturesRequestData upgradeRequest(int level) {
+    var request = new UpdateFeaturesRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
     request
         .featureUpdates()
         .add(
             new UpdateFeaturesRequestData.FeatureUpdateKey()
-                .setFeature(NodeAnswer.METADATA_VERSION)
+                .setFeature(KafkaNodeState.METADATA_VERSION)
                 .setMaxVersionLevel((short) level));
     return request;
   }
 
-  static void reassign(Map<String, String> targets, KafkaWire wire) {
-    var request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(KafkaWire.TIMEOUT_MS);
+  static void reassign(Map<String, String> targets, KafkaConnection wire) {
+    var request =
+        new AlterPartitionReassignmentsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
     byTopic(targets)
         .forEach((name, partitions) -> {
           var topic = new ReassignableTopic().setName(name);
@@ -105,7 +106,7 @@ public final class KafkaSteps {
                                   : NamesFact.split(to).stream().map(Integer::valueOf).toList())));
           request.topics().add(topic);
         });
-    wire.ask(request, Errors.NO_REASSIGNMENT_IN_PROGRESS);
+    wire.send(request, Errors.NO_REASSIGNMENT_IN_PROGRESS);
   }
 
   private static Map<String, Map<String, String>> byTopic(Map<String, String> arguments) {

@@ -1,6 +1,6 @@
 package io.upm.plugin.kafka.cluster;
 
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LogPosition;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kit.topology.NamesFact;
@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 record LeaderElection(Step step, Brokers brokers) {
   /** Opens a connection to a unit's broker for one piece of work. */
   interface Brokers {
-    <T> T on(String unit, Function<KafkaWire, T> work);
+    <T> T on(String unit, Function<KafkaConnection, T> work);
   }
 
   void run() {
@@ -36,7 +36,9 @@ record LeaderElection(Step step, Brokers brokers) {
             step.node(),
             wire ->
                 PartitionState.read(
-                    wire, one -> one.leader() < 0 && step.arguments().containsKey(key(one))));
+                    wire,
+                    partition ->
+                        partition.leader() < 0 && step.arguments().containsKey(key(partition))));
     if (leaderless.isEmpty()) {
       return;
     }
@@ -44,8 +46,8 @@ record LeaderElection(Step step, Brokers brokers) {
     brokers.on(
         step.node(),
         wire -> {
-          reorder(wire, leaderless, one -> bestFirst(one, positions));
-          wire.ask(uncleanElection(leaderless), Errors.ELECTION_NOT_NEEDED);
+          reorder(wire, leaderless, partition -> bestFirst(partition, positions));
+          wire.send(uncleanElection(leaderless), Errors.ELECTION_NOT_NEEDED);
           reorder(wire, leaderless, PartitionState::replicas);
           return true;
         });
@@ -61,7 +63,7 @@ record LeaderElection(Step step, Brokers brokers) {
 
   private Map<String, Map<Integer, LogPosition>> readPositions(List<PartitionState> partitions) {
     var units = new TreeSet<String>();
-    partitions.forEach(one -> units.addAll(candidates(one)));
+    partitions.forEach(partition -> units.addAll(candidates(partition)));
     var positions = new HashMap<String, Map<Integer, LogPosition>>();
     for (String unit : units) {
       brokers
@@ -75,14 +77,15 @@ record LeaderElection(Step step, Brokers brokers) {
   }
 
   private Map<String, LogPosition> readPositions(
-      KafkaWire wire, String unit, List<PartitionState> partitions) {
+      KafkaConnection wire, String unit, List<PartitionState> partitions) {
     // Until a broker knows that the leader is gone, it may still fetch from it.
     PartitionState.awaitMetadata(wire);
     return partitions.stream()
-        .filter(one -> candidates(one).contains(unit))
+        .filter(partition -> candidates(partition).contains(unit))
         .collect(
             Collectors.toMap(
-                LeaderElection::key, one -> LogPosition.read(wire, one.topic(), one.index())));
+                LeaderElection::key,
+                partition -> LogPosition.read(wire, partition.topic(), partition.index())));
   }
 
   private static List<Integer> bestFirst(
@@ -95,7 +98,7 @@ record LeaderElection(Step step, Brokers brokers) {
   }
 
   private static void reorder(
-      KafkaWire wire,
+      KafkaConnection wire,
       List<PartitionState> partitions,
       Function<PartitionState, List<Integer>> order) {
     KafkaSteps.reassign(
@@ -103,8 +106,8 @@ record LeaderElection(Step step, Brokers brokers) {
             .collect(
                 Collectors.toMap(
                     LeaderElection::key,
-                    one ->
-                        order.apply(one).stream()
+                    partition ->
+                        order.apply(partition).stream()
                             .map(String::valueOf)
                             .collect(Collectors.joining(",")))),
         wire);
@@ -114,7 +117,7 @@ record LeaderElection(Step step, Brokers brokers) {
     var request =
         new ElectLeadersRequestData()
             .setElectionType(ElectionType.UNCLEAN.value)
-            .setTimeoutMs(KafkaWire.TIMEOUT_MS);
+            .setTimeoutMs(KafkaConnection.TIMEOUT_MS);
     partitions.stream()
         .collect(
             Collectors.groupingBy(

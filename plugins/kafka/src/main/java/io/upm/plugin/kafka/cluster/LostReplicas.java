@@ -23,29 +23,29 @@ final class LostReplicas {
   /** The kind of {@link DataLossConsent} to the loss of records. */
   static final String RECORDS = "records";
 
-  private static final int AT_ONCE = 50;
+  private static final int BATCH_SIZE = 50;
 
-  private final KafkaScene scene;
+  private final KafkaSituation situation;
 
   /** For each broker with an empty volume, the partitions on its other volumes. */
   private final Map<KafkaMember, Set<String>> intact = new HashMap<>();
 
   /** The brokers that are held back, with the partitions that hold each. */
-  private final Map<KafkaMember, List<PartitionState>> held = new LinkedHashMap<>();
+  private final Map<KafkaMember, List<PartitionState>> heldBack = new LinkedHashMap<>();
 
-  LostReplicas(KafkaScene scene) {
-    this.scene = scene;
-    for (KafkaMember member : scene.spec().all()) {
-      if (scene.isBlank(member) && !scene.serves(member)) {
-        Set<String> kept = scene.intactPartitions(member);
+  LostReplicas(KafkaSituation situation) {
+    this.situation = situation;
+    for (KafkaMember member : situation.spec().all()) {
+      if (situation.hasEmptyVolume(member) && !situation.isLiveBroker(member)) {
+        Set<String> kept = situation.intactPartitions(member);
         intact.put(member, kept);
-        List<PartitionState> orphans =
-            scene
+        List<PartitionState> leaderless =
+            situation
                 .partitions(member)
                 .filter(one -> !kept.contains(one.name()) && mayBeElected(member, one))
                 .toList();
-        if (!orphans.isEmpty()) {
-          held.put(member, orphans);
+        if (!leaderless.isEmpty()) {
+          heldBack.put(member, leaderless);
         }
       }
     }
@@ -58,41 +58,43 @@ final class LostReplicas {
   private boolean mayBeElected(KafkaMember member, PartitionState partition) {
     List<Integer> inSync = partition.inSync();
     return partition.replicas().size() > 1
-        && (inSync.isEmpty() || inSync.equals(List.of(scene.spec().id(member))));
+        && (inSync.isEmpty() || inSync.equals(List.of(situation.spec().id(member))));
   }
 
   /** Whether this broker must not start yet. */
   boolean holdsBack(KafkaMember member) {
-    return held.containsKey(member) && next().isPresent();
+    return heldBack.containsKey(member) && next().isPresent();
   }
 
   /** Returns empty if no broker is held back, or only by partitions that have no replica left. */
   Optional<Decision> next() {
-    List<PartitionState> orphans = held.values().stream().flatMap(List::stream).distinct().toList();
-    if (orphans.isEmpty()) {
+    List<PartitionState> leaderless =
+        heldBack.values().stream().flatMap(List::stream).distinct().toList();
+    if (leaderless.isEmpty()) {
       return Optional.empty();
     }
-    List<KafkaMember> emptied = List.copyOf(held.keySet());
+    List<KafkaMember> emptied = List.copyOf(heldBack.keySet());
     String awaited =
         "%s has a leader, before %s starts with an empty volume: other replicas would be truncated"
-            .formatted(names(orphans), KafkaScene.someOf(emptied));
-    List<KafkaMember> missing = orphans.stream().flatMap(this::missing).distinct().toList();
+            .formatted(names(leaderless), KafkaSituation.abbreviateNames(emptied));
+    List<KafkaMember> missing =
+        leaderless.stream().flatMap(this::stoppedReplicaBrokers).distinct().toList();
     if (!missing.isEmpty()) {
       return Optional.of(
           Decision.WaitFor.forUser(
               awaited,
               ("start %s, which may have the most complete replica. Only if its volumes are lost"
                       + " too, delete its PVCs and its Pod")
-                  .formatted(KafkaScene.someOf(missing))));
+                  .formatted(KafkaSituation.abbreviateNames(missing))));
     }
-    return new DataLossConsent(scene, RECORDS, emptied)
-        .request(awaited, explanation(orphans))
-        .or(() -> election(orphans));
+    return new DataLossConsent(situation, RECORDS, emptied)
+        .request(awaited, explanation(leaderless))
+        .or(() -> election(leaderless));
   }
 
   private Stream<KafkaMember> replicas(PartitionState partition) {
-    return scene.spec().all().stream()
-        .filter(member -> partition.replicas().contains(scene.spec().id(member)));
+    return situation.spec().all().stream()
+        .filter(member -> partition.replicas().contains(situation.spec().id(member)));
   }
 
   private List<KafkaMember> candidates(PartitionState partition) {
@@ -100,40 +102,42 @@ final class LostReplicas {
   }
 
   private boolean isRunning(KafkaMember member) {
-    return scene.serves(member) && !scene.isBlank(member);
+    return situation.isLiveBroker(member) && !situation.hasEmptyVolume(member);
   }
 
-  private boolean keeps(KafkaMember member, PartitionState partition) {
+  private boolean hasIntactReplica(KafkaMember member, PartitionState partition) {
     return intact.getOrDefault(member, Set.of()).contains(partition.name());
   }
 
   /** Brokers that may have a replica, are not running, and could be started. */
-  private Stream<KafkaMember> missing(PartitionState partition) {
+  private Stream<KafkaMember> stoppedReplicaBrokers(PartitionState partition) {
     return replicas(partition)
-        .filter(member -> !isRunning(member) && !held.containsKey(member))
-        .filter(member -> !intact.containsKey(member) || keeps(member, partition));
+        .filter(member -> !isRunning(member) && !heldBack.containsKey(member))
+        .filter(member -> !intact.containsKey(member) || hasIntactReplica(member, partition));
   }
 
-  private String explanation(List<PartitionState> orphans) {
-    List<PartitionState> gone = orphans.stream().filter(one -> candidates(one).isEmpty()).toList();
+  private String explanation(List<PartitionState> leaderless) {
+    List<PartitionState> withoutCandidate =
+        leaderless.stream().filter(one -> candidates(one).isEmpty()).toList();
     List<PartitionState> unread =
-        orphans.stream()
-            .filter(one -> held.keySet().stream().anyMatch(member -> keeps(member, one)))
+        leaderless.stream()
+            .filter(
+                one -> heldBack.keySet().stream().anyMatch(member -> hasIntactReplica(member, one)))
             .toList();
     return "Otherwise UPM elects the running replica with the highest leader epoch and end offset,"
         + " and records that no running replica has are lost."
-        + (gone.isEmpty()
+        + (withoutCandidate.isEmpty()
             ? ""
-            : " %s has no such replica, and starts empty.".formatted(names(gone)))
+            : " %s has no such replica, and starts empty.".formatted(names(withoutCandidate)))
         + (unread.isEmpty()
             ? ""
             : " %s has a replica on a broker that is held back too, which can't be compared."
                 .formatted(names(unread)));
   }
 
-  private Optional<Decision> election(List<PartitionState> orphans) {
+  private Optional<Decision> election(List<PartitionState> leaderless) {
     List<PartitionState> batch =
-        orphans.stream().filter(one -> !candidates(one).isEmpty()).limit(AT_ONCE).toList();
+        leaderless.stream().filter(one -> !candidates(one).isEmpty()).limit(BATCH_SIZE).toList();
     if (batch.isEmpty()) {
       return Optional.empty();
     }
@@ -150,13 +154,13 @@ final class LostReplicas {
         new Decision.Perform(
             new Step(
                 KafkaSteps.ELECT,
-                scene.brokers().orElseThrow().via(),
+                situation.brokers().orElseThrow().via(),
                 candidates,
                 "the replica with the highest leader epoch and end offset becomes the leader of "
                     + names(batch))));
   }
 
   private static String names(List<PartitionState> partitions) {
-    return KafkaScene.some(partitions.stream().map(PartitionState::name).toList());
+    return KafkaSituation.abbreviate(partitions.stream().map(PartitionState::name).toList());
   }
 }

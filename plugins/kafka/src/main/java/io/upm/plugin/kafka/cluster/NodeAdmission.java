@@ -1,7 +1,7 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.action.PlaceNode;
-import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.Comparator;
@@ -13,42 +13,48 @@ import java.util.stream.Stream;
 /**
  * Determines the cluster id, and when a node with an empty volume may join. Has no side effects.
  */
-record NodeAdmission(KafkaScene scene) {
+record NodeAdmission(KafkaSituation situation) {
   /** Returns empty once the cluster id is recorded and no Unit belongs to another cluster. */
-  Optional<Decision> identity() {
-    List<KafkaMember> strangers = scene.spec().all().stream().filter(scene::isStranger).toList();
-    if (!strangers.isEmpty()) {
-      return awaits(
-          "%s has data of this cluster and this mode".formatted(KafkaScene.someOf(strangers)),
-          adviceOnForeignData(strangers));
+  Optional<Decision> resolveClusterId() {
+    List<KafkaMember> foreign =
+        situation.spec().all().stream().filter(situation::hasForeignData).toList();
+    if (!foreign.isEmpty()) {
+      return awaitUser(
+          "%s has data of this cluster and this mode"
+              .formatted(KafkaSituation.abbreviateNames(foreign)),
+          adviceOnForeignData(foreign));
     }
-    if (!scene.cluster().isEmpty()) {
+    if (!situation.clusterId().isEmpty()) {
       return Optional.empty();
     }
-    List<String> found = scene.spec().all().stream().flatMap(scene::clusters).distinct().toList();
+    List<String> found =
+        situation.spec().all().stream().flatMap(situation::reportedClusterIds).distinct().toList();
     if (found.size() > 1) {
-      return awaits(
+      return awaitUser(
           "all units have data of the same cluster",
           "give the units of the unwanted cluster empty volumes");
     }
-    List<String> silent = names(scene.spec().members(), member -> scene.note(member).isEmpty());
-    if (!silent.isEmpty() && scene.spec().all().stream().noneMatch(this::hasMetadata)) {
-      return awaits(
-          "there is an answer from %s, which may have data".formatted(KafkaScene.some(silent)),
+    List<String> unreported =
+        names(situation.spec().members(), member -> situation.note(member).isEmpty());
+    if (!unreported.isEmpty() && situation.spec().all().stream().noneMatch(this::hasMetadata)) {
+      return awaitUser(
+          "there is an answer from %s, which may have data"
+              .formatted(KafkaSituation.abbreviate(unreported)),
           "check that the Pods are running");
     }
     String id =
         found.isEmpty()
-            ? scene.note(scene.spec().members().getFirst()).orElseThrow().token()
+            ? situation.note(situation.spec().members().getFirst()).orElseThrow().token()
             : found.getFirst();
     Memory next =
-        scene
+        situation
             .memory()
-            .with(KafkaScene.CLUSTER, id)
+            .with(KafkaSituation.CLUSTER_ID, id)
             .with(
-                PartitionMoves.BALANCED,
-                PartitionMoves.brokers(
-                    scene.spec(), member -> scene.note(member).filter(NodeNote::blank).isEmpty()));
+                PartitionReassignment.BALANCED,
+                PartitionReassignment.brokerIds(
+                    situation.spec(),
+                    member -> situation.note(member).filter(KafkaVolumeState::blank).isEmpty()));
     return Optional.of(
         new Decision.Remember(
             next,
@@ -59,14 +65,17 @@ record NodeAdmission(KafkaScene scene) {
   }
 
   /** Advises emptying a volume only if another Unit has this cluster's data. */
-  private String adviceOnForeignData(List<KafkaMember> strangers) {
-    if (scene.spec().all().stream().anyMatch(one -> hasMetadata(one) && !strangers.contains(one))) {
+  private String adviceOnForeignData(List<KafkaMember> foreign) {
+    if (situation.spec().all().stream()
+        .anyMatch(one -> hasMetadata(one) && !foreign.contains(one))) {
       return "revert spec.topology.mode or spec.storages if you changed it; otherwise"
           + " give the unit its original volumes, or empty ones";
     }
     String keep = "keep these volumes, as they may be the only copy of the data. ";
     Optional<String> owner =
-        strangers.stream().flatMap(one -> scene.fact(one, NodeNote.OWNER).stream()).findFirst();
+        foreign.stream()
+            .flatMap(one -> situation.fact(one, KafkaVolumeState.OWNER).stream())
+            .findFirst();
     if (owner.isPresent()) {
       return keep
           + ("Kafka's metadata has the addresses of the original units, so each volume starts only"
@@ -78,9 +87,9 @@ record NodeAdmission(KafkaScene scene) {
                       .orElse(""));
     }
     boolean onlyClusterDiffers =
-        strangers.stream()
-            .flatMap(one -> scene.note(one).stream())
-            .allMatch(note -> note.roles().equals(scene.spec().roles()));
+        foreign.stream()
+            .flatMap(one -> situation.note(one).stream())
+            .allMatch(note -> note.roles().equals(situation.spec().roles()));
     return keep
         + (onlyClusterDiffers
             ? "They belong to another Kafka cluster. To continue with that cluster,"
@@ -93,42 +102,45 @@ record NodeAdmission(KafkaScene scene) {
    * their placement is known.
    */
   Stream<Decision> joins() {
-    var lost = new LostReplicas(scene);
+    var lost = new LostReplicas(situation);
     List<KafkaMember> waiting =
-        scene.spec().all().stream()
-            .filter(member -> scene.isBlank(member) && scene.place(member).isPresent())
-            .filter(
-                member -> !scene.spec().leaving().contains(member) || !scene.holdsNothing(member))
+        situation.spec().all().stream()
+            .filter(member ->
+                situation.hasEmptyVolume(member) && situation.desiredPlacement(member).isPresent())
+            .filter(member ->
+                !situation.spec().leaving().contains(member) || !situation.isDrained(member))
             .toList();
-    if (scene.spec().all().stream().allMatch(scene::isBlank)) {
-      return new QuorumRecovery(scene).next().or(() -> startFirst(waiting)).stream();
+    if (situation.spec().all().stream().allMatch(situation::hasEmptyVolume)) {
+      return new QuorumRecovery(situation).next().or(() -> startFirst(waiting)).stream();
     }
     Stream<Decision> joins =
         waiting.stream()
             .filter(member ->
-                isFounder(member)
-                    || (scene.isSeen() && !scene.serves(member) && !lost.holdsBack(member)))
+                isBootstrapNode(member)
+                    || (situation.isFullyObserved()
+                        && !situation.isLiveBroker(member)
+                        && !lost.holdsBack(member)))
             .map(member ->
-                place(
+                assignPlacement(
                     member,
-                    isFounder(member)
+                    isBootstrapNode(member)
                         ? "it bootstraps the cluster"
                         : "it joins with an empty volume"));
-    return Stream.concat(new QuorumRecovery(scene).next().or(lost::next).stream(), joins);
+    return Stream.concat(new QuorumRecovery(situation).next().or(lost::next).stream(), joins);
   }
 
   /** Every Unit has an empty volume, so no broker is running that could describe the partitions. */
   private Optional<Decision> startFirst(List<KafkaMember> waiting) {
-    List<KafkaMember> all = scene.spec().all();
-    if (all.stream().anyMatch(this::isFounder)) {
+    List<KafkaMember> all = situation.spec().all();
+    if (all.stream().anyMatch(this::isBootstrapNode)) {
       return waiting.stream()
-          .filter(this::isFounder)
+          .filter(this::isBootstrapNode)
           .findFirst()
-          .map(member -> place(member, "it bootstraps the cluster"));
+          .map(member -> assignPlacement(member, "it bootstraps the cluster"));
     }
     boolean allEmpty = all.stream().noneMatch(this::hasMetadata);
-    if (allEmpty && scene.spec().hasControllers()) {
-      return awaits(
+    if (allEmpty && situation.spec().hasControllers()) {
+      return awaitUser(
           "a unit has the cluster's data; all volumes are empty",
           "restore the volumes, or delete this KafkaCluster to start without data");
     }
@@ -136,51 +148,56 @@ record NodeAdmission(KafkaScene scene) {
         waiting.stream()
             .max(
                 Comparator.comparing(this::hasMetadata)
-                    .thenComparingInt(member -> scene.intactPartitions(member).size()));
+                    .thenComparingInt(member -> situation.intactPartitions(member).size()));
     boolean nothingToLose =
-        allEmpty ? !hadBrokers() : all.size() == 1 || !scene.spec().hasBrokers();
+        allEmpty ? !hadBrokers() : all.size() == 1 || !situation.spec().hasBrokers();
     return first.map(member ->
         nothingToLose
-            ? place(member, "no other broker has a replica")
-            : new DataLossConsent(scene, LostReplicas.RECORDS, all)
+            ? assignPlacement(member, "no other broker has a replica")
+            : new DataLossConsent(situation, LostReplicas.RECORDS, all)
                 .request(
                     "a broker has all its volumes: the cluster had data, and each broker has an empty volume",
                     ("Otherwise %s starts first. Partitions that it has lost may then start empty,"
                             + " which truncates their other replicas, also on volumes that come back later.")
                         .formatted(member.name()))
-                .orElseGet(() -> place(member, "it starts without the data of its lost volumes")));
+                .orElseGet(() ->
+                    assignPlacement(member, "it starts without the data of its lost volumes")));
   }
 
-  private boolean isFounder(KafkaMember member) {
-    return scene.note(member).filter(note -> note.token().equals(scene.cluster())).isPresent();
+  private boolean isBootstrapNode(KafkaMember member) {
+    return situation
+        .note(member)
+        .filter(note -> note.token().equals(situation.clusterId()))
+        .isPresent();
   }
 
   private boolean hadBrokers() {
-    return scene.memory().source().isPresent()
-        || scene.spec().all().stream()
-            .anyMatch(member -> scene.fact(member, NodeNote.HAD_BROKERS).isPresent());
+    return situation.memory().source().isPresent()
+        || situation.spec().all().stream()
+            .anyMatch(member -> situation.fact(member, KafkaVolumeState.HAD_BROKERS).isPresent());
   }
 
-  Decision place(KafkaMember member, String why) {
-    var parameters = scene.callParameters(member, "place", scene.place(member).orElseThrow());
+  Decision assignPlacement(KafkaMember member, String reason) {
+    var parameters =
+        situation.callParameters(member, "place", situation.desiredPlacement(member).orElseThrow());
     return new Decision.Call(
         member.name(),
         PlaceNode.NAME,
         parameters,
         "place-" + Integer.toHexString(parameters.hashCode()),
-        why);
+        reason);
   }
 
   private boolean hasMetadata(KafkaMember member) {
-    return scene.answer(member).isPresent()
-        || scene.note(member).filter(note -> !note.directory().isEmpty()).isPresent();
+    return situation.answer(member).isPresent()
+        || situation.note(member).filter(note -> !note.directoryId().isEmpty()).isPresent();
   }
 
-  private static List<String> names(List<KafkaMember> members, Predicate<KafkaMember> which) {
-    return members.stream().filter(which).map(KafkaMember::name).toList();
+  private static List<String> names(List<KafkaMember> members, Predicate<KafkaMember> filter) {
+    return members.stream().filter(filter).map(KafkaMember::name).toList();
   }
 
-  private static Optional<Decision> awaits(String what, String unblock) {
+  private static Optional<Decision> awaitUser(String what, String unblock) {
     return Optional.of(Decision.WaitFor.forUser(what, unblock));
   }
 }

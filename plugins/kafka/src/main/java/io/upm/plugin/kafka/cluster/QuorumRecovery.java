@@ -1,9 +1,9 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.action.RestoreVoter;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kafka.engine.MetadataLog;
-import io.upm.plugin.kafka.engine.NodeNote;
-import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.spi.topology.Decision;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * <p>The restored controller starts in a later epoch. In their own epoch the survivors may still
  * name it as the leader, and Kafka exits when it is told so and isn't.
  */
-record QuorumRecovery(KafkaScene scene) {
+record QuorumRecovery(KafkaSituation situation) {
   private static final String METADATA = "metadata";
   private static final String AWAITED = "the controllers have a quorum again";
 
@@ -34,10 +34,10 @@ record QuorumRecovery(KafkaScene scene) {
    * majority.
    */
   Optional<Decision> next() {
-    if (!scene.spec().hasControllers() || scene.quorum().isPresent()) {
+    if (!situation.spec().hasControllers() || situation.quorum().isPresent()) {
       return Optional.empty();
     }
-    return scene.spec().all().stream()
+    return situation.spec().all().stream()
         .flatMap(member -> log(member).stream())
         .filter(log -> !log.voters().isEmpty())
         .max(Comparator.comparingInt(MetadataLog::epoch).thenComparingLong(MetadataLog::endOffset))
@@ -46,44 +46,45 @@ record QuorumRecovery(KafkaScene scene) {
 
   private Optional<Decision> next(MetadataLog newest) {
     Map<Integer, String> voters = newest.voters();
-    List<KafkaMember> seats =
-        scene.spec().all().stream().filter(one -> voters.containsKey(id(one))).toList();
+    List<KafkaMember> voterMembers =
+        situation.spec().all().stream().filter(one -> voters.containsKey(id(one))).toList();
     List<KafkaMember> survivors =
-        seats.stream()
+        voterMembers.stream()
             .filter(one -> directory(one).equals(Optional.ofNullable(voters.get(id(one)))))
             .toList();
     List<KafkaMember> emptied =
-        seats.stream().filter(one -> directory(one).equals(Optional.of(""))).toList();
-    long silent = seats.stream().filter(one -> directory(one).isEmpty()).count();
+        voterMembers.stream().filter(one -> directory(one).equals(Optional.of(""))).toList();
+    long unreported = voterMembers.stream().filter(one -> directory(one).isEmpty()).count();
     int majority = voters.size() / 2 + 1;
-    if (emptied.isEmpty() || survivors.size() + silent >= majority) {
+    if (emptied.isEmpty() || survivors.size() + unreported >= majority) {
       return Optional.empty();
     }
-    List<KafkaMember> unread = scene.spec().all().stream().filter(this::mayHaveNewerLog).toList();
+    List<KafkaMember> unread =
+        situation.spec().all().stream().filter(this::mayHaveNewerLog).toList();
     if (!unread.isEmpty()) {
       return awaitUser(
           "start %s, which may have the newest metadata. UPM then offers to rebuild the quorum"
-              .formatted(KafkaScene.someOf(unread)));
+              .formatted(KafkaSituation.abbreviateNames(unread)));
     }
     if (survivors.isEmpty() || survivors.size() + emptied.size() < majority) {
       return awaitUser(
           ("restore the data volume of %s. UPM can rebuild the quorum only if one of the %s voters"
                   + " has its metadata, and %s of them have a unit")
-              .formatted(KafkaScene.someOf(emptied), voters.size(), majority));
+              .formatted(KafkaSituation.abbreviateNames(emptied), voters.size(), majority));
     }
-    return new DataLossConsent(scene, METADATA, emptied)
+    return new DataLossConsent(situation, METADATA, emptied)
         .request(
-            "%s: %s lost the metadata".formatted(AWAITED, KafkaScene.someOf(emptied)),
+            "%s: %s lost the metadata".formatted(AWAITED, KafkaSituation.abbreviateNames(emptied)),
             ("Otherwise UPM rebuilds the quorum from %s. Changes of topics, users and settings that"
                     + " only the lost controllers had are lost, and so are the records of topics that only they knew.")
-                .formatted(KafkaScene.someOf(survivors)))
-        .or(() -> Optional.of(restore(emptied.getFirst(), newest)));
+                .formatted(KafkaSituation.abbreviateNames(survivors)))
+        .or(() -> Optional.of(restoreVoter(emptied.getFirst(), newest)));
   }
 
-  private Decision restore(KafkaMember member, MetadataLog newest) {
+  private Decision restoreVoter(KafkaMember member, MetadataLog newest) {
     var parameters =
         new HashMap<>(
-            scene.callParameters(
+            situation.callParameters(
                 member, "directory", newest.voters().getOrDefault(id(member), "")));
     parameters.put("epoch", String.valueOf(newest.epoch() + EPOCH_MARGIN));
     return new Decision.Call(
@@ -96,22 +97,23 @@ record QuorumRecovery(KafkaScene scene) {
 
   private boolean mayHaveNewerLog(KafkaMember member) {
     return log(member).isEmpty()
-        && scene
+        && situation
             .note(member)
-            .filter(note -> note.directory().isEmpty() || note.place().equals(NodePlace.RETIRED))
+            .filter(note ->
+                note.directoryId().isEmpty() || note.placement().equals(NodePlacement.RETIRED))
             .isEmpty();
   }
 
   private Optional<MetadataLog> log(KafkaMember member) {
-    return scene.fact(member, MetadataLog.FACT).map(MetadataLog::parse);
+    return situation.fact(member, MetadataLog.FACT).map(MetadataLog::parse);
   }
 
   private Optional<String> directory(KafkaMember member) {
-    return scene.note(member).map(NodeNote::directory);
+    return situation.note(member).map(KafkaVolumeState::directoryId);
   }
 
   private int id(KafkaMember member) {
-    return scene.spec().id(member);
+    return situation.spec().id(member);
   }
 
   private static Optional<Decision> awaitUser(String advice) {

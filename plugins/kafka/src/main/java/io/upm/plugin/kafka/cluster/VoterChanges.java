@@ -1,7 +1,7 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.client.QuorumState;
-import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kit.quorum.MemberChange;
 import io.upm.plugin.kit.quorum.Roster;
 import io.upm.plugin.kit.quorum.Seat;
@@ -17,56 +17,60 @@ import java.util.Optional;
  * Changes the voters of the controller quorum, one at a time. A new controller first catches up as
  * an observer. Has no side effects.
  */
-record VoterChanges(KafkaScene scene) {
+record VoterChanges(KafkaSituation situation) {
   Optional<Decision> next() {
-    return scene.quorum().filter(_ -> scene.spec().hasControllers()).flatMap(this::next);
+    return situation.quorum().filter(_ -> situation.spec().hasControllers()).flatMap(this::next);
   }
 
   private Optional<Decision> next(QuorumState quorum) {
-    List<String> wished = scene.voters().stream().map(KafkaMember::name).toList();
+    List<String> desired = situation.desiredVoters().stream().map(KafkaMember::name).toList();
     List<Seat> seats =
-        quorum.readers().stream()
+        quorum.replicas().stream()
             .filter(reader ->
                 reader.votes()
                     || (quorum.voter(reader.id()).isEmpty()
-                        && wished.contains(name(reader.id()))
+                        && desired.contains(name(reader.id()))
                         && presence(reader) != Seat.Presence.EMPTIED))
             .map(reader -> new Seat(name(reader.id()), reader.votes(), presence(reader)))
             .toList();
     return new Roster(seats, name(quorum.leader()))
-        .next(wished, Optional.empty())
+        .next(desired, Optional.empty())
         .map(change ->
             switch (change) {
               case MemberChange.Promote(String name) -> promote(quorum, name);
               case MemberChange.Remove(String name) -> remove(quorum, name);
               // A leader that is removed resigns once the removal is committed.
               case MemberChange.HandOver(String from, String _) -> remove(quorum, from);
-              case MemberChange.Add(String name) -> soon(name + " is replicating the metadata log");
-              case MemberChange.Await(String what) -> soon(what);
+              case MemberChange.Add(String name) ->
+                  awaitShortly(name + " is replicating the metadata log");
+              case MemberChange.Await(String what) -> awaitShortly(what);
             });
   }
 
-  private Seat.Presence presence(QuorumState.LogReader reader) {
+  private Seat.Presence presence(QuorumState.QuorumReplica reader) {
     Optional<KafkaMember> member = member(reader.id());
     if (member
-        .flatMap(scene::note)
-        .filter(note -> !note.directory().equals(reader.directory()))
+        .flatMap(situation::note)
+        .filter(note -> !note.directoryId().equals(reader.directory()))
         .isPresent()) {
       return Seat.Presence.EMPTIED;
     }
-    boolean runs = member.flatMap(scene::agent).filter(Health::alive).isPresent();
-    return runs && reader.inStep() ? Seat.Presence.IN_STEP : Seat.Presence.AWAY;
+    boolean alive = member.flatMap(situation::agent).filter(Health::alive).isPresent();
+    return alive && reader.caughtUp() ? Seat.Presence.IN_STEP : Seat.Presence.AWAY;
   }
 
   private Decision promote(QuorumState quorum, String name) {
     KafkaMember member =
-        scene.voters().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+        situation.desiredVoters().stream()
+            .filter(one -> one.name().equals(name))
+            .findFirst()
+            .orElseThrow();
     var arguments =
         Map.of(
             "id",
-            String.valueOf(scene.spec().id(member)),
+            String.valueOf(situation.spec().id(member)),
             "directory",
-            scene.note(member).map(NodeNote::directory).orElse(""),
+            situation.note(member).map(KafkaVolumeState::directoryId).orElse(""),
             "host",
             member.host());
     return step(
@@ -82,7 +86,7 @@ record VoterChanges(KafkaScene scene) {
             .filter(one -> name(one.id()).equals(name))
             .findFirst()
             .orElseThrow();
-    String why =
+    String reason =
         presence(voter) == Seat.Presence.EMPTIED
             ? " has lost its metadata and can no longer vote"
             : " is no longer needed as a voter";
@@ -90,25 +94,32 @@ record VoterChanges(KafkaScene scene) {
         quorum,
         KafkaSteps.REMOVE_VOTER,
         Map.of("id", String.valueOf(voter.id()), "directory", voter.directory()),
-        name + why);
+        name + reason);
   }
 
   private Decision step(
-      QuorumState quorum, String kind, Map<String, String> arguments, String why) {
+      QuorumState quorum, String kind, Map<String, String> arguments, String reason) {
     var all = new HashMap<>(arguments);
-    all.put("cluster", scene.cluster());
+    all.put("cluster", situation.clusterId());
     return new Decision.Perform(
         new Step(
-            kind, scene.brokers().map(BrokersState::via).orElse(name(quorum.leader())), all, why));
+            kind,
+            situation.brokers().map(BrokersState::via).orElse(name(quorum.leader())),
+            all,
+            reason));
   }
 
-  private Decision soon(String what) {
+  private Decision awaitShortly(String what) {
     return new Decision.WaitFor(
-        what, scene.look().now().plus(PartitionMoves.SOON), "check the units that are not ready");
+        what,
+        situation.observation().now().plus(PartitionReassignment.RECHECK_INTERVAL),
+        "check the units that are not ready");
   }
 
   private Optional<KafkaMember> member(int id) {
-    return scene.spec().all().stream().filter(member -> scene.spec().id(member) == id).findFirst();
+    return situation.spec().all().stream()
+        .filter(member -> situation.spec().id(member) == id)
+        .findFirst();
   }
 
   private String name(int id) {

@@ -38,24 +38,27 @@ public final class KafkaSettings implements ConfigRenderer {
   private static final String REQUESTED = "requested.properties";
 
   private static final String FACTOR = "_replication_factor";
-  private static final String OWN =
+  private static final String MANAGED_BY_UPM =
       "(advertised_)?listeners|listener_security_protocol_map|log_dirs?|(node|broker)_id|broker_rack"
           + "|process_roles|super_users|ssl_keystore_(type|location)|metadata_log_dir"
           + "|inter_broker_listener_name|controller_listener_names|authorizer_class_name"
           + "|controller_quorum_bootstrap_servers";
-  private static final long MOST_HEAP_MIB = 6144;
+  private static final long MAX_HEAP_MIB = 6144;
 
   private final ConfigTemplates templates = new ConfigTemplates(KafkaSettings.class);
 
   /** Advises what to write instead of a name from {@code server.properties}. */
   public static Optional<String> insteadOf(String name) {
-    String ours =
+    String parameterName =
         name.replace('.', '_').replaceFirst("^log_retention_(ms|minutes)$", "log_retention_hours");
     return PARAMETERS
-        .find(ours)
+        .find(parameterName)
         .map(parameter -> "write " + parameter.name())
-        .or(() -> Optional.of("leave it out, as UPM sets it").filter(_ -> ours.matches(OWN)))
-        .or(() -> whyUnsupported(ours).map("leave it out, as it is not supported: "::concat));
+        .or(() ->
+            Optional.of("leave it out, as UPM sets it")
+                .filter(_ -> parameterName.matches(MANAGED_BY_UPM)))
+        .or(() ->
+            whyUnsupported(parameterName).map("leave it out, as it is not supported: "::concat));
   }
 
   private static Optional<String> whyUnsupported(String name) {
@@ -125,7 +128,7 @@ public final class KafkaSettings implements ConfigRenderer {
    */
   public static long heapMiB(Instance instance) {
     long memory = instance.limits().memoryMiB();
-    return memory == 0 ? 1024 : Math.min(MOST_HEAP_MIB, (memory - 256) / 2);
+    return memory == 0 ? 1024 : Math.min(MAX_HEAP_MIB, (memory - 256) / 2);
   }
 
   @Override
@@ -134,7 +137,8 @@ public final class KafkaSettings implements ConfigRenderer {
     String admin = instance.user(KafkaEngine.ADMIN);
     return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
         .parameters(PARAMETERS, _ -> List.of())
-        .require(admin.matches(ScramUsers.NAME), "spec.env.ADM_USER", admin, ScramUsers.NAME_WORDS)
+        .require(
+            admin.matches(ScramUsers.NAME), "spec.env.ADM_USER", admin, ScramUsers.NAME_REQUIREMENT)
         .require(
             !"".equals(input.parameters().get("log_cleanup_policy")),
             "spec.parameters.log_cleanup_policy",
@@ -148,7 +152,7 @@ public final class KafkaSettings implements ConfigRenderer {
     Instance instance = input.instance();
     Map<String, String> parameters = defaults();
     NormalValues.normalize(PARAMETERS, input.parameters())
-        .forEach((name, value) -> parameters.put(name, plain(name, value)));
+        .forEach((name, value) -> parameters.put(name, withoutUnit(name, value)));
     Map<String, String> requested = factors(parameters);
     int brokers =
         KafkaEngine.isBroker(instance) ? Math.max(1, instance.peers().size()) : Short.MAX_VALUE;
@@ -174,7 +178,7 @@ public final class KafkaSettings implements ConfigRenderer {
   }
 
   /** Converts a size to bytes, because Kafka accepts no units. */
-  private static String plain(String name, String value) {
+  private static String withoutUnit(String name, String value) {
     return PARAMETERS
         .find(name)
         .filter(parameter -> parameter.type() == ParameterType.SIZE)

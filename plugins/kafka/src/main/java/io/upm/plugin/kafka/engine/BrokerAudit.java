@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kafka.client.PartitionState;
@@ -25,7 +25,7 @@ record BrokerAudit(LocalNode node) {
   Map<String, String> run() {
     int id = KafkaEngine.id(node.instance());
     var findings = new HashMap<String, String>();
-    try (KafkaWire wire = node.connect()) {
+    try (KafkaConnection wire = node.connect()) {
       // Each topic is reported by one broker: the leader of its first partition.
       List<PartitionState> led =
           PartitionState.read(wire, one -> one.index() == 0 && one.leader() == id);
@@ -48,11 +48,12 @@ record BrokerAudit(LocalNode node) {
     int port =
         instance.ports().getOrDefault(KafkaEngine.CLIENT.name(), KafkaEngine.CLIENT.number());
     var login = new NodeLogin(user, node.password(KafkaEngine.ADMIN));
-    try (KafkaWire _ = KafkaWire.open(instance.identity().host(), port, login, LOGIN_TIMEOUT)) {
+    try (KafkaConnection _ =
+        KafkaConnection.open(instance.identity().host(), port, login, LOGIN_TIMEOUT)) {
       return Optional.empty();
     } catch (PluginException e) {
       // Without require_sasl, the listener refuses the handshake instead.
-      return KafkaWire.isWrongPassword(e)
+      return KafkaConnection.isWrongPassword(e)
           ? Optional.of(
               ("Kafka refuses the Secret's password for user \"%s\". After a change of the Secret, this ends within two minutes."
                       + " Otherwise the password was changed in Kafka: set the Secret's key \"%1$s\" to a new value, which UPM then applies")

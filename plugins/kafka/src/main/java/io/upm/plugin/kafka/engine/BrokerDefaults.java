@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
@@ -28,10 +28,11 @@ import java.util.stream.Collectors;
 record BrokerDefaults(Accounts accounts) implements LiveParameters {
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
-    return SettingChanges.between(KafkaSettings.PARAMETERS, withJava(before), withJava(after));
+    return SettingChanges.between(
+        KafkaSettings.PARAMETERS, withJvmOptions(before), withJvmOptions(after));
   }
 
-  private static Map<String, String> withJava(Path configuration) {
+  private static Map<String, String> withJvmOptions(Path configuration) {
     Map<String, String> values = KafkaSettings.read(configuration);
     List<String> lines =
         FileWork.get(
@@ -47,9 +48,9 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
   public void apply(Instance instance, List<ParameterChange> changes) {
     var node = new LocalNode(instance, accounts);
     // A broker that is still starting applies the changes once it is running.
-    if (node.serves()) {
-      try (KafkaWire wire = node.connect()) {
-        give(
+    if (node.isRunningBroker()) {
+      try (KafkaConnection wire = node.connect()) {
+        applyDefaults(
             instance,
             wire,
             KafkaSettings.forServer(
@@ -63,19 +64,20 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
    * Applies only the changes since this broker last applied any. A broker that restarts with an
    * older configuration must not shorten the retention again.
    */
-  static void catchUp(Instance instance, KafkaWire wire) {
-    Map<String, String> wanted = dynamic(instance.layout().config());
-    wanted.entrySet().removeAll(PropertiesFile.read(given(instance)).entrySet());
-    if (!wanted.isEmpty()) {
-      give(instance, wire, wanted);
+  static void applyMissedChanges(Instance instance, KafkaConnection wire) {
+    Map<String, String> desired = dynamic(instance.layout().config());
+    desired.entrySet().removeAll(PropertiesFile.read(appliedFile(instance)).entrySet());
+    if (!desired.isEmpty()) {
+      applyDefaults(instance, wire, desired);
     }
   }
 
-  private static void give(Instance instance, KafkaWire wire, Map<String, String> values) {
+  private static void applyDefaults(
+      Instance instance, KafkaConnection wire, Map<String, String> values) {
     DynamicConfigs.alter(wire, DynamicConfigs.ALL_BROKERS, values);
-    Map<String, String> all = PropertiesFile.read(given(instance));
+    Map<String, String> all = PropertiesFile.read(appliedFile(instance));
     all.putAll(values);
-    PropertiesFile.write(given(instance), all);
+    PropertiesFile.write(appliedFile(instance), all);
   }
 
   @Override
@@ -83,20 +85,20 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
     if (!KafkaEngine.isBroker(instance)) {
       return List.of();
     }
-    Map<String, String> wanted = dynamic(configuration);
-    try (KafkaWire wire = new LocalNode(instance, accounts).connect()) {
+    Map<String, String> desired = dynamic(configuration);
+    try (KafkaConnection wire = new LocalNode(instance, accounts).connect()) {
       PartitionState.awaitMetadata(wire);
-      return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), wanted.keySet())
+      return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), desired.keySet())
           .values()
           .stream()
           .flatMap(values -> new TreeMap<>(values).entrySet().stream())
           .filter(one ->
-              wanted.containsKey(one.getKey())
-                  && !one.getValue().text().equals(wanted.get(one.getKey())))
+              desired.containsKey(one.getKey())
+                  && !one.getValue().text().equals(desired.get(one.getKey())))
           .map(one ->
               ("%s is %s for all brokers, but should be %s: revert it with"
                       + " kafka-configs.sh --entity-type brokers --entity-default")
-                  .formatted(one.getKey(), one.getValue().text(), wanted.get(one.getKey())))
+                  .formatted(one.getKey(), one.getValue().text(), desired.get(one.getKey())))
           .toList();
     }
   }
@@ -113,7 +115,7 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
     return KafkaSettings.forServer(values);
   }
 
-  private static Path given(Instance instance) {
+  private static Path appliedFile(Instance instance) {
     return new NodeVolumes(instance).home().resolve("given.properties");
   }
 }

@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -36,7 +36,7 @@ import org.apache.kafka.common.resource.ResourceType;
 record ControllersClaim(LocalNode node) {
   private static final ResourcePattern BROKERS =
       new ResourcePattern(ResourceType.TOPIC, "__upm_brokers", PatternType.LITERAL);
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * Controllers that are reserved for this UnitSet.
@@ -60,11 +60,11 @@ record ControllersClaim(LocalNode node) {
               .sentence());
     }
     DescribeClusterResponseData cluster = describe(set);
-    if (cluster.controllerId() < KafkaEngine.FIRST_CONTROLLER) {
-      throw awaits(set, "their mode isn't controller");
+    if (cluster.controllerId() < KafkaEngine.FIRST_CONTROLLER_ID) {
+      throw notYet(set, "their mode isn't controller");
     }
-    String own = "UnitSet:" + node.instance().identity().set();
-    try (KafkaWire wire = connect(cluster.brokers().find(cluster.controllerId()).host())) {
+    String ownPrincipal = "UnitSet:" + node.instance().identity().set();
+    try (KafkaConnection wire = connect(cluster.brokers().find(cluster.controllerId()).host())) {
       List<String> owners = owners(wire);
       if (owners.isEmpty()) {
         // The next attempt reads the ACL again, because another UnitSet may be reserving them at
@@ -72,14 +72,15 @@ record ControllersClaim(LocalNode node) {
         var claim =
             new AclBinding(
                 BROKERS,
-                new AccessControlEntry(own, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
-        wire.ask(
+                new AccessControlEntry(
+                    ownPrincipal, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
+        wire.send(
             new CreateAclsRequestData()
                 .setCreations(List.of(CreateAclsRequest.aclCreation(claim))));
-        throw awaits(set, "it has just reserved them");
+        throw notYet(set, "it has just reserved them");
       }
-      if (!owners.equals(List.of(own))) {
-        throw awaits(
+      if (!owners.equals(List.of(ownPrincipal))) {
+        throw notYet(
             set,
             "they are used by %s; give this UnitSet its own controllers"
                 .formatted(String.join(" and ", owners)));
@@ -88,9 +89,9 @@ record ControllersClaim(LocalNode node) {
     }
   }
 
-  private static List<String> owners(KafkaWire wire) {
+  private static List<String> owners(KafkaConnection wire) {
     DescribeAclsResponseData found =
-        wire.ask(
+        wire.send(
             new DescribeAclsRequest.Builder(
                     new AclBindingFilter(BROKERS.toFilter(), AccessControlEntryFilter.ANY))
                 .build()
@@ -102,7 +103,7 @@ record ControllersClaim(LocalNode node) {
   }
 
   /** Controllers list no topics, but each broker sets this default before it is ready. */
-  private static boolean hadBrokers(KafkaWire wire) {
+  private static boolean hadBrokers(KafkaConnection wire) {
     String retention = "log.retention.ms";
     return DynamicConfigs.read(wire, List.of(DynamicConfigs.ALL_BROKERS), List.of(retention))
         .getOrDefault(DynamicConfigs.ALL_BROKERS, Map.of())
@@ -112,9 +113,9 @@ record ControllersClaim(LocalNode node) {
   private DescribeClusterResponseData describe(String set) {
     var reasons = new ArrayList<String>();
     for (String host : KafkaEngine.controllers(node.instance())) {
-      try (KafkaWire wire = connect(host)) {
+      try (KafkaConnection wire = connect(host)) {
         DescribeClusterResponseData cluster =
-            wire.ask(new DescribeClusterRequestData().setEndpointType((byte) 2));
+            wire.send(new DescribeClusterRequestData().setEndpointType((byte) 2));
         if (cluster.brokers().find(cluster.controllerId()) != null) {
           return cluster;
         }
@@ -123,15 +124,15 @@ record ControllersClaim(LocalNode node) {
         reasons.add(String.valueOf(e.getMessage()));
       }
     }
-    throw awaits(set, reasons.getFirst());
+    throw notYet(set, reasons.getFirst());
   }
 
-  private KafkaWire connect(String host) {
-    return node.connect(host, KafkaEngine.CONTROLLER.number(), LIMIT);
+  private KafkaConnection connect(String host) {
+    return node.connect(host, KafkaEngine.CONTROLLER.number(), TIMEOUT);
   }
 
-  private static PluginException awaits(String set, String why) {
+  private static PluginException notYet(String set, String reason) {
     return PluginException.retryable(
-        "waiting for the controllers of UnitSet %s: %s".formatted(set, why), null);
+        "waiting for the controllers of UnitSet %s: %s".formatted(set, reason), null);
   }
 }

@@ -1,8 +1,9 @@
 package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.account.NodeLogins;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
@@ -33,7 +34,7 @@ import java.util.Optional;
  */
 public final class KafkaLifecycle implements EngineLifecycle {
   /** The health fact of a broker that is performing log recovery. */
-  public static final String RECOVERS = "recovers";
+  public static final String RECOVERING = "recovers";
 
   /**
    * The health fact with the id of the active controller, as this node knows it; -1 if there is
@@ -44,14 +45,15 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
   private static final String LOG_END = "kafka.server/raft-metrics//log-end-offset";
-  private static final String BEHIND =
+  private static final String UNDER_REPLICATED =
       "kafka.server/ReplicaManager/UnderReplicatedPartitions/Value";
-  private static final String TIGHT = "kafka.server/ReplicaManager/AtMinIsrPartitionCount/Value";
+  private static final String AT_MIN_ISR =
+      "kafka.server/ReplicaManager/AtMinIsrPartitionCount/Value";
   private static final String OFFLINE = "kafka.log/LogManager/OfflineLogDirectoryCount/Value";
-  private static final String UNCHECKED = "kafka.log/LogManager/remainingLogsToRecover/Value";
-  private static final Duration PROBE = Duration.ofMillis(2500);
+  private static final String LOGS_TO_RECOVER = "kafka.log/LogManager/remainingLogsToRecover/Value";
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(2500);
 
-  private final CatchingUp catchingUp = new CatchingUp();
+  private final BrokerReadiness readiness = new BrokerReadiness();
   private final StalledMetadata stalled = new StalledMetadata();
   private final PeriodicAdvice audit;
   private final AgentContext context;
@@ -66,78 +68,79 @@ public final class KafkaLifecycle implements EngineLifecycle {
   @Override
   public boolean isInitialized(Instance instance) {
     return new NodeVolumes(instance)
-        .note()
-        .filter(note -> !note.blank() || !isAlone(instance))
+        .state()
+        .filter(note -> !note.blank() || !isStandalone(instance))
         .isPresent();
   }
 
   @Override
   public void initialize(Instance instance) {
     var volumes = new NodeVolumes(instance);
-    if (volumes.note().isEmpty()) {
+    if (volumes.state().isEmpty()) {
       if (instance.mode().equals(KafkaEngine.BROKERS)) {
-        volumes.begin(new ControllersClaim(node(instance)).claim());
+        volumes.initialize(new ControllersClaim(node(instance)).claim());
       } else {
-        volumes.begin();
+        volumes.initialize();
       }
     }
-    NodeNote note = volumes.note().orElseThrow();
-    if (isAlone(instance) && instance.identity().ordinal() == 0 && note.blank()) {
+    KafkaVolumeState note = volumes.state().orElseThrow();
+    if (isStandalone(instance) && instance.identity().ordinal() == 0 && note.blank()) {
       volumes.place(
           note,
-          note.cluster().isEmpty() ? note.token() : note.cluster(),
-          NodePlace.NOWHERE.text(),
+          note.clusterId().isEmpty() ? note.token() : note.clusterId(),
+          NodePlacement.NONE.text(),
           starter(instance));
     }
   }
 
   @Override
   public Optional<Health> awaits(Instance instance) {
-    return obstacle(instance).map(why -> withNote(Health.down(why), instance));
+    return startBlocker(instance).map(reason -> withVolumeFacts(Health.down(reason), instance));
   }
 
-  private static Optional<String> obstacle(Instance instance) {
-    if (isAlone(instance) && instance.identity().ordinal() > 0) {
+  private static Optional<String> startBlocker(Instance instance) {
+    if (isStandalone(instance) && instance.identity().ordinal() > 0) {
       return Optional.of(
           "multiple units must form one cluster: set spec.topology.mode to combined");
     }
     var volumes = new NodeVolumes(instance);
-    Optional<NodeNote> note = volumes.note();
+    Optional<KafkaVolumeState> note = volumes.state();
     return volumes
-        .readOnly()
+        .readOnlyVolume()
         .map("volume %s is read-only"::formatted)
-        .or(volumes::misfit)
+        .or(volumes::mismatch)
         .or(() ->
-            note.filter(one -> one.blank() && !isAlone(instance) && !volumes.runsOnlyController())
+            note.filter(
+                    one -> one.blank() && !isStandalone(instance) && !volumes.runsOnlyController())
                 .map(_ ->
-                    volumes.lost().isEmpty()
+                    volumes.lostVolumes().isEmpty()
                         ? "waiting to bootstrap or join the cluster"
                         : lostVolumes(volumes)))
         .or(() ->
-            note.filter(one -> one.place().equals(NodePlace.RETIRED))
+            note.filter(one -> one.placement().equals(NodePlacement.RETIRED))
                 .map(_ -> "it has left the cluster"));
   }
 
   private static String lostVolumes(NodeVolumes volumes) {
     return "volume %s has lost its partitions, so the broker waits until they have other leaders"
-        .formatted(String.join(" and ", volumes.lost()));
+        .formatted(String.join(" and ", volumes.lostVolumes()));
   }
 
   @Override
   public ProcessSpec start(Instance instance) {
     // Check again, because the agent starts the engine if the call to awaits() fails.
-    obstacle(instance)
-        .ifPresent(why -> {
-          throw PluginException.retryable(why, null);
+    startBlocker(instance)
+        .ifPresent(reason -> {
+          throw PluginException.retryable(reason, null);
         });
     var volumes = new NodeVolumes(instance);
     if (volumes.runsOnlyController()) {
       return starter(instance).controllerOnly();
     }
-    Optional<NodeNote> note = volumes.note();
+    Optional<KafkaVolumeState> note = volumes.state();
     note.ifPresent(volumes::addVolumes);
     return starter(instance)
-        .server(note.map(one -> NodePlace.parse(one.place())).orElse(NodePlace.NOWHERE));
+        .server(note.map(one -> NodePlacement.parse(one.placement())).orElse(NodePlacement.NONE));
   }
 
   @Override
@@ -157,30 +160,40 @@ public final class KafkaLifecycle implements EngineLifecycle {
     try {
       Map<String, String> beans =
           node(instance)
-              .beans(List.of(LocalNode.STATE, RAFT, LEADER, LOG_END, BEHIND, TIGHT, OFFLINE));
+              .beans(
+                  List.of(
+                      LocalNode.STATE,
+                      RAFT,
+                      LEADER,
+                      LOG_END,
+                      UNDER_REPLICATED,
+                      AT_MIN_ISR,
+                      OFFLINE));
       // Log recovery starts before the broker state shows it, and the MBean exists only during
       // recovery.
-      boolean starts = beans.getOrDefault(LocalNode.STATE, "").matches("[12]");
-      String unchecked =
-          starts ? node(instance).beans(List.of(UNCHECKED)).getOrDefault(UNCHECKED, "") : "";
-      String why =
-          unchecked.isEmpty()
-              ? whyNotReady(instance, beans)
-              : "it is recovering its logs: %s left".formatted(unchecked);
+      boolean starting = beans.getOrDefault(LocalNode.STATE, "").matches("[12]");
+      String logsToRecover =
+          starting
+              ? node(instance).beans(List.of(LOGS_TO_RECOVER)).getOrDefault(LOGS_TO_RECOVER, "")
+              : "";
+      String reason =
+          logsToRecover.isEmpty()
+              ? notReadyReason(instance, beans)
+              : "it is recovering its logs: %s left".formatted(logsToRecover);
       var facts = new HashMap<String, String>();
       // A change in these facts makes the topology recheck which nodes can be restarted.
       facts.put(CONTROLLER, beans.getOrDefault(LEADER, "").replace(".0", ""));
-      facts.put("underReplicated", beans.getOrDefault(BEHIND, ""));
-      facts.put("atMinIsr", beans.getOrDefault(TIGHT, ""));
-      if (!unchecked.isEmpty()) {
-        facts.put(RECOVERS, "true");
+      facts.put("underReplicated", beans.getOrDefault(UNDER_REPLICATED, ""));
+      facts.put("atMinIsr", beans.getOrDefault(AT_MIN_ISR, ""));
+      if (!logsToRecover.isEmpty()) {
+        facts.put(RECOVERING, "true");
       }
       stalledLog(instance, beans).ifPresent(log -> facts.put(MetadataLog.FACT, log.text()));
       var health =
-          new Health(true, why.isEmpty(), beans.getOrDefault(RAFT, ""), why, facts, Map.of());
-      return withNote(checkCertificate(instance, health), instance);
+          new Health(true, reason.isEmpty(), beans.getOrDefault(RAFT, ""), reason, facts, Map.of());
+      return withVolumeFacts(checkCertificate(instance, health), instance);
     } catch (PluginException e) {
-      return withNote(Health.down(String.valueOf(e.getMessage())), instance);
+      return withVolumeFacts(Health.down(String.valueOf(e.getMessage())), instance);
     }
   }
 
@@ -209,7 +222,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   }
 
   /** Node drains rely on readiness, so a broker is ready only once its replicas are in sync. */
-  private String whyNotReady(Instance instance, Map<String, String> beans) {
+  private String notReadyReason(Instance instance, Map<String, String> beans) {
     if (!KafkaEngine.isBroker(instance)) {
       return beans.getOrDefault(LEADER, "").matches("\\d.*")
           ? ""
@@ -219,7 +232,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
       return "a log directory is offline: expand its volume if it is full, then delete the Pod";
     }
     if (LocalNode.RUNNING.equals(beans.get(LocalNode.STATE))) {
-      return catchingUp.obstacle(node(instance));
+      return readiness.notReadyReason(node(instance));
     }
     var volumes = new NodeVolumes(instance);
     return volumes.runsOnlyController()
@@ -232,7 +245,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
     String keys = instance.layout().run().resolve(PemStore.KEYS).toString();
     return PemStore.write(instance, files)
         .or(() -> {
-          try (KafkaWire wire = connect(instance)) {
+          try (KafkaConnection wire = connect(instance)) {
             DynamicConfigs.alterBroker(
                 wire,
                 KafkaEngine.id(instance),
@@ -248,12 +261,12 @@ public final class KafkaLifecycle implements EngineLifecycle {
         });
   }
 
-  private KafkaWire connect(Instance instance) {
+  private KafkaConnection connect(Instance instance) {
     return node(instance)
-        .connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), PROBE);
+        .connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), PROBE_TIMEOUT);
   }
 
-  private static Health withNote(Health health, Instance instance) {
+  private static Health withVolumeFacts(Health health, Instance instance) {
     var volumes = new NodeVolumes(instance);
     var facts = new HashMap<>(health.facts());
     facts.putAll(volumes.facts());
@@ -261,7 +274,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
         new Health(
             health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
     return volumes
-        .readOnly()
+        .readOnlyVolume()
         .map(name -> noted.withFact(Health.READ_ONLY_VOLUME, name))
         .orElse(noted);
   }
@@ -283,7 +296,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public void close() {
-    catchingUp.close();
+    readiness.close();
     audit.close();
   }
 
@@ -295,7 +308,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
     return new NodeStart(instance, context.accounts(), context.processes());
   }
 
-  private static boolean isAlone(Instance instance) {
+  private static boolean isStandalone(Instance instance) {
     return !KafkaEngine.CLUSTERED.contains(instance.mode());
   }
 }

@@ -40,13 +40,13 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
   private static final int LARGEST_CONTROL_BATCH = 1 << 20;
 
   public static MetadataLog parse(String text) {
-    String[] words = text.split(" ", -1);
+    String[] fields = text.split(" ", -1);
     var voters = new TreeMap<Integer, String>();
-    for (String voter : NamesFact.split(words[2])) {
+    for (String voter : NamesFact.split(fields[2])) {
       String[] parts = voter.split(":", 2);
       voters.put(Integer.valueOf(parts[0]), parts[1]);
     }
-    return new MetadataLog(Integer.parseInt(words[0]), Long.parseLong(words[1]), voters);
+    return new MetadataLog(Integer.parseInt(fields[0]), Long.parseLong(fields[1]), voters);
   }
 
   public String text() {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
+import io.upm.plugin.kafka.account.NodeLogins;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
@@ -43,14 +44,15 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   private static final long STAGGER_MS = 150;
   private static final String UNWRITABLE = "the run directory can't be written to";
 
-  ProcessSpec server(NodePlace place) {
+  ProcessSpec server(NodePlacement placement) {
     return launch(
-        prepare(KafkaEngine.roles(instance), place, new NodeVolumes(instance).logs().values()));
+        prepare(
+            KafkaEngine.roles(instance), placement, new NodeVolumes(instance).logDirs().values()));
   }
 
   /** Starts a combined node without its broker, so that it opens no log directory. */
   ProcessSpec controllerOnly() {
-    return launch(prepare(KafkaEngine.CONTROLLERS, NodePlace.NOWHERE, onlyMetadata()));
+    return launch(prepare(KafkaEngine.CONTROLLERS, NodePlacement.NONE, onlyMetadata()));
   }
 
   private List<Path> onlyMetadata() {
@@ -80,8 +82,8 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   }
 
   /** Formats the metadata of a new cluster whose only voter is this node. */
-  void found(String cluster) {
-    Path properties = prepare(KafkaEngine.roles(instance), NodePlace.NOWHERE, onlyMetadata());
+  void formatAsFirstVoter(String cluster) {
+    Path properties = prepare(KafkaEngine.roles(instance), NodePlacement.NONE, onlyMetadata());
     ProcessSpec tool =
         java(
             "-XX:TieredStopAtLevel=1",
@@ -112,13 +114,13 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     return new ProcessSpec(command, Map.of(), layout.run());
   }
 
-  private Path prepare(String roles, NodePlace place, Collection<Path> logs) {
+  private Path prepare(String roles, NodePlacement placement, Collection<Path> logs) {
     Path run = instance.layout().run();
     Optional<CertificateFiles> certificate = LastGoodCertificate.of(instance);
     certificate
         .flatMap(files -> PemStore.write(instance, files))
-        .ifPresent(why -> {
-          throw PluginException.retryable(why, null);
+        .ifPresent(reason -> {
+          throw PluginException.retryable(reason, null);
         });
     NodeLogins.write(instance, List.of(accounts));
     Map<String, String> parameters = parameters();
@@ -130,8 +132,8 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     values.put("logs", logs.stream().map(Path::toString).collect(Collectors.joining(",")));
     values.put(
         "cleaner", String.valueOf(Math.min(128, KafkaSettings.heapMiB(instance) / 16) << 20));
-    values.put("rack", place.rack());
-    values.put("listeners", listeners(roles, place, certificate.isPresent()));
+    values.put("rack", placement.rack());
+    values.put("listeners", listeners(roles, placement, certificate.isPresent()));
     values.put(
         "controllers",
         KafkaEngine.controllers(instance).stream()
@@ -144,7 +146,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
     return FileWork.get(
         UNWRITABLE,
         () -> {
-          Files.deleteIfExists(run.resolve(CatchingUp.DONE));
+          Files.deleteIfExists(run.resolve(BrokerReadiness.DONE));
           copyClasses(Files.createDirectories(run.resolve("classes").resolve(EMBEDDED)));
           return Files.writeString(run.resolve("server.properties"), text);
         });
@@ -178,7 +180,8 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   }
 
   /** A client gets the advertised addresses of the listener that it connected to. */
-  private Map<String, Map<String, String>> listeners(String roles, NodePlace place, boolean tls) {
+  private Map<String, Map<String, String>> listeners(
+      String roles, NodePlacement placement, boolean tls) {
     var listeners = new LinkedHashMap<String, Map<String, String>>();
     String host = instance.identity().host();
     if (!roles.equals(KafkaEngine.BROKERS)) {
@@ -194,16 +197,16 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
           "CLIENT", listener(number(KafkaEngine.CLIENT), host, number(KafkaEngine.CLIENT)));
       listeners.put("TLS", listener(number(KafkaEngine.TLS), host, number(KafkaEngine.TLS)));
       listeners.put(
-          "OUTSIDE", listener(number(KafkaEngine.OUTSIDE), place.outside(), place.port()));
+          "OUTSIDE", listener(number(KafkaEngine.OUTSIDE), placement.outside(), placement.port()));
       listeners.put(
           "OUTSIDETLS",
-          listener(number(KafkaEngine.OUTSIDE_TLS), place.outside(), place.tlsPort()));
+          listener(number(KafkaEngine.OUTSIDE_TLS), placement.outside(), placement.tlsPort()));
     }
     listeners
         .keySet()
         .removeIf(name ->
             (name.endsWith("TLS") && !tls)
-                || (name.startsWith("OUTSIDE") && place.outside().isEmpty()));
+                || (name.startsWith("OUTSIDE") && placement.outside().isEmpty()));
     return listeners;
   }
 

@@ -36,7 +36,7 @@ public record NodeVolumes(Instance instance) {
   }
 
   /** The log directories, by volume name. */
-  SortedMap<String, Path> logs() {
+  SortedMap<String, Path> logDirs() {
     var logs = new TreeMap<>(Map.of("data", home().resolve("logs")));
     instance
         .layout()
@@ -49,27 +49,30 @@ public record NodeVolumes(Instance instance) {
     return logs;
   }
 
-  public Optional<NodeNote> note() {
+  public Optional<KafkaVolumeState> state() {
     Map<String, String> stored = stored();
     String directory =
         PropertiesFile.read(metadata().resolve(META)).getOrDefault("directory.id", "");
-    boolean lost = !lost().isEmpty();
+    boolean lost = !lostVolumes().isEmpty();
     return Optional.ofNullable(stored.get("token"))
         .map(token ->
-            new NodeNote(
+            new KafkaVolumeState(
                 token,
                 stored.getOrDefault("cluster", ""),
-                misfit(stored).isPresent() ? NodeNote.MISFIT : stored.getOrDefault("roles", ""),
+                mismatch(stored).isPresent()
+                    ? KafkaVolumeState.MISMATCH
+                    : stored.getOrDefault("roles", ""),
                 stored.getOrDefault("place", ""),
                 directory,
-                lost || directory.isEmpty() || used(stored).isEmpty()));
+                lost || directory.isEmpty() || usedVolumes(stored).isEmpty()));
   }
 
   /** The names of the volumes that had partitions and are now empty. */
-  List<String> lost() {
-    List<String> used = used(stored());
-    return logs().entrySet().stream()
-        .filter(log -> used.contains(log.getKey()) && Files.notExists(log.getValue().resolve(META)))
+  List<String> lostVolumes() {
+    List<String> usedVolumes = usedVolumes(stored());
+    return logDirs().entrySet().stream()
+        .filter(log ->
+            usedVolumes.contains(log.getKey()) && Files.notExists(log.getValue().resolve(META)))
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -81,7 +84,7 @@ public record NodeVolumes(Instance instance) {
    */
   boolean runsOnlyController() {
     return KafkaEngine.roles(instance).equals(KafkaEngine.COMBINED)
-        && !lost().isEmpty()
+        && !lostVolumes().isEmpty()
         && Files.exists(metadata().resolve(META));
   }
 
@@ -89,20 +92,20 @@ public record NodeVolumes(Instance instance) {
   Map<String, String> facts() {
     Map<String, String> stored = stored();
     var facts = new TreeMap<String, String>();
-    Optional<NodeNote> note = note();
-    note.ifPresent(one -> facts.put(NodeNote.FACT, one.text()));
-    if (note.filter(NodeNote::blank).isPresent()) {
-      facts.put(NodeNote.INTACT_PARTITIONS, String.join(",", intactPartitions()));
+    Optional<KafkaVolumeState> note = state();
+    note.ifPresent(one -> facts.put(KafkaVolumeState.FACT, one.text()));
+    if (note.filter(KafkaVolumeState::blank).isPresent()) {
+      facts.put(KafkaVolumeState.INTACT_PARTITIONS, String.join(",", intactPartitions()));
     }
-    foreignOwner(stored).ifPresent(host -> facts.put(NodeNote.OWNER, host));
-    if (stored.containsKey(NodeNote.HAD_BROKERS)) {
-      facts.put(NodeNote.HAD_BROKERS, "true");
+    foreignOwner(stored).ifPresent(host -> facts.put(KafkaVolumeState.OWNER, host));
+    if (stored.containsKey(KafkaVolumeState.HAD_BROKERS)) {
+      facts.put(KafkaVolumeState.HAD_BROKERS, "true");
     }
     return facts;
   }
 
   private List<String> intactPartitions() {
-    return logs().values().stream()
+    return logDirs().values().stream()
         .filter(log -> Files.exists(log.resolve(META)))
         .flatMap(log -> Stream.of(Objects.requireNonNullElse(log.toFile().list(), new String[0])))
         .filter(name -> name.matches("[A-Za-z0-9._-]+-\\d+"))
@@ -116,12 +119,12 @@ public record NodeVolumes(Instance instance) {
   }
 
   /** Why the server must not start with these volumes, whatever the topology decides. */
-  public Optional<String> misfit() {
-    return misfit(stored());
+  public Optional<String> mismatch() {
+    return mismatch(stored());
   }
 
-  private Optional<String> misfit(Map<String, String> stored) {
-    if (used(stored).isEmpty()) {
+  private Optional<String> mismatch(Map<String, String> stored) {
+    if (usedVolumes(stored).isEmpty()) {
       return Optional.empty();
     }
     Optional<String> owner = foreignOwner(stored);
@@ -136,8 +139,8 @@ public record NodeVolumes(Instance instance) {
           "its data was formatted for mode %s: revert spec.topology.mode"
               .formatted(stored.get("roles")));
     }
-    return used(stored).stream()
-        .filter(name -> !logs().containsKey(name))
+    return usedVolumes(stored).stream()
+        .filter(name -> !logDirs().containsKey(name))
         .findFirst()
         .map(
             "it may have partitions on volume %s: add that volume to spec.storages again"
@@ -149,7 +152,7 @@ public record NodeVolumes(Instance instance) {
    * when it writes. Other volumes are not checked, because the node keeps voting and serving
    * without them.
    */
-  Optional<String> readOnly() {
+  Optional<String> readOnlyVolume() {
     return Optional.of("data").filter(_ -> isReadOnly(metadata().resolve(META)));
   }
 
@@ -163,7 +166,7 @@ public record NodeVolumes(Instance instance) {
   }
 
   /** Initializes a volume whose cluster id the topology will assign. */
-  void begin() {
+  void initialize() {
     store(identity(""));
   }
 
@@ -171,10 +174,10 @@ public record NodeVolumes(Instance instance) {
    * Initializes a broker's volume with its controllers' cluster id. It still waits for the
    * topology.
    */
-  void begin(ControllersClaim.Claimed controllers) {
+  void initialize(ControllersClaim.Claimed controllers) {
     Map<String, String> values = identity(controllers.cluster());
     if (controllers.hadBrokers()) {
-      values.put(NodeNote.HAD_BROKERS, "true");
+      values.put(KafkaVolumeState.HAD_BROKERS, "true");
     }
     store(values);
   }
@@ -194,13 +197,13 @@ public record NodeVolumes(Instance instance) {
    * Formats the volumes for the cluster, and bootstraps the cluster if its id is this node's token.
    * Nothing is deleted.
    */
-  public void place(NodeNote note, String cluster, String place, NodeStart start) {
-    if (note.token().equals(cluster) && note.directory().isEmpty()) {
-      start.found(cluster);
+  public void place(KafkaVolumeState note, String cluster, String place, NodeStart start) {
+    if (note.token().equals(cluster) && note.directoryId().isEmpty()) {
+      start.formatAsFirstVoter(cluster);
     }
     format(metadata(), cluster);
-    logs().values().forEach(log -> format(log, cluster));
-    storePlaced(cluster, place);
+    logDirs().values().forEach(log -> format(log, cluster));
+    storePlacement(cluster, place);
   }
 
   /**
@@ -210,9 +213,9 @@ public record NodeVolumes(Instance instance) {
    */
   public void restoreVoter(String cluster, String directory, int epoch) {
     if (!KafkaEngine.isBroker(instance)) {
-      logs().values().forEach(log -> format(log, cluster));
+      logDirs().values().forEach(log -> format(log, cluster));
     }
-    storePlaced(cluster, NodePlace.NOWHERE.text());
+    storePlacement(cluster, NodePlacement.NONE.text());
     writeQuorumState(epoch);
     format(metadata(), cluster, directory);
   }
@@ -234,9 +237,9 @@ public record NodeVolumes(Instance instance) {
         });
   }
 
-  private void storePlaced(String cluster, String place) {
-    var disks = new TreeSet<>(used(stored()));
-    disks.addAll(logs().keySet());
+  private void storePlacement(String cluster, String place) {
+    var disks = new TreeSet<>(usedVolumes(stored()));
+    disks.addAll(logDirs().keySet());
     Map<String, String> placed = identity(cluster);
     placed.putAll(
         Map.of("place", place, "host", instance.identity().host(), DISKS, String.join(",", disks)));
@@ -244,11 +247,11 @@ public record NodeVolumes(Instance instance) {
   }
 
   /** Formats volumes that were added after the node joined. They never had partitions. */
-  void addVolumes(NodeNote note) {
+  void addVolumes(KafkaVolumeState note) {
     Map<String, String> stored = stored();
-    if (!used(stored).containsAll(logs().keySet())) {
-      logs().values().forEach(log -> format(log, note.cluster()));
-      stored.put(DISKS, String.join(",", logs().keySet()));
+    if (!usedVolumes(stored).containsAll(logDirs().keySet())) {
+      logDirs().values().forEach(log -> format(log, note.clusterId()));
+      stored.put(DISKS, String.join(",", logDirs().keySet()));
       store(stored);
     }
   }
@@ -276,7 +279,7 @@ public record NodeVolumes(Instance instance) {
     }
   }
 
-  private static List<String> used(Map<String, String> stored) {
+  private static List<String> usedVolumes(Map<String, String> stored) {
     return NamesFact.split(stored.getOrDefault(DISKS, ""));
   }
 

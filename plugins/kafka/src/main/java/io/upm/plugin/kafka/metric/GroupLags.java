@@ -1,7 +1,7 @@
 package io.upm.plugin.kafka.metric;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.PluginException;
 import java.time.Duration;
@@ -24,19 +24,19 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 
 /** Computes the lag of the consumer groups that this broker coordinates. */
-record GroupLags(LocalNode node, Duration limit) {
+record GroupLags(LocalNode node, Duration timeout) {
   /**
    * Returns the lag by group and topic. Returns nothing if a broker can't be queried, because a
    * partial sum would understate the lag.
    */
   Map<List<String>, Long> read() {
-    try (KafkaWire wire = connect(node.instance().identity().host())) {
-      ListGroupsResponseData groups = wire.ask(new ListGroupsRequestData());
+    try (KafkaConnection wire = connect(node.instance().identity().host())) {
+      ListGroupsResponseData groups = wire.send(new ListGroupsRequestData());
       if (groups.groups().isEmpty()) {
         return Map.of();
       }
       OffsetFetchResponseData committed =
-          wire.ask(
+          wire.send(
               new OffsetFetchRequestData()
                   .setGroups(
                       groups.groups().stream()
@@ -47,7 +47,7 @@ record GroupLags(LocalNode node, Duration limit) {
                           .toList()),
               Errors.GROUP_ID_NOT_FOUND);
       Map<TopicPartition, Long> ends =
-          ends(
+          endOffsets(
               wire,
               committed.groups().stream()
                   .flatMap(group -> group.topics().stream())
@@ -79,9 +79,9 @@ record GroupLags(LocalNode node, Duration limit) {
     }
   }
 
-  private Map<TopicPartition, Long> ends(KafkaWire wire, List<String> topics) {
+  private Map<TopicPartition, Long> endOffsets(KafkaConnection wire, List<String> topics) {
     MetadataResponseData cluster =
-        wire.ask(
+        wire.send(
             new MetadataRequest.Builder(topics, false).build().data(),
             Errors.UNKNOWN_TOPIC_OR_PARTITION);
     var ends = new HashMap<TopicPartition, Long>();
@@ -102,13 +102,13 @@ record GroupLags(LocalNode node, Duration limit) {
               .filter(topic -> !topic.partitions().isEmpty())
               .toList();
       if (!led.isEmpty()) {
-        try (KafkaWire leader = connect(broker.host())) {
-          ListOffsetsResponseData answer =
-              leader.ask(
+        try (KafkaConnection leader = connect(broker.host())) {
+          ListOffsetsResponseData response =
+              leader.send(
                   new ListOffsetsRequestData()
                       .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
                       .setTopics(led));
-          answer
+          response
               .topics()
               .forEach(topic ->
                   topic
@@ -123,7 +123,7 @@ record GroupLags(LocalNode node, Duration limit) {
     return ends;
   }
 
-  private KafkaWire connect(String host) {
-    return node.connect(host, KafkaEngine.REPLICATION.number(), limit);
+  private KafkaConnection connect(String host) {
+    return node.connect(host, KafkaEngine.REPLICATION.number(), timeout);
   }
 }

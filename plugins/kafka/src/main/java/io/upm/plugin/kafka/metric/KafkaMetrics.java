@@ -17,7 +17,7 @@ public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
   private static final MetricTable TABLE = MetricTable.read(KafkaMetrics.class);
 
   /** Only the largest lags are reported, because clients can create any number of groups. */
-  private static final int MOST_LAGS = 500;
+  private static final int MAX_LAG_SAMPLES = 500;
 
   @Override
   public List<MetricFamily> families() {
@@ -33,11 +33,11 @@ public record KafkaMetrics(Accounts accounts) implements EngineMetrics {
             samples.add(
                 TABLE.sample(
                     "kafka_certificate_expiry_timestamp_seconds", (double) end.getEpochSecond())));
-    if (node.serves()) {
+    if (node.isRunningBroker()) {
       new GroupLags(node, limit.dividedBy(3))
           .read().entrySet().stream()
               .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
-              .limit(MOST_LAGS)
+              .limit(MAX_LAG_SAMPLES)
               .forEach(lag ->
                   samples.add(
                       TABLE.sample(

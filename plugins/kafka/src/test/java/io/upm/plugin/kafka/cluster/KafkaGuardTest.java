@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kafka.client.QuorumState;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
-import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -32,7 +32,7 @@ class KafkaGuardTest {
 
   @Test
   void ofTwoThatRunAndAreNotReadyOnlyOneCanBeSpared() {
-    KafkaLook look = look(Set.of(1, 2), Set.of(0, 1, 2), true);
+    KafkaObservation look = look(Set.of(1, 2), Set.of(0, 1, 2), true);
 
     assertThat(manager.report(three, look, KNOWN).nodes())
         .extracting(node -> node.details().get(NodeReport.NEEDED))
@@ -76,7 +76,7 @@ class KafkaGuardTest {
     assertThat(((Decision.WaitFor) decision).predicate()).contains("kf-0", "clients outside");
   }
 
-  private static KafkaLook look(Set<Integer> unready, Set<Integer> voters, boolean seen) {
+  private static KafkaObservation look(Set<Integer> unready, Set<Integer> voters, boolean seen) {
     List<Integer> all = List.of(0, 1, 2);
     var quorum =
         new QuorumState(
@@ -84,7 +84,7 @@ class KafkaGuardTest {
             1,
             all.stream()
                 .map(id ->
-                    new QuorumState.LogReader(id, "directory" + id, voters.contains(id), true))
+                    new QuorumState.QuorumReplica(id, "directory" + id, voters.contains(id), true))
                 .toList());
     Map<String, Health> agents =
         all.stream()
@@ -100,8 +100,8 @@ class KafkaGuardTest {
                             Map.of(
                                 KafkaLifecycle.CONTROLLER,
                                 "0",
-                                NodeNote.FACT,
-                                new NodeNote(
+                                KafkaVolumeState.FACT,
+                                new KafkaVolumeState(
                                         "token",
                                         "ours",
                                         "combined",
@@ -112,7 +112,7 @@ class KafkaGuardTest {
                             Map.of())));
     var brokers =
         new BrokersState("kf-0", Set.copyOf(all), Set.of(), List.of(), Map.of(), Optional.empty());
-    return new KafkaLook(
+    return new KafkaObservation(
         agents,
         Map.of(),
         Optional.of(quorum),

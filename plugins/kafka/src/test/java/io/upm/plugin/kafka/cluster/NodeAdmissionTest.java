@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.kafka.engine.NodeNote;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class NodeAdmissionTest {
-  private static final NodeNote EMPTY = new NodeNote("fresh", "", "combined", "", "", true);
+  private static final KafkaVolumeState EMPTY =
+      new KafkaVolumeState("fresh", "", "combined", "", "", true);
   private static final Memory KNOWN = Memory.EMPTY.with("cluster", "ours");
 
   @Test
@@ -48,16 +49,16 @@ class NodeAdmissionTest {
     assertThat(awaited(KNOWN, of("ours", "none"))).startsWith("kf-0 has data of this");
   }
 
-  private static NodeNote of(String cluster, String roles) {
-    return new NodeNote("used", cluster, roles, ",,0,0", "directory", false);
+  private static KafkaVolumeState of(String cluster, String roles) {
+    return new KafkaVolumeState("used", cluster, roles, ",,0,0", "directory", false);
   }
 
-  private static String awaited(Memory memory, NodeNote... notes) {
+  private static String awaited(Memory memory, KafkaVolumeState... notes) {
     return ((Decision.WaitFor) decide(memory, notes)).predicate();
   }
 
   /** Of three units; those without a note are silent. */
-  private static Decision decide(Memory memory, NodeNote... notes) {
+  private static Decision decide(Memory memory, KafkaVolumeState... notes) {
     List<Endpoint> units =
         IntStream.range(0, 3).mapToObj(at -> new Endpoint("kf-" + at, "host" + at, 9092)).toList();
     SetView set =
@@ -67,11 +68,12 @@ class NodeAdmissionTest {
     var agents = new HashMap<String, Health>();
     IntStream.range(0, notes.length)
         .forEach(at ->
-            agents.put("kf-" + at, Health.down("").withFact(NodeNote.FACT, notes[at].text())));
+            agents.put(
+                "kf-" + at, Health.down("").withFact(KafkaVolumeState.FACT, notes[at].text())));
     var manager = new KafkaCluster();
     return manager.decide(
         manager.specFor(set, Optional.empty()).orElseThrow(),
-        new KafkaLook(agents, Map.of(), Optional.empty(), Optional.empty(), Instant.EPOCH),
+        new KafkaObservation(agents, Map.of(), Optional.empty(), Optional.empty(), Instant.EPOCH),
         memory);
   }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.client.QuorumState;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kafka.engine.MetadataLog;
-import io.upm.plugin.kafka.engine.NodeNote;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -53,7 +53,7 @@ class VolumeLossTest {
   void aLastReplicaOnAnIntactVolumeNeedsNoElection() {
     spec = spec("broker", 3);
     lostSecondDisk(0);
-    add(0, NodeNote.INTACT_PARTITIONS, "orders-0");
+    add(0, KafkaVolumeState.INTACT_PARTITIONS, "orders-0");
     intact(1);
     intact(2);
     lastInSyncIsZero(Set.of(1, 2));
@@ -113,7 +113,7 @@ class VolumeLossTest {
     IntStream.range(0, 3).forEach(id -> emptied(id, "token" + id));
     assertThat(call(decide())).isEqualTo("place kf-0");
 
-    add(1, NodeNote.HAD_BROKERS, "true");
+    add(1, KafkaVolumeState.HAD_BROKERS, "true");
     assertThat(advice()).startsWith("restore the volumes of kf-0, kf-1, kf-2");
 
     emptied(1, "token1");
@@ -124,7 +124,7 @@ class VolumeLossTest {
   @Test
   void ifEveryUnitHasLostADiskTheOneWithMostPartitionsStartsAfterConsent() {
     IntStream.range(0, 3).forEach(this::lostSecondDisk);
-    add(2, NodeNote.INTACT_PARTITIONS, "orders-0");
+    add(2, KafkaVolumeState.INTACT_PARTITIONS, "orders-0");
 
     assertThat(call(accept())).isEqualTo("place kf-2");
   }
@@ -132,13 +132,14 @@ class VolumeLossTest {
   @Test
   void nobodyIsToldToEmptyTheOnlyCopies() {
     for (int id = 0; id < 3; id++) {
-      note(id, new NodeNote("used", "theirs", "none", ",,0,0", "d" + id, false));
-      add(id, NodeNote.OWNER, "ev-%s.ev-headless-svc.prod.svc".formatted(id));
+      note(id, new KafkaVolumeState("used", "theirs", "none", ",,0,0", "d" + id, false));
+      add(id, KafkaVolumeState.OWNER, "ev-%s.ev-headless-svc.prod.svc".formatted(id));
     }
     assertThat(advice()).contains("UnitSet ev in namespace prod").doesNotContain("empty");
 
     IntStream.range(0, 3)
-        .forEach(id -> note(id, new NodeNote("used", "theirs", "combined", ",,0,0", "d", false)));
+        .forEach(id ->
+            note(id, new KafkaVolumeState("used", "theirs", "combined", ",,0,0", "d", false)));
     assertThat(advice()).contains("delete this KafkaCluster").doesNotContain("empty");
 
     intact(0);
@@ -146,19 +147,19 @@ class VolumeLossTest {
   }
 
   private void intact(int id) {
-    note(id, new NodeNote("used" + id, "ours", spec.roles(), ",,0,0", "d" + id, false));
+    note(id, new KafkaVolumeState("used" + id, "ours", spec.roles(), ",,0,0", "d" + id, false));
   }
 
   private void lostSecondDisk(int id) {
-    note(id, new NodeNote("used" + id, "ours", spec.roles(), ",,0,0", "d" + id, true));
+    note(id, new KafkaVolumeState("used" + id, "ours", spec.roles(), ",,0,0", "d" + id, true));
   }
 
   private void emptied(int id, String token) {
-    note(id, new NodeNote(token, "", spec.roles(), "", "", true));
+    note(id, new KafkaVolumeState(token, "", spec.roles(), "", "", true));
   }
 
-  private void note(int id, NodeNote note) {
-    agents.put("kf-" + id, Health.down("").withFact(NodeNote.FACT, note.text()));
+  private void note(int id, KafkaVolumeState note) {
+    agents.put("kf-" + id, Health.down("").withFact(KafkaVolumeState.FACT, note.text()));
   }
 
   private void add(int id, String fact, String value) {
@@ -198,7 +199,7 @@ class VolumeLossTest {
   private Decision decide() {
     Optional<QuorumState> quorum = brokers.map(_ -> new QuorumState(9000, 1, List.of()));
     return manager.decide(
-        spec, new KafkaLook(agents, Map.of(), quorum, brokers, Instant.EPOCH), memory);
+        spec, new KafkaObservation(agents, Map.of(), quorum, brokers, Instant.EPOCH), memory);
   }
 
   private static KafkaClusterSpec spec(String mode, int count) {

@@ -137,6 +137,6 @@ class NodeStartTest {
             (_, _, _) -> {
               throw new AssertionError("only a founder runs a program");
             })
-        .server(NodePlace.NOWHERE);
+        .server(NodePlacement.NONE);
   }
 }

@@ -29,31 +29,34 @@ class NodeVolumesTest {
   void aCopyOfAnotherUnitsVolumeIsNotPlaced() {
     place(instance("original", "combined"));
     Instance copy = instance("copy", "combined");
-    NodeNote before = note(copy);
+    KafkaVolumeState before = note(copy);
 
     assertThatThrownBy(() -> place(copy))
         .hasMessageContaining("belongs to original")
         .hasMessageNotContaining("empty");
 
-    assertThat(note(copy)).isEqualTo(before).extracting(NodeNote::roles).isEqualTo(NodeNote.MISFIT);
+    assertThat(note(copy))
+        .isEqualTo(before)
+        .extracting(KafkaVolumeState::roles)
+        .isEqualTo(KafkaVolumeState.MISMATCH);
   }
 
   @Test
   void neitherItsModeNorAUsedVolumeCanBeTakenAway() {
     place(instance("host", "combined", "disk2"));
 
-    assertThat(new NodeVolumes(instance("host", "broker", "disk2")).misfit().orElseThrow())
+    assertThat(new NodeVolumes(instance("host", "broker", "disk2")).mismatch().orElseThrow())
         .contains("mode combined");
-    assertThat(new NodeVolumes(instance("host", "combined")).misfit().orElseThrow())
+    assertThat(new NodeVolumes(instance("host", "combined")).mismatch().orElseThrow())
         .contains("disk2");
-    assertThat(new NodeVolumes(instance("host", "combined", "disk2")).misfit()).isEmpty();
+    assertThat(new NodeVolumes(instance("host", "combined", "disk2")).mismatch()).isEmpty();
   }
 
   @Test
   void anAddedVolumeIsTakenAtOnceAndAnEmptiedOneWaitsForTheTopology() throws IOException {
     place(instance("host", "combined"));
     Instance larger = instance("host", "combined", "disk2");
-    NodeNote before = note(larger);
+    KafkaVolumeState before = note(larger);
     assertThat(before.blank()).isFalse();
     new NodeVolumes(larger).addVolumes(before);
 
@@ -62,7 +65,7 @@ class NodeVolumesTest {
     assertThat(note(larger).blank()).isTrue();
     place(larger);
     assertThat(note(larger))
-        .matches(note -> !note.blank() && note.directory().equals(before.directory()));
+        .matches(note -> !note.blank() && note.directoryId().equals(before.directoryId()));
   }
 
   @Test
@@ -77,7 +80,7 @@ class NodeVolumesTest {
     Directories.deleteAll(root.resolve("disk2"), "");
 
     assertThat(volumes.runsOnlyController()).isTrue();
-    assertThat(volumes.facts()).containsEntry(NodeNote.INTACT_PARTITIONS, "orders-1");
+    assertThat(volumes.facts()).containsEntry(KafkaVolumeState.INTACT_PARTITIONS, "orders-1");
   }
 
   @Test
@@ -86,29 +89,30 @@ class NodeVolumesTest {
       root = root.resolve(mode);
       Instance node = instance("host", mode);
       var volumes = new NodeVolumes(node);
-      volumes.begin();
+      volumes.initialize();
 
       volumes.restoreVoter(CLUSTER, "previous", 7);
 
       assertThat(note(node).blank()).isEqualTo(mode.equals("combined"));
       assertThat(volumes.runsOnlyController()).isEqualTo(mode.equals("combined"));
       place(node);
-      assertThat(note(node)).matches(note -> !note.blank() && note.directory().equals("previous"));
+      assertThat(note(node))
+          .matches(note -> !note.blank() && note.directoryId().equals("previous"));
     }
   }
 
-  private static NodeNote note(Instance instance) {
-    return new NodeVolumes(instance).note().orElseThrow();
+  private static KafkaVolumeState note(Instance instance) {
+    return new NodeVolumes(instance).state().orElseThrow();
   }
 
   private static void place(Instance instance) {
     var volumes = new NodeVolumes(instance);
-    if (volumes.note().isEmpty()) {
-      volumes.begin();
+    if (volumes.state().isEmpty()) {
+      volumes.initialize();
     }
     new PlaceNode()
         .run(
-            new PlaceNode.Placing(note(instance).token(), CLUSTER, "zone,,0,0"),
+            new PlaceNode.Parameters(note(instance).token(), CLUSTER, "zone,,0,0"),
             new BenchContext(
                 instance,
                 Map.of(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LogPosition;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
@@ -85,8 +85,8 @@ class HardCasesIT {
   }
 
   private static LogPosition position(KafkaUnit unit) {
-    try (KafkaWire wire =
-        KafkaWire.open(
+    try (KafkaConnection wire =
+        KafkaConnection.open(
             unit.box.address(),
             KafkaEngine.REPLICATION.number(),
             Password.of(KafkaUnit.NODE_PASSWORD),
@@ -183,7 +183,7 @@ class HardCasesIT {
           .atMost(Duration.ofMinutes(1))
           .pollInSameThread()
           .pollInterval(Duration.ofMillis(20))
-          .until(() -> unit.tend().facts().containsKey(KafkaLifecycle.RECOVERS));
+          .until(() -> unit.tend().facts().containsKey(KafkaLifecycle.RECOVERING));
       unit.awaitReady();
 
       Path away = Files.move(second, second.resolveSibling("away"));

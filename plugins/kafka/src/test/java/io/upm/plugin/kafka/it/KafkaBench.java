@@ -200,7 +200,7 @@ final class KafkaBench extends DecisionLoop<KafkaClusterSpec> implements AutoClo
     unit(call.node())
         .run(
             new PlaceNode(),
-            new PlaceNode.Placing(
+            new PlaceNode.Parameters(
                 given.getOrDefault("token", ""),
                 given.getOrDefault("cluster", ""),
                 given.getOrDefault("place", "")));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.action.ApplyTopic;
 import io.upm.plugin.kafka.clients.KafkaClients;
+import io.upm.plugin.kafka.provision.ApplyTopic;
 import io.upm.plugin.kit.Directories;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;

@@ -5,23 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.action.ApplyKafkaUser;
-import io.upm.plugin.kafka.action.ApplyKafkaUser.ClientQuotas;
-import io.upm.plugin.kafka.action.ApplyKafkaUser.DeclaredClient;
-import io.upm.plugin.kafka.action.ApplyKafkaUser.Operation;
-import io.upm.plugin.kafka.action.ApplyKafkaUser.TopicGrant;
-import io.upm.plugin.kafka.action.ApplyTopic;
-import io.upm.plugin.kafka.action.ApplyTopic.DeclaredTopic;
-import io.upm.plugin.kafka.action.DropKafkaUser;
-import io.upm.plugin.kafka.action.DropTopic;
 import io.upm.plugin.kafka.action.PlaceNode;
-import io.upm.plugin.kafka.client.KafkaWire;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.config.KafkaSettings;
-import io.upm.plugin.kafka.engine.NodeNote;
-import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
+import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kafka.engine.NodeVolumes;
+import io.upm.plugin.kafka.provision.ApplyKafkaUser;
+import io.upm.plugin.kafka.provision.ApplyKafkaUser.ClientQuotas;
+import io.upm.plugin.kafka.provision.ApplyKafkaUser.DeclaredClient;
+import io.upm.plugin.kafka.provision.ApplyKafkaUser.Operation;
+import io.upm.plugin.kafka.provision.ApplyKafkaUser.TopicGrant;
+import io.upm.plugin.kafka.provision.ApplyTopic;
+import io.upm.plugin.kafka.provision.ApplyTopic.DeclaredTopic;
+import io.upm.plugin.kafka.provision.DropKafkaUser;
+import io.upm.plugin.kafka.provision.DropTopic;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
@@ -107,13 +107,13 @@ class SingleNodeIT {
     certificate.write(unit.volumes.get("certificate"));
     unit.configure(unit.instance().layout().config());
     unit.lifecycle.initialize(unit.instance());
-    NodeNote note = new NodeVolumes(unit.instance()).note().orElseThrow();
+    KafkaVolumeState note = new NodeVolumes(unit.instance()).state().orElseThrow();
     unit.run(
         new PlaceNode(),
-        new PlaceNode.Placing(
+        new PlaceNode.Parameters(
             note.token(),
-            note.cluster(),
-            new NodePlace("zone-a", "127.0.0.1", 30094, 30095).text()));
+            note.clusterId(),
+            new NodePlacement("zone-a", "127.0.0.1", 30094, 30095).text()));
     unit.awaitReady();
     clients = new KafkaClients(unit.address(KafkaEngine.CLIENT), "admin", KafkaUnit.ADMIN_PASSWORD);
     admin = clients.admin();
@@ -216,8 +216,8 @@ class SingleNodeIT {
     assertRefused("orders", Map.of("partitions", "many"), "spec.options.partitions");
     assertRefused("orders", Map.of("retention.ms", "a week"), "retention.ms");
     assertRefused("other", Map.of("no.such", "1"), "no.such");
-    unit.run(new DropTopic(), new DropTopic.FormerTopic("orders"));
-    unit.run(new DropTopic(), new DropTopic.FormerTopic("orders"));
+    unit.run(new DropTopic(), new DropTopic.Parameters("orders"));
+    unit.run(new DropTopic(), new DropTopic.Parameters("orders"));
     eventually(
         () -> assertThat(admin.listTopics().names().get()).doesNotContain("orders", "other"));
   }
@@ -253,11 +253,11 @@ class SingleNodeIT {
         .hasRootCauseInstanceOf(SaslAuthenticationException.class);
     assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).hasSize(3).contains(byHand);
     assertThat(quotas()).isEmpty();
-    unit.run(new DropKafkaUser(), new DropKafkaUser.FormerClient("shop"));
-    unit.run(new DropKafkaUser(), new DropKafkaUser.FormerClient("shop"));
+    unit.run(new DropKafkaUser(), new DropKafkaUser.Parameters("shop"));
+    unit.run(new DropKafkaUser(), new DropKafkaUser.Parameters("shop"));
     eventually(() -> assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).isEmpty());
     assertThat(admin.describeUserScramCredentials().users().get()).containsExactly("admin");
-    assertThatThrownBy(() -> unit.run(new DropKafkaUser(), new DropKafkaUser.FormerClient("admin")))
+    assertThatThrownBy(() -> unit.run(new DropKafkaUser(), new DropKafkaUser.Parameters("admin")))
         .hasMessageContaining("a system account of the UnitSet");
   }
 
@@ -349,11 +349,12 @@ class SingleNodeIT {
   }
 
   private boolean takes(String password) {
-    try (KafkaWire _ =
-        KafkaWire.open(unit.box.address(), 9091, Password.of(password), Duration.ofMinutes(1))) {
+    try (KafkaConnection _ =
+        KafkaConnection.open(
+            unit.box.address(), 9091, Password.of(password), Duration.ofMinutes(1))) {
       return true;
     } catch (PluginException e) {
-      assertThat(e).matches(KafkaWire::isWrongPassword);
+      assertThat(e).matches(KafkaConnection::isWrongPassword);
       return false;
     }
   }

@@ -6,10 +6,10 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.cluster.BrokersState;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec;
-import io.upm.plugin.kafka.cluster.KafkaLook;
+import io.upm.plugin.kafka.cluster.KafkaObservation;
 import io.upm.plugin.kafka.cluster.KafkaSteps;
 import io.upm.plugin.kafka.cluster.ProposedRecovery;
-import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kafka.simulation.SimulatedKafka.Log;
 import io.upm.plugin.kafka.simulation.SimulatedKafka.Server;
 import io.upm.spi.topology.Decision;
@@ -165,7 +165,7 @@ final class KafkaHistory {
       server.runs &= server.pod;
     }
     kafka.tick(random);
-    KafkaLook look = kafka.look(present);
+    KafkaObservation look = kafka.look(present);
     report = manager.report(present, look, memory);
     Decision decision = manager.decide(present, look, memory);
     switch (decision) {
@@ -212,7 +212,7 @@ final class KafkaHistory {
                     "cluster",
                     memory.fact("cluster").orElseThrow(),
                     "place",
-                    NodePlace.NOWHERE.text()),
+                    NodePlacement.NONE.text()),
                 "any",
                 ""));
       }

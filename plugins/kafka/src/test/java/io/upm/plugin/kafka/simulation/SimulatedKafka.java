@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.NodeAnswer;
+import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.client.QuorumState;
 import io.upm.plugin.kafka.cluster.BrokersState;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec;
-import io.upm.plugin.kafka.cluster.KafkaLook;
+import io.upm.plugin.kafka.cluster.KafkaObservation;
 import io.upm.plugin.kafka.cluster.KafkaSteps;
-import io.upm.plugin.kafka.engine.NodeNote;
-import io.upm.plugin.kafka.engine.NodePlace;
+import io.upm.plugin.kafka.engine.KafkaVolumeState;
+import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
@@ -50,7 +50,7 @@ final class SimulatedKafka {
   /** A unit: its volume, and whether it has a Pod and a server. */
   final class Server {
     final int id;
-    NodeNote note = blank();
+    KafkaVolumeState note = blank();
     boolean pod;
     boolean runs;
 
@@ -65,11 +65,11 @@ final class SimulatedKafka {
     boolean isReady() {
       return runs
           && live.contains(id)
-          && logs.stream().noneMatch(log -> log.state().isBehindOn(id));
+          && logs.stream().noneMatch(log -> log.state().isOutOfSyncOn(id));
     }
 
     boolean votes() {
-      return note.directory().equals(voters.get(id));
+      return note.directoryId().equals(voters.get(id));
     }
   }
 
@@ -109,8 +109,8 @@ final class SimulatedKafka {
     }
   }
 
-  NodeNote blank() {
-    return new NodeNote("token" + ++names, "", KafkaEngine.COMBINED, "", "", true);
+  KafkaVolumeState blank() {
+    return new KafkaVolumeState("token" + ++names, "", KafkaEngine.COMBINED, "", "", true);
   }
 
   boolean hasQuorum() {
@@ -145,7 +145,7 @@ final class SimulatedKafka {
         .filter(one ->
             one.pod
                 && !one.note.blank()
-                && !one.note.place().equals(NodePlace.RETIRED)
+                && !one.note.placement().equals(NodePlacement.RETIRED)
                 && random.nextBoolean())
         .forEach(one -> one.runs = true);
   }
@@ -178,7 +178,7 @@ final class SimulatedKafka {
     Server server = servers.get(Integer.parseInt(call.node().substring(3)));
     String wanted = call.parameters().getOrDefault("cluster", "");
     String directory =
-        server.note.directory().isEmpty() ? "directory" + ++names : server.note.directory();
+        server.note.directoryId().isEmpty() ? "directory" + ++names : server.note.directoryId();
     if (server.note.token().equals(wanted)) {
       assertThat(cluster).as("a cluster that was founded before").isEmpty();
       cluster = wanted;
@@ -186,7 +186,7 @@ final class SimulatedKafka {
     }
     server.runs = false;
     server.note =
-        new NodeNote(
+        new KafkaVolumeState(
             "token" + ++names,
             wanted,
             KafkaEngine.COMBINED,
@@ -242,9 +242,9 @@ final class SimulatedKafka {
         .isTrue();
   }
 
-  KafkaLook look(KafkaClusterSpec spec) {
+  KafkaObservation look(KafkaClusterSpec spec) {
     var agents = new HashMap<String, Health>();
-    var answers = new HashMap<String, Reading<NodeAnswer>>();
+    var answers = new HashMap<String, Reading<KafkaNodeState>>();
     List<Server> serving =
         servers.stream().filter(one -> one.runs && live.contains(one.id)).toList();
     Optional<QuorumState> quorum =
@@ -264,11 +264,12 @@ final class SimulatedKafka {
                     one.isReady(),
                     "",
                     "",
-                    Map.of(NodeNote.FACT, one.note.text()),
+                    Map.of(KafkaVolumeState.FACT, one.note.text()),
                     Map.of())));
     serving.forEach(one ->
         answers.put(
-            one.name(), Reading.of(new NodeAnswer(cluster, live, 21, 21, quorum), Instant.EPOCH)));
+            one.name(),
+            Reading.of(new KafkaNodeState(cluster, live, 21, 21, quorum), Instant.EPOCH)));
     var configs = new HashMap<String, Map<String, DynamicConfigs.Value>>();
     logs.forEach(log ->
         configs.put(
@@ -279,7 +280,7 @@ final class SimulatedKafka {
             .computeIfAbsent(key.split(" ", 2)[0], _ -> new HashMap<>())
             .put(key.split(" ", 2)[1], new DynamicConfigs.Value(value, false)));
     List<PartitionState> partitions = logs.stream().map(Log::state).toList();
-    return new KafkaLook(
+    return new KafkaObservation(
         agents,
         answers,
         quorum,
@@ -295,15 +296,16 @@ final class SimulatedKafka {
   }
 
   private QuorumState quorum() {
-    var readers = new ArrayList<QuorumState.LogReader>();
+    var readers = new ArrayList<QuorumState.QuorumReplica>();
     voters.forEach((id, directory) ->
         readers.add(
-            new QuorumState.LogReader(
+            new QuorumState.QuorumReplica(
                 id, directory, true, servers.get(id).runs && servers.get(id).votes())));
     servers.stream()
         .filter(one -> one.runs && !one.votes())
         .forEach(one ->
-            readers.add(new QuorumState.LogReader(one.id, one.note.directory(), false, true)));
+            readers.add(
+                new QuorumState.QuorumReplica(one.id, one.note.directoryId(), false, true)));
     return new QuorumState(leader, 1, readers);
   }
 }

@@ -71,8 +71,8 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
    *
    * @throws io.upm.spi.PluginException of kind USER if the parameters or the Secret are invalid
    */
-  protected final NewBackup begin(BackupParameters wanted, ActionContext context) {
-    return begin(descriptor.name(), set -> set, wanted, context);
+  protected final NewBackup begin(BackupParameters parameters, ActionContext context) {
+    return begin(descriptor.name(), set -> set, parameters, context);
   }
 
   /**
@@ -82,8 +82,11 @@ public abstract class BackupAction<P extends Record> implements AgentAction<P> {
    * @param folder maps the set's backup folder to the folder for this kind
    */
   protected final NewBackup begin(
-      String method, UnaryOperator<Place> folder, BackupParameters wanted, ActionContext context) {
+      String method,
+      UnaryOperator<Place> folder,
+      BackupParameters parameters,
+      ActionContext context) {
     return new NewBackup(
-        new NewBackup.Maker(engine.engine(), method, clock), folder, wanted, context);
+        new NewBackup.Origin(engine.engine(), method, clock), folder, parameters, context);
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 public final class DiscardBackup implements AgentAction<SourceParameters> {
   static final String NAME = "discard-backup";
 
-  private final Predicate<String> part;
+  private final Predicate<String> isBackupObject;
   private final Dependents dependents;
 
   /** Finds backups that depend on another one, such as incremental backups. */
@@ -32,16 +32,16 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
   /**
    * Creates the action for backups that don't depend on each other.
    *
-   * @param part whether the plugin's backups have objects of a given name. A location with any
-   *     other object is refused, so that a bucket isn't emptied by mistake.
+   * @param isBackupObject whether the plugin's backups have objects of a given name. A location
+   *     with any other object is refused, so that a bucket isn't emptied by mistake.
    */
-  public DiscardBackup(Predicate<String> part) {
-    this(part, (backup, store) -> Optional.empty());
+  public DiscardBackup(Predicate<String> isBackupObject) {
+    this(isBackupObject, (backup, store) -> Optional.empty());
   }
 
   /** Creates the action for backups that may have dependents, which must be discarded first. */
-  public DiscardBackup(Predicate<String> part, Dependents dependents) {
-    this.part = part.or(BackupManifest.NAME::equals);
+  public DiscardBackup(Predicate<String> isBackupObject, Dependents dependents) {
+    this.isBackupObject = isBackupObject.or(BackupManifest.NAME::equals);
     this.dependents = dependents;
   }
 
@@ -56,18 +56,18 @@ public final class DiscardBackup implements AgentAction<SourceParameters> {
   }
 
   @Override
-  public ActionResult run(SourceParameters wanted, ActionContext context) {
-    ObjectStore store = wanted.store(context);
-    Place place = Place.ofBackup("source", wanted.source(), store);
+  public ActionResult run(SourceParameters parameters, ActionContext context) {
+    ObjectStore store = parameters.store(context);
+    Place place = Place.ofBackup("source", parameters.source(), store);
     List<String> keys = store.list(place.prefix());
     if (keys.isEmpty()) {
       return new ActionResult("backup %s no longer exists".formatted(place), Map.of());
     }
     for (String key : keys) {
-      if (!part.test(key.substring(place.prefix().length()))) {
+      if (!isBackupObject.test(key.substring(place.prefix().length()))) {
         throw Place.wrong(
             "source",
-            wanted.source(),
+            parameters.source(),
             "the location of a single backup, but it also contains the object " + key);
       }
     }

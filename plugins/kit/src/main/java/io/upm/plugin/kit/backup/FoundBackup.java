@@ -36,16 +36,16 @@ public record FoundBackup(
    *     Secret lacks its key
    */
   public static FoundBackup find(
-      SourceParameters wanted, EngineDescriptor engine, ActionContext context) {
-    ObjectStore store = wanted.store(context);
-    Place place = Place.ofBackup("source", wanted.source(), store);
+      SourceParameters parameters, EngineDescriptor engine, ActionContext context) {
+    ObjectStore store = parameters.store(context);
+    Place place = Place.ofBackup("source", parameters.source(), store);
     BackupManifest manifest =
         store
             .manifest(place.prefix())
             .orElseThrow(() ->
                 Place.wrong(
                     "source",
-                    wanted.source(),
+                    parameters.source(),
                     "a complete backup, which has an object " + BackupManifest.NAME));
     if (!manifest.engine().equals(engine.engine())) {
       throw refusal(place, manifest, "a backup of " + engine.engine());

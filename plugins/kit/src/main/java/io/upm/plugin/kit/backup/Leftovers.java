@@ -22,7 +22,7 @@ final class Leftovers {
    * A unit runs one backup at a time, but a unit of the same name in another cluster may still be
    * uploading.
    */
-  private static final Duration AGE = Duration.ofDays(1);
+  private static final Duration MIN_AGE = Duration.ofDays(1);
 
   private Leftovers() {}
 
@@ -46,19 +46,19 @@ final class Leftovers {
 
   /** Returns the key prefixes of the incomplete uploads. */
   static List<String> find(
-      Place folder, Collection<String> keys, Instance.Identity who, Instant now) {
-    String latest = folder.at(now.minus(AGE), who).prefix();
-    String unit = latest.substring(latest.length() - who.unit().length() - 2);
-    Set<String> left = new TreeSet<>();
+      Place folder, Collection<String> keys, Instance.Identity identity, Instant now) {
+    String latest = folder.at(now.minus(MIN_AGE), identity).prefix();
+    String unit = latest.substring(latest.length() - identity.unit().length() - 2);
+    Set<String> incomplete = new TreeSet<>();
     for (String key : keys) {
       String place = key.substring(0, key.indexOf('/', folder.prefix().length()) + 1);
       if (place.length() == latest.length()
           && place.endsWith(unit)
           && place.compareTo(latest) < 0
           && !keys.contains(place + BackupManifest.NAME)) {
-        left.add(place);
+        incomplete.add(place);
       }
     }
-    return List.copyOf(left);
+    return List.copyOf(incomplete);
   }
 }

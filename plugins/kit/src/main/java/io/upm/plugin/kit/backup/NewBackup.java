@@ -33,46 +33,52 @@ import java.util.stream.IntStream;
  */
 public final class NewBackup implements AutoCloseable {
   /** The maximum number of backups of one unit that can start in the same second. */
-  private static final int SECONDS = 60;
+  private static final int MAX_BACKUPS_PER_SECOND = 60;
 
-  private final Maker maker;
+  private final Origin origin;
   private final ActionContext context;
   private final WantedEncoding encoding;
-  private final Instant began;
+  private final Instant startedAt;
   private final ObjectStore store;
   private final Place place;
   private final List<StoredObject> objects = new ArrayList<>();
   private boolean unfinished;
 
-  record Maker(String engine, String method, InstantSource clock) {}
+  record Origin(String engine, String method, InstantSource clock) {}
 
   NewBackup(
-      Maker maker, UnaryOperator<Place> below, BackupParameters wanted, ActionContext context) {
-    this.maker = maker;
+      Origin origin,
+      UnaryOperator<Place> below,
+      BackupParameters parameters,
+      ActionContext context) {
+    this.origin = origin;
     this.context = context;
-    this.encoding = WantedEncoding.of(wanted.compression(), wanted.encryption(), context);
-    this.began = maker.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-    Instance.Identity who = context.instance().identity();
-    Place destination = Place.of("destination", wanted.destination());
-    this.store = context.store(destination.location(wanted.endpoint(), wanted.region(), context));
-    Place folder = below.apply(Place.ofSet("destination", wanted.destination(), who, store));
-    this.place = free(folder, began, who, store);
-    Leftovers.remove(folder, began, store, context);
+    this.encoding = WantedEncoding.of(parameters.compression(), parameters.encryption(), context);
+    this.startedAt = origin.clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    Instance.Identity identity = context.instance().identity();
+    Place destination = Place.of("destination", parameters.destination());
+    this.store =
+        context.store(destination.location(parameters.endpoint(), parameters.region(), context));
+    Place folder =
+        below.apply(Place.ofSet("destination", parameters.destination(), identity, store));
+    this.place = findUnusedLocation(folder, startedAt, identity, store);
+    Leftovers.remove(folder, startedAt, store, context);
   }
 
   /**
    * Names contain the start time in seconds, so a backup takes the next second if its own is in
    * use.
    */
-  private static Place free(Place folder, Instant began, Instance.Identity who, ObjectStore store) {
-    return IntStream.range(0, SECONDS)
-        .mapToObj(later -> folder.at(began.plusSeconds(later), who))
+  private static Place findUnusedLocation(
+      Place folder, Instant startedAt, Instance.Identity identity, ObjectStore store) {
+    return IntStream.range(0, MAX_BACKUPS_PER_SECOND)
+        .mapToObj(later -> folder.at(startedAt.plusSeconds(later), identity))
         .filter(place -> store.list(place.prefix()).isEmpty())
         .findFirst()
         .orElseThrow(() ->
             PluginException.retryable(
                 "the backup location %s and the following ones are already in use"
-                    .formatted(folder.at(began, who)),
+                    .formatted(folder.at(startedAt, identity)),
                 null));
   }
 
@@ -142,7 +148,7 @@ public final class NewBackup implements AutoCloseable {
    * @param position the backup's log position in the engine's terms, without secrets
    */
   public void publish(Map<String, String> position) {
-    publish(position, maker.clock().instant());
+    publish(position, origin.clock().instant());
   }
 
   /**
@@ -152,20 +158,20 @@ public final class NewBackup implements AutoCloseable {
    */
   public void publish(Map<String, String> position, Instant ended) {
     Instance instance = context.instance();
-    Instance.Identity who = instance.identity();
+    Instance.Identity identity = instance.identity();
     // The manifest may be stored even if the response is lost.
     unfinished = true;
     store.publish(
         place.prefix(),
         new BackupManifest(
             BackupManifest.FORMAT,
-            maker.engine(),
+            origin.engine(),
             instance.version().toString(),
-            maker.method(),
-            who.namespace(),
-            who.set(),
-            who.unit(),
-            began.toString(),
+            origin.method(),
+            identity.namespace(),
+            identity.set(),
+            identity.unit(),
+            startedAt.toString(),
             ended.truncatedTo(ChronoUnit.SECONDS).toString(),
             position,
             encoding.compression(),
@@ -186,7 +192,7 @@ public final class NewBackup implements AutoCloseable {
    * @param values other values to show to users
    * @throws IllegalStateException if objects were put but not published
    */
-  public ActionResult result(String sentence, Map<String, String> values) {
+  public ActionResult result(String message, Map<String, String> values) {
     if (unfinished) {
       throw new IllegalStateException("backup %s is not published".formatted(place));
     }
@@ -194,7 +200,7 @@ public final class NewBackup implements AutoCloseable {
     all.put(BackupDescriptor.LOCATION, place.toString());
     all.put(BackupDescriptor.BYTES, sum(StoredObject::bytes));
     all.put(BackupDescriptor.STORED_BYTES, sum(StoredObject::storedBytes));
-    return new ActionResult(sentence, all);
+    return new ActionResult(message, all);
   }
 
   private String sum(ToLongFunction<StoredObject> size) {

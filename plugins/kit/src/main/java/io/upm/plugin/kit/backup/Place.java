@@ -97,8 +97,8 @@ public record Place(String bucket, String prefix) {
    * @throws PluginException of kind USER if the text is not a location
    */
   public static Place ofSet(
-      String field, @Nullable String text, Instance.Identity who, ObjectStore store) {
-    return literalIfUsed(asWritten(field, text).of(who), of(field, text).of(who), store);
+      String field, @Nullable String text, Instance.Identity identity, ObjectStore store) {
+    return literalIfUsed(asWritten(field, text).of(identity), of(field, text).of(identity), store);
   }
 
   private static Place literalIfUsed(Place literal, Place normal, ObjectStore store) {
@@ -140,13 +140,13 @@ public record Place(String bucket, String prefix) {
   }
 
   /** Returns the backup folder of a unit's set, below this location. */
-  public Place of(Instance.Identity who) {
-    return below(who.namespace()).below(who.set());
+  public Place of(Instance.Identity identity) {
+    return below(identity.namespace()).below(identity.set());
   }
 
   /** Returns the location for a new backup of a unit in this folder. Names sort by start time. */
-  public Place at(Instant began, Instance.Identity who) {
-    return below(FOLDER.format(began) + "-" + who.unit());
+  public Place at(Instant began, Instance.Identity identity) {
+    return below(FOLDER.format(began) + "-" + identity.unit());
   }
 
   @Override
@@ -162,19 +162,20 @@ public record Place(String bucket, String prefix) {
       @Nullable String endpoint, @Nullable String region, ActionContext context) {
     String where = endpoint(endpoint);
     String in = region == null || region.isBlank() ? REGION : region;
-    String authority = context.secret(AUTHORITY).map(Password::reveal).orElse("");
-    if (given(ACCESS_KEY, context).isEmpty() && given(SECRET_KEY, context).isEmpty()) {
-      return new StoreLocation(where, in, bucket, authority, "", Password.of(""));
+    String caCertificate = context.secret(AUTHORITY).map(Password::reveal).orElse("");
+    if (nonEmptySecret(ACCESS_KEY, context).isEmpty()
+        && nonEmptySecret(SECRET_KEY, context).isEmpty()) {
+      return new StoreLocation(where, in, bucket, caCertificate, "", Password.of(""));
     }
-    String accessKey = required(ACCESS_KEY, context).reveal();
-    Password secretKey = required(SECRET_KEY, context);
-    Optional<Password> token = given(SESSION_TOKEN, context);
+    String accessKey = requiredSecret(ACCESS_KEY, context).reveal();
+    Password secretKey = requiredSecret(SECRET_KEY, context);
+    Optional<Password> token = nonEmptySecret(SESSION_TOKEN, context);
     if (token.isEmpty()) {
-      return new StoreLocation(where, in, bucket, authority, accessKey, secretKey);
+      return new StoreLocation(where, in, bucket, caCertificate, accessKey, secretKey);
     }
     try {
-      return new StoreLocation(where, in, bucket, authority, accessKey, secretKey, token.get());
-    } catch (NoSuchMethodError older) {
+      return new StoreLocation(where, in, bucket, caCertificate, accessKey, secretKey, token.get());
+    } catch (NoSuchMethodError olderAgent) {
       throw PluginException.user(
           ("the Secret has a %s, but this unit's agent is too old to use it: see the"
                       + " unit's condition")
@@ -204,12 +205,12 @@ public record Place(String bucket, String prefix) {
     }
   }
 
-  private static Optional<Password> given(String key, ActionContext context) {
+  private static Optional<Password> nonEmptySecret(String key, ActionContext context) {
     return context.secret(key).filter(value -> !value.isEmpty());
   }
 
-  private static Password required(String key, ActionContext context) {
-    return given(key, context)
+  private static Password requiredSecret(String key, ActionContext context) {
+    return nonEmptySecret(key, context)
         .orElseThrow(() ->
             PluginException.user(
                 "spec.secretRef: the Secret needs both %s and %s, or neither where the Pod has a role; %s is missing"

@@ -33,8 +33,8 @@ public final class VerifyBackup implements AgentAction<SourceParameters> {
   }
 
   @Override
-  public ActionResult run(SourceParameters wanted, ActionContext context) {
-    FoundBackup backup = FoundBackup.find(wanted, engine, context);
+  public ActionResult run(SourceParameters parameters, ActionContext context) {
+    FoundBackup backup = FoundBackup.find(parameters, engine, context);
     long total = backup.bytes();
     backup.check(bytes -> context.progress(new Progress(bytes, total, "reads")));
     return new ActionResult(

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
  */
 public final class FirstPassword<E extends Exception> {
   /** Many clients treat a timeout of 0 as unlimited. */
-  private static final long LEAST_NANOS = Duration.ofMillis(1).toNanos();
+  private static final long MIN_TIMEOUT_NANOS = Duration.ofMillis(1).toNanos();
 
-  private final Class<E> failures;
-  private final Predicate<E> wrong;
+  private final Class<E> failureType;
+  private final Predicate<E> isWrongPassword;
 
   /** One login attempt. */
   @FunctionalInterface
@@ -24,17 +24,18 @@ public final class FirstPassword<E extends Exception> {
     /**
      * Logs in with the password.
      *
-     * @param left the time that remains for all attempts; at least a millisecond
+     * @param remaining the time that remains for all attempts; at least a millisecond
      */
-    T with(Password password, Duration left) throws E;
+    T with(Password password, Duration remaining) throws E;
   }
 
   /**
-   * @param wrong whether a failure means a wrong password; any other failure ends the attempts
+   * @param isWrongPassword whether a failure means a wrong password; any other failure ends the
+   *     attempts
    */
-  public FirstPassword(Class<E> failures, Predicate<E> wrong) {
-    this.failures = failures;
-    this.wrong = wrong;
+  public FirstPassword(Class<E> failureType, Predicate<E> isWrongPassword) {
+    this.failureType = failureType;
+    this.isWrongPassword = isWrongPassword;
   }
 
   /**
@@ -42,21 +43,21 @@ public final class FirstPassword<E extends Exception> {
    *
    * @throws E the last failure, if the server accepts none of the passwords
    */
-  public <T> T open(Credential credential, Duration limit, Attempt<T, E> attempt) throws E {
-    long end = System.nanoTime() + limit.toNanos();
+  public <T> T open(Credential credential, Duration timeout, Attempt<T, E> attempt) throws E {
+    long deadline = System.nanoTime() + timeout.toNanos();
     Password password = credential.password();
-    Duration left = Duration.ofNanos(Math.max(LEAST_NANOS, limit.toNanos()));
+    Duration remaining = Duration.ofNanos(Math.max(MIN_TIMEOUT_NANOS, timeout.toNanos()));
     for (Password next : credential.former()) {
       try {
-        return attempt.with(password, left);
+        return attempt.with(password, remaining);
       } catch (Exception e) {
-        if (!failures.isInstance(e) || !wrong.test(failures.cast(e))) {
+        if (!failureType.isInstance(e) || !isWrongPassword.test(failureType.cast(e))) {
           throw e;
         }
       }
       password = next;
-      left = Duration.ofNanos(Math.max(LEAST_NANOS, end - System.nanoTime()));
+      remaining = Duration.ofNanos(Math.max(MIN_TIMEOUT_NANOS, deadline - System.nanoTime()));
     }
-    return attempt.with(password, left);
+    return attempt.with(password, remaining);
   }
 }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class KeptConnection<S extends AutoCloseable, E extends Exception>
     implements AutoCloseable {
-  private final Class<E> failures;
+  private final Class<E> failureType;
   private final Accounts accounts;
   private final List<Account> users;
   private final ReentrantLock lock = new ReentrantLock();
-  private @Nullable S kept;
+  private @Nullable S connection;
 
   /**
    * Requests on a connection. They may be run twice, so they should only read.
@@ -40,18 +40,18 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
    * @param users the accounts to try, least privileged first; the first that has a password and can
    *     log in is used
    */
-  protected KeptConnection(Class<E> failures, Accounts accounts, List<Account> users) {
-    this.failures = failures;
+  protected KeptConnection(Class<E> failureType, Accounts accounts, List<Account> users) {
+    this.failureType = failureType;
     this.accounts = accounts;
     this.users = List.copyOf(users);
   }
 
   /** Connects and logs in within the timeout. */
-  protected abstract S open(Instance instance, String user, Password password, Duration limit)
+  protected abstract S open(Instance instance, String user, Password password, Duration timeout)
       throws E;
 
   /** Sets the timeout for the following requests. */
-  protected abstract void bound(S session, Duration limit) throws E;
+  protected abstract void bound(S session, Duration timeout) throws E;
 
   /** Whether {@link #open} failed only for this user, so that the next one may succeed. */
   protected abstract boolean keepsOut(E failure);
@@ -60,40 +60,42 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   protected abstract boolean isLate(E failure);
 
   /** Returns the exception to throw when there is no password to try. */
-  protected abstract E refusal(String sentence);
+  protected abstract E refusal(String message);
 
   /**
    * Runs requests on the persistent connection, and reconnects if it is missing or broken. Any
    * failure closes the connection.
    *
-   * @param connecting the timeout for {@link #open}
-   * @param exchanges the timeout passed to {@link #bound}
+   * @param connectTimeout the timeout for {@link #open}
+   * @param requestTimeout the timeout passed to {@link #bound}
    */
   public final <T, X extends Exception> T use(
-      Instance instance, Duration connecting, Duration exchanges, Use<S, T, E, X> use) throws E, X {
+      Instance instance, Duration connectTimeout, Duration requestTimeout, Use<S, T, E, X> use)
+      throws E, X {
     lock.lock();
-    boolean done = false;
+    boolean succeeded = false;
     try {
-      T result = attempts(instance, connecting, exchanges, use);
-      done = true;
+      T result = useWithReconnect(instance, connectTimeout, requestTimeout, use);
+      succeeded = true;
       return result;
     } finally {
-      if (!done) {
+      if (!succeeded) {
         close();
       }
       lock.unlock();
     }
   }
 
-  private <T, X extends Exception> T attempts(
-      Instance instance, Duration connecting, Duration exchanges, Use<S, T, E, X> use) throws E, X {
-    S session = kept;
+  private <T, X extends Exception> T useWithReconnect(
+      Instance instance, Duration connectTimeout, Duration requestTimeout, Use<S, T, E, X> use)
+      throws E, X {
+    S session = connection;
     if (session != null) {
       try {
-        bound(session, exchanges);
+        bound(session, requestTimeout);
         return use.of(session);
       } catch (Exception e) {
-        if (!failures.isInstance(e) || isLate(failures.cast(e))) {
+        if (!failureType.isInstance(e) || isLate(failureType.cast(e))) {
           throw e;
         }
         // An idle timeout or a restart closed it, which says nothing about the server's current
@@ -101,13 +103,13 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
         close();
       }
     }
-    S fresh = connect(instance, connecting);
-    kept = fresh;
-    bound(fresh, exchanges);
+    S fresh = connect(instance, connectTimeout);
+    connection = fresh;
+    bound(fresh, requestTimeout);
     return use.of(fresh);
   }
 
-  private S connect(Instance instance, Duration limit) throws E {
+  private S connect(Instance instance, Duration timeout) throws E {
     E refused =
         refusal("the Secret has no password for an account that may read the server's state");
     for (Account account : users) {
@@ -115,12 +117,12 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
       Optional<Password> password = accounts.password(user);
       if (password.isPresent()) {
         try {
-          return open(instance, user, password.get(), limit);
+          return open(instance, user, password.get(), timeout);
         } catch (Exception e) {
-          if (!failures.isInstance(e) || !keepsOut(failures.cast(e))) {
+          if (!failureType.isInstance(e) || !keepsOut(failureType.cast(e))) {
             throw e;
           }
-          refused = failures.cast(e);
+          refused = failureType.cast(e);
         }
       }
     }
@@ -131,8 +133,8 @@ public abstract class KeptConnection<S extends AutoCloseable, E extends Exceptio
   @Override
   public final void close() {
     lock.lock();
-    try (S _ = kept) {
-      kept = null;
+    try (S _ = connection) {
+      connection = null;
     } catch (Exception e) {
       // The connection is unusable either way.
       if (e instanceof InterruptedException) {

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 /** Recognizes network failures, however deeply a client has wrapped them in its own exceptions. */
 public final class NetworkFailure {
   /** A chain of causes may be circular. */
-  private static final int DEEPEST = 50;
+  private static final int MAX_DEPTH = 50;
 
   private NetworkFailure() {}
 
   /** Returns the failure and its causes, outermost first. */
   public static Stream<Throwable> causes(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(DEEPEST);
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_DEPTH);
   }
 
   /**

@@ -19,9 +19,9 @@ public final class Sha256Crypt {
 
   /** Returns the digest, which has 43 characters. */
   public static String digest(byte[] password, byte[] salt, int rounds) {
-    byte[] sum = first(password, salt);
-    byte[] passwords = repeated(times(password, password.length), password.length);
-    byte[] salts = repeated(times(salt, 16 + (sum[0] & 0xff)), salt.length);
+    byte[] sum = initialDigest(password, salt);
+    byte[] passwords = repeated(digestOfRepeated(password, password.length), password.length);
+    byte[] salts = repeated(digestOfRepeated(salt, 16 + (sum[0] & 0xff)), salt.length);
     MessageDigest sha256 = sha256();
     for (int round = 0; round < rounds; round++) {
       boolean odd = (round & 1) != 0;
@@ -35,10 +35,10 @@ public final class Sha256Crypt {
       sha256.update(odd ? sum : passwords);
       sum = sha256.digest();
     }
-    return text(sum);
+    return encode(sum);
   }
 
-  private static byte[] first(byte[] password, byte[] salt) {
+  private static byte[] initialDigest(byte[] password, byte[] salt) {
     MessageDigest sha256 = sha256();
     sha256.update(password);
     sha256.update(salt);
@@ -52,7 +52,7 @@ public final class Sha256Crypt {
     return sha256.digest();
   }
 
-  private static byte[] times(byte[] bytes, int count) {
+  private static byte[] digestOfRepeated(byte[] bytes, int count) {
     MessageDigest sha256 = sha256();
     for (int time = 0; time < count; time++) {
       sha256.update(bytes);
@@ -63,14 +63,14 @@ public final class Sha256Crypt {
   /** Repeats the bytes up to the given length. */
   private static byte[] repeated(byte[] bytes, int length) {
     byte[] all = new byte[length];
-    for (int place = 0; place < length; place++) {
-      all[place] = bytes[place % bytes.length];
+    for (int index = 0; index < length; index++) {
+      all[index] = bytes[index % bytes.length];
     }
     return all;
   }
 
   /** Encodes groups of three bytes, one from each third of the digest, in rotating order. */
-  private static String text(byte[] sum) {
+  private static String encode(byte[] sum) {
     var text = new StringBuilder();
     for (int step = 0; step < THIRD; step++) {
       int turn =

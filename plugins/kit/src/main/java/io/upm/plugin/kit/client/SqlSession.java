@@ -33,41 +33,41 @@ public class SqlSession implements AutoCloseable {
   private long deadline;
 
   /** True from the start of a statement until it has succeeded. */
-  private boolean doubtful;
+  private boolean possiblyBroken;
 
-  private @Nullable Predicate<SqlSession> keeper;
+  private @Nullable Predicate<SqlSession> returnToCache;
 
   /** Connects and logs in. */
   @FunctionalInterface
   public interface Opening<S> {
-    S open(Duration limit) throws SQLException;
+    S open(Duration timeout) throws SQLException;
   }
 
   /**
    * @param connection the connection, which is closed with the session
-   * @param limit the timeout for all statements together, until {@link #within} sets another
+   * @param timeout the timeout for all statements together, until {@link #within} sets another
    */
-  public SqlSession(Connection connection, Duration limit) {
+  public SqlSession(Connection connection, Duration timeout) {
     this.connection = connection;
-    this.deadline = System.nanoTime() + limit.toNanos();
+    this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
   /**
    * Returns the cached session with a topology's node if it is still alive, and otherwise a new
    * one. Closing the session returns it to the cache, unless its last statement failed.
    *
-   * @param limit the timeout for the login and all statements together
+   * @param timeout the timeout for the login and all statements together
    */
   public static <S extends SqlSession> S shared(
-      Nodes nodes, Node node, Class<S> type, Duration limit, Opening<S> opening)
+      Nodes nodes, Node node, Class<S> type, Duration timeout, Opening<S> opening)
       throws SQLException {
-    long end = System.nanoTime() + limit.toNanos();
+    long end = System.nanoTime() + timeout.toNanos();
     Optional<S> kept = nodes.kept(node, type);
     S session =
-        kept.isPresent() && answers(kept.get(), limit)
+        kept.isPresent() && isAlive(kept.get(), timeout)
             ? kept.get()
             : opening.open(Duration.ofNanos(end - System.nanoTime()));
-    ((SqlSession) session).keeper = one -> nodes.keep(node, one);
+    ((SqlSession) session).returnToCache = one -> nodes.keep(node, one);
     return session;
   }
 
@@ -75,9 +75,9 @@ public class SqlSession implements AutoCloseable {
    * Returns false for a broken connection. A timeout is rethrown, to avoid waiting twice for a hung
    * server.
    */
-  private static boolean answers(SqlSession session, Duration limit) throws SQLException {
+  private static boolean isAlive(SqlSession session, Duration timeout) throws SQLException {
     try {
-      session.within(limit);
+      session.within(timeout);
       session.reset();
       return true;
     } catch (SQLException e) {
@@ -98,13 +98,13 @@ public class SqlSession implements AutoCloseable {
   }
 
   /** Sets a new timeout for all following statements together. */
-  public final void within(Duration limit) {
-    deadline = System.nanoTime() + limit.toNanos();
+  public final void within(Duration timeout) {
+    deadline = System.nanoTime() + timeout.toNanos();
   }
 
   /** Returns rows as maps with lower-case column names. NULL becomes the empty string. */
   public final List<Map<String, String>> rows(String sql) throws SQLException {
-    bound();
+    applyDeadline();
     try (Statement statement = connection.createStatement();
         ResultSet result = statement.executeQuery(sql)) {
       return rows(result);
@@ -114,7 +114,7 @@ public class SqlSession implements AutoCloseable {
   /** Like {@link #rows(String)}, with values for the placeholders. */
   public final List<Map<String, String>> rows(String sql, Object first, Object... others)
       throws SQLException {
-    bound();
+    applyDeadline();
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       statement.setObject(1, first);
       bind(statement, 2, others);
@@ -136,7 +136,7 @@ public class SqlSession implements AutoCloseable {
       }
       rows.add(row);
     }
-    doubtful = false;
+    possiblyBroken = false;
     return rows;
   }
 
@@ -162,18 +162,18 @@ public class SqlSession implements AutoCloseable {
 
   /** Runs a statement with values for its placeholders. */
   public final void run(String sql, Object... values) throws SQLException {
-    bound();
+    applyDeadline();
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, 1, values);
       statement.execute();
-      doubtful = false;
+      possiblyBroken = false;
     }
   }
 
   private static void bind(PreparedStatement statement, int first, Object... values)
       throws SQLException {
-    for (int place = 0; place < values.length; place++) {
-      statement.setObject(first + place, values[place]);
+    for (int index = 0; index < values.length; index++) {
+      statement.setObject(first + index, values[index]);
     }
   }
 
@@ -193,7 +193,7 @@ public class SqlSession implements AutoCloseable {
 
   @Override
   public final void close() {
-    if (isKept()) {
+    if (tryReturnToCache()) {
       return;
     }
     try {
@@ -204,27 +204,27 @@ public class SqlSession implements AutoCloseable {
     }
   }
 
-  private boolean isKept() {
-    Predicate<SqlSession> wanted = keeper;
-    keeper = null;
-    if (wanted == null || doubtful) {
+  private boolean tryReturnToCache() {
+    Predicate<SqlSession> cache = returnToCache;
+    returnToCache = null;
+    if (cache == null || possiblyBroken) {
       return false;
     }
     try {
       reset();
-      return wanted.test(this);
+      return cache.test(this);
     } catch (SQLException e) {
       return false;
     }
   }
 
-  private void bound() throws SQLException {
-    doubtful = true;
-    long left = (deadline - System.nanoTime()) / 1_000_000;
-    if (left <= 0) {
+  private void applyDeadline() throws SQLException {
+    possiblyBroken = true;
+    long remainingMillis = (deadline - System.nanoTime()) / 1_000_000;
+    if (remainingMillis <= 0) {
       throw new SQLException("out of time", new SocketTimeoutException("out of time"));
     }
-    connection.setNetworkTimeout(Runnable::run, (int) Math.min(left, Integer.MAX_VALUE));
+    connection.setNetworkTimeout(Runnable::run, (int) Math.min(remainingMillis, Integer.MAX_VALUE));
   }
 
   private static String text(@Nullable String value) {

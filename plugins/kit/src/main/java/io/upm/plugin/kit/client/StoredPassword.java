@@ -64,9 +64,10 @@ public record StoredPassword(String plugin, byte[] kept) {
       return false;
     }
     byte[] salt = Arrays.copyOfRange(kept, head, head + SALT);
-    byte[] wanted = Arrays.copyOfRange(kept, digest, kept.length);
-    byte[] made = Sha256Crypt.digest(password, salt, rounds).getBytes(StandardCharsets.ISO_8859_1);
-    return MessageDigest.isEqual(made, wanted);
+    byte[] expected = Arrays.copyOfRange(kept, digest, kept.length);
+    byte[] actual =
+        Sha256Crypt.digest(password, salt, rounds).getBytes(StandardCharsets.ISO_8859_1);
+    return MessageDigest.isEqual(actual, expected);
   }
 
   private boolean matchesNative(byte[] password) {

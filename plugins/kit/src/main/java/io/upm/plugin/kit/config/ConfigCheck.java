@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 public final class ConfigCheck {
   /** The maximum length of a Unix socket's path. */
-  private static final int LONGEST_SOCKET = 107;
+  private static final int MAX_SOCKET_PATH_BYTES = 107;
 
   private final ConfigInput input;
   private final List<Problem> problems = new ArrayList<>();
@@ -77,10 +77,10 @@ public final class ConfigCheck {
   /** Requires that the path is short enough for a Unix socket. */
   public ConfigCheck socket(Path path) {
     return require(
-        path.toString().getBytes(StandardCharsets.UTF_8).length <= LONGEST_SOCKET,
+        path.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_SOCKET_PATH_BYTES,
         "socket",
         path,
-        "a path of at most %d bytes".formatted(LONGEST_SOCKET));
+        "a path of at most %d bytes".formatted(MAX_SOCKET_PATH_BYTES));
   }
 
   /** Returns the problems in the order in which they were found. */

@@ -20,11 +20,11 @@ public final class ConfigTemplates {
   private final PebbleEngine engine;
 
   /**
-   * @param beside a class in the same package as the templates
+   * @param anchor a class in the same package as the templates
    */
-  public ConfigTemplates(Class<?> beside) {
-    var loader = new ClasspathLoader(beside.getClassLoader());
-    loader.setPrefix(beside.getPackageName().replace('.', '/') + "/");
+  public ConfigTemplates(Class<?> anchor) {
+    var loader = new ClasspathLoader(anchor.getClassLoader());
+    loader.setPrefix(anchor.getPackageName().replace('.', '/') + "/");
     this.engine =
         new PebbleEngine.Builder()
             .loader(loader)

@@ -25,7 +25,7 @@ public final class NormalValues {
       ParameterCatalog catalog, Map<String, String> values) {
     try {
       return catalog.normalize(values);
-    } catch (NoSuchMethodError older) {
+    } catch (NoSuchMethodError olderAgent) {
       return new TreeMap<>(values);
     }
   }
@@ -34,7 +34,7 @@ public final class NormalValues {
   public static String normalize(Parameter parameter, String value) {
     try {
       return parameter.normalize(value);
-    } catch (NoSuchMethodError older) {
+    } catch (NoSuchMethodError olderAgent) {
       return parameter.type() == ParameterType.STRING ? value : value.strip();
     }
   }
@@ -43,15 +43,16 @@ public final class NormalValues {
   public static boolean same(Parameter parameter, String one, String other) {
     try {
       return parameter.same(one, other);
-    } catch (NoSuchMethodError older) {
+    } catch (NoSuchMethodError olderAgent) {
       return one.equals(other)
           || (parameter.check(one).isEmpty()
               && parameter.check(other).isEmpty()
-              && meaning(parameter.type(), one).equals(meaning(parameter.type(), other)));
+              && canonicalValue(parameter.type(), one)
+                  .equals(canonicalValue(parameter.type(), other)));
     }
   }
 
-  private static Object meaning(ParameterType type, String value) {
+  private static Object canonicalValue(ParameterType type, String value) {
     String lower = value.toLowerCase(Locale.ROOT);
     return switch (type) {
       case INTEGER, DECIMAL -> new BigDecimal(value).stripTrailingZeros();

@@ -57,16 +57,16 @@ public final class MetricTable {
   /**
    * Reads {@code metrics.table}.
    *
-   * @param beside a class in the same package as the table
+   * @param anchor a class in the same package as the table
    * @throws IllegalArgumentException if a line is invalid
    */
-  public static MetricTable read(Class<?> beside) {
-    return read(beside, "metrics.table");
+  public static MetricTable read(Class<?> anchor) {
+    return read(anchor, "metrics.table");
   }
 
   /** Like {@link #read(Class)}, for a table with another file name. */
-  public static MetricTable read(Class<?> beside, String name) {
-    try (InputStream file = Objects.requireNonNull(beside.getResourceAsStream(name), name)) {
+  public static MetricTable read(Class<?> anchor, String name) {
+    try (InputStream file = Objects.requireNonNull(anchor.getResourceAsStream(name), name)) {
       return parse(new String(file.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -87,11 +87,11 @@ public final class MetricTable {
   /**
    * Returns a copy that maps words to a number, such as {@code ON} to 1.
    *
-   * @param said the words, in any case
+   * @param spellings the words, in any case
    */
-  public MetricTable withWords(double value, String... said) {
+  public MetricTable withWords(double value, String... spellings) {
     var more = new HashMap<>(words);
-    Stream.of(said).forEach(word -> more.put(word.toLowerCase(Locale.ROOT), value));
+    Stream.of(spellings).forEach(word -> more.put(word.toLowerCase(Locale.ROOT), value));
     return new MetricTable(lines, more);
   }
 
@@ -104,7 +104,7 @@ public final class MetricTable {
    * Returns the server's names for the values of a source, so that a query can ask for only those.
    */
   public List<String> names(String source) {
-    return of(source)
+    return linesOf(source)
         .flatMap(line -> line.figures().stream())
         .map(MetricLine.Figure::name)
         .toList();
@@ -120,7 +120,7 @@ public final class MetricTable {
    */
   public List<MetricSample> samples(String source, Map<String, String> values, String... labels) {
     var samples = new ArrayList<MetricSample>();
-    for (MetricLine line : of(source).toList()) {
+    for (MetricLine line : linesOf(source).toList()) {
       for (MetricLine.Figure figure : line.figures()) {
         List<String> all = Stream.concat(Stream.of(labels), figure.label().stream()).toList();
         number(values.getOrDefault(figure.name(), ""))
@@ -154,7 +154,7 @@ public final class MetricTable {
         : Optional.ofNullable(words.get(text.toLowerCase(Locale.ROOT)));
   }
 
-  private Stream<MetricLine> of(String source) {
+  private Stream<MetricLine> linesOf(String source) {
     return lines.values().stream().filter(line -> line.source().equals(source));
   }
 }

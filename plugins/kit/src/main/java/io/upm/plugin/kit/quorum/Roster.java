@@ -23,73 +23,79 @@ public record Roster(List<Seat> seats, String leader) {
    * changes at a time, so observe the result before you call this again. Possible changes come
    * before waits, so an unavailable member only delays the addition of the next one.
    *
-   * @param wished the desired voters, in the order in which they should join
-   * @param yielding a member that must not lead, because it is about to be restarted
+   * @param desired the desired voters, in the order in which they should join
+   * @param steppingDown a member that must not lead, because it is about to be restarted
    * @return empty if the membership is as desired
    */
-  public Optional<MemberChange> next(List<String> wished, Optional<String> yielding) {
+  public Optional<MemberChange> next(List<String> desired, Optional<String> steppingDown) {
     List<MemberChange> due =
-        Stream.of(promotions(wished), removals(wished), handOver(wished, yielding), joining(wished))
+        Stream.of(
+                promotions(desired),
+                removals(desired),
+                leadershipTransfer(desired, steppingDown),
+                additions(desired))
             .flatMap(changes -> changes)
             .toList();
     return due.stream().min(Comparator.comparing(MemberChange.Await.class::isInstance));
   }
 
-  private Stream<MemberChange> promotions(List<String> wished) {
-    return learners(wished)
+  private Stream<MemberChange> promotions(List<String> desired) {
+    return learners(desired)
         .map(seat ->
-            seat.inStep()
+            seat.isInSync()
                 ? new MemberChange.Promote(seat.name())
                 : new MemberChange.Await(seat.name() + " has caught up"));
   }
 
   /** Unavailable members are removed first, because that strengthens the majority. */
-  private Stream<MemberChange> removals(List<String> wished) {
+  private Stream<MemberChange> removals(List<String> desired) {
     return seats.stream()
         .filter(seat -> !seat.name().equals(leader))
-        .filter(seat -> !wished.contains(seat.name()) || isVoid(seat))
-        .sorted(Comparator.comparing(Seat::inStep))
+        .filter(seat -> !desired.contains(seat.name()) || isVoterWithoutData(seat))
+        .sorted(Comparator.comparing(Seat::isInSync))
         .map(seat ->
-            canSpare(seat.name())
+            hasMajorityWithout(seat.name())
                 ? new MemberChange.Remove(seat.name())
                 : new MemberChange.Await("a majority is in sync without " + seat.name()));
   }
 
-  private Stream<MemberChange> handOver(List<String> wished, Optional<String> yielding) {
-    if (wished.contains(leader) && !yielding.equals(Optional.of(leader))) {
+  private Stream<MemberChange> leadershipTransfer(
+      List<String> desired, Optional<String> steppingDown) {
+    if (desired.contains(leader) && !steppingDown.equals(Optional.of(leader))) {
       return Stream.empty();
     }
     return Stream.of(
-        votersBeside(leader).stream()
-            .filter(seat -> seat.inStep() && wished.contains(seat.name()) && canSpare(leader))
-            .<MemberChange>map(heir -> new MemberChange.HandOver(leader, heir.name()))
+        votersExcept(leader).stream()
+            .filter(seat ->
+                seat.isInSync() && desired.contains(seat.name()) && hasMajorityWithout(leader))
+            .<MemberChange>map(successor -> new MemberChange.HandOver(leader, successor.name()))
             .findFirst()
             .orElse(new MemberChange.Await("enough members can take over from " + leader)));
   }
 
-  private Stream<MemberChange> joining(List<String> wished) {
-    return learners(wished).findAny().isPresent()
+  private Stream<MemberChange> additions(List<String> desired) {
+    return learners(desired).findAny().isPresent()
         ? Stream.empty()
-        : wished.stream()
+        : desired.stream()
             .filter(name -> seats.stream().noneMatch(seat -> seat.name().equals(name)))
             .map(MemberChange.Add::new);
   }
 
-  private Stream<Seat> learners(List<String> wished) {
-    return seats.stream().filter(seat -> !seat.votes() && wished.contains(seat.name()));
+  private Stream<Seat> learners(List<String> desired) {
+    return seats.stream().filter(seat -> !seat.votes() && desired.contains(seat.name()));
   }
 
   /** Only voters count, because a learner starts empty and has acknowledged nothing. */
-  private static boolean isVoid(Seat seat) {
+  private static boolean isVoterWithoutData(Seat seat) {
     return seat.votes() && seat.presence() == Presence.EMPTIED;
   }
 
-  private boolean canSpare(String name) {
-    List<Seat> others = votersBeside(name);
-    return others.stream().filter(Seat::inStep).count() > others.size() / 2;
+  private boolean hasMajorityWithout(String name) {
+    List<Seat> others = votersExcept(name);
+    return others.stream().filter(Seat::isInSync).count() > others.size() / 2;
   }
 
-  private List<Seat> votersBeside(String name) {
+  private List<Seat> votersExcept(String name) {
     return seats.stream().filter(seat -> seat.votes() && !seat.name().equals(name)).toList();
   }
 }

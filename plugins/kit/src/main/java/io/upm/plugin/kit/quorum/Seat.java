@@ -18,7 +18,7 @@ public record Seat(String name, boolean votes, Presence presence) {
     EMPTIED
   }
 
-  boolean inStep() {
+  boolean isInSync() {
     return presence == Presence.IN_STEP;
   }
 }

@@ -64,17 +64,17 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   protected final Step step;
 
   private final ServerIdentity<S> identity;
-  private final Duration limit;
+  private final Duration timeout;
 
   /**
    * @param identity the identity that the step was {@linkplain ServerIdentity#step created} with
-   * @param limit the timeout for everything done in one session
+   * @param timeout the timeout for everything done in one session
    */
-  protected GuardedStep(Nodes nodes, Step step, ServerIdentity<S> identity, Duration limit) {
+  protected GuardedStep(Nodes nodes, Step step, ServerIdentity<S> identity, Duration timeout) {
     this.nodes = nodes;
     this.step = step;
     this.identity = identity;
-    this.limit = limit;
+    this.timeout = timeout;
   }
 
   /** Opens a session. This class closes it. */
@@ -91,15 +91,15 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
 
   /** Changes the step's server in the same session that verified its identity. */
   protected final void alter(Alteration<C, S> change) {
-    alter(limit, change);
+    alter(timeout, change);
   }
 
   /** Like {@link #alter(Alteration)}, with another timeout. */
-  protected final void alter(Duration within, Alteration<C, S> change) {
+  protected final void alter(Duration timeout, Alteration<C, S> change) {
     ask(
         step.node(),
         step.argument(identity.argument()),
-        within,
+        timeout,
         (session, state) -> {
           change.on(session, state);
           return true;
@@ -111,21 +111,21 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
    *
    * @param expected the identity that the server must have
    */
-  protected final <T> T ask(String name, String expected, Inquiry<C, S, T> inquiry) {
-    return ask(name, expected, limit, inquiry);
+  protected final <T> T ask(String name, String expected, Inquiry<C, S, T> query) {
+    return ask(name, expected, timeout, query);
   }
 
-  private <T> T ask(String name, String expected, Duration within, Inquiry<C, S, T> inquiry) {
+  private <T> T ask(String name, String expected, Duration timeout, Inquiry<C, S, T> query) {
     return nodes.on(
         name,
-        within,
+        timeout,
         node -> {
           try (C session = connect(node)) {
             S state = read(session);
             if (!identity.of().apply(state).equals(expected)) {
               throw changed(identity.otherwise().replace("%s", name));
             }
-            return inquiry.on(session, state);
+            return query.on(session, state);
           } catch (Exception e) {
             throw failed(name, explain(e).orElseThrow(() -> e));
           }
@@ -137,8 +137,8 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
    * are not checked, so use it only for commands that are safe on any server, such as stopping
    * replication.
    */
-  protected final void onEach(Collection<String> names, Duration within, Errand<C> errand) {
-    tryEach(names, within, errand)
+  protected final void onEach(Collection<String> names, Duration timeout, Errand<C> command) {
+    tryEach(names, timeout, command)
         .forEach((name, reading) -> {
           if (!reading.known() && names.contains(name)) {
             throw failed(name, reading.why());
@@ -148,13 +148,13 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
 
   /** Like {@link #onEach}, but a failure only gives an unknown reading in the result. */
   protected final Map<String, Reading<Boolean>> tryEach(
-      Collection<String> names, Duration within, Errand<C> errand) {
+      Collection<String> names, Duration timeout, Errand<C> command) {
     return nodes.readAll(
-        within,
+        timeout,
         node -> {
           if (names.contains(node.name())) {
             try (C session = connect(node)) {
-              errand.on(session);
+              command.on(session);
             }
           }
           return true;
@@ -168,8 +168,8 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
    *     one blocks the step. It must consider unreachable nodes too.
    */
   protected final <T> LastLook<T> lookAtOthers(
-      Duration within, NodeCall<T> call, Consumer<Map<String, Reading<T>>> check) {
-    var others = new LinkedHashMap<>(nodes.readAll(within, call));
+      Duration timeout, NodeCall<T> call, Consumer<Map<String, Reading<T>>> check) {
+    var others = new LinkedHashMap<>(nodes.readAll(timeout, call));
     Instant at = nodes.now();
     Optional<T> own = Optional.ofNullable(others.remove(step.node())).flatMap(Reading::value);
     check.accept(others);
@@ -179,13 +179,13 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   /**
    * Makes the step's server writable, unless the last check is older than {@link #FRESH} by then.
    */
-  protected final void openAfter(LastLook<?> look, Alteration<C, S> opening) {
+  protected final void openAfter(LastLook<?> lastCheck, Alteration<C, S> makeWritable) {
     alter((session, state) -> {
       // This process may have been paused since the check, and another may have taken over.
-      if (nodes.now().isAfter(look.at().plus(FRESH))) {
+      if (nodes.now().isAfter(lastCheck.at().plus(FRESH))) {
         throw changed("the last check of the other servers is too old");
       }
-      opening.on(session, state);
+      makeWritable.on(session, state);
     });
   }
 
@@ -207,22 +207,23 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   /**
    * Returns the exception for a step whose precondition no longer holds.
    *
-   * @param how a clause that describes the current state
+   * @param change a clause that describes the current state
    */
-  protected final PluginException changed(String how) {
-    return changed(step, how);
+  protected final PluginException changed(String change) {
+    return changed(step, change);
   }
 
   /** Like {@link #changed(String)}, for code outside this class. */
-  public static PluginException changed(Step step, String how) {
+  public static PluginException changed(Step step, String change) {
     return PluginException.retryable(
         "%s on %s was skipped because the state changed: %s"
-            .formatted(step.kind(), step.node(), how),
+            .formatted(step.kind(), step.node(), change),
         null);
   }
 
   /** Omits the cause, whose message may quote a statement with a password. */
-  private PluginException failed(String name, String why) {
-    return PluginException.retryable("%s on %s failed: %s".formatted(step.kind(), name, why), null);
+  private PluginException failed(String name, String reason) {
+    return PluginException.retryable(
+        "%s on %s failed: %s".formatted(step.kind(), name, reason), null);
   }
 }

@@ -36,16 +36,16 @@ public record Lagging(int most, Set<String> names) {
     Set<String> before = FACT.in(memory);
     var weights = new HashMap<String, Long>();
     lags.forEach((name, lag) -> weights.put(name, before.contains(name) ? 2 * lag : lag));
-    Set<String> late =
+    Set<String> excluded =
         lags.keySet().stream()
             .filter(name -> weights.getOrDefault(name, 0L) > most)
             .collect(Collectors.toCollection(TreeSet::new));
-    if (late.size() == lags.size()) {
-      late.stream()
+    if (excluded.size() == lags.size()) {
+      excluded.stream()
           .min(Comparator.comparing(name -> weights.getOrDefault(name, 0L)))
-          .ifPresent(late::remove);
+          .ifPresent(excluded::remove);
     }
-    return new Lagging(most, late);
+    return new Lagging(most, excluded);
   }
 
   /** Persists the excluded servers if they have changed. */

@@ -38,23 +38,23 @@ public record SourceWish(Memory memory) {
   }
 
   /** Whether this is the recorded preference, so that it requests no switchover. */
-  public boolean isUnchanged(String wished) {
-    return noted().filter(wished::equals).isPresent();
+  public boolean isUnchanged(String preferred) {
+    return noted().filter(preferred::equals).isPresent();
   }
 
   /** Whether the source may stay: it is the preferred one, or the preference hasn't changed. */
-  public boolean isContent(String wished, String source) {
-    return wished.equals(source) || isUnchanged(wished);
+  public boolean isContent(String preferred, String source) {
+    return preferred.equals(source) || isUnchanged(preferred);
   }
 
   /** Returns the memory with this preference recorded. */
-  public Memory noting(String wished) {
-    return memory.with(WISH, wished);
+  public Memory noting(String preferred) {
+    return memory.with(WISH, preferred);
   }
 
   /** Returns the memory with this preference recorded and any abandoned attempt removed. */
-  public Memory settled(String wished) {
-    return withoutAttempt().with(WISH, wished);
+  public Memory settled(String preferred) {
+    return withoutAttempt().with(WISH, preferred);
   }
 
   /** Whether an abandoned attempt is recorded. */
@@ -68,31 +68,37 @@ public record SourceWish(Memory memory) {
   }
 
   /** Abandons a switchover and records the reason. The recorded source doesn't change. */
-  public Decision abandon(Intent intent, String why, Instant now) {
+  public Decision abandon(Intent intent, String reason, Instant now) {
     return new Remember(
         memory
             .withoutIntent()
             .with(
                 Map.of(
-                    ABANDONED, intent.target(), ABANDONED_AT, now.toString(), ABANDONED_WHY, why)),
-        "the switchover to %s is abandoned: %s".formatted(intent.target(), why));
+                    ABANDONED,
+                    intent.target(),
+                    ABANDONED_AT,
+                    now.toString(),
+                    ABANDONED_WHY,
+                    reason)),
+        "the switchover to %s is abandoned: %s".formatted(intent.target(), reason));
   }
 
   /**
    * Waits until {@link #RETRY} after an abandoned switchover to the same server, because each
    * attempt blocks writes for a while. Returns empty if the next attempt may start.
    */
-  public Optional<Decision> pause(String wished, Instant now) {
-    if (memory.fact(ABANDONED).filter(wished::equals).isEmpty()) {
+  public Optional<Decision> pause(String preferred, Instant now) {
+    if (memory.fact(ABANDONED).filter(preferred::equals).isEmpty()) {
       return Optional.empty();
     }
-    Instant again = memory.fact(ABANDONED_AT).map(Instant::parse).orElse(Instant.EPOCH).plus(RETRY);
-    return now.isBefore(again)
+    Instant retryAt =
+        memory.fact(ABANDONED_AT).map(Instant::parse).orElse(Instant.EPOCH).plus(RETRY);
+    return now.isBefore(retryAt)
         ? Optional.of(
             new WaitFor(
                 "the switchover to %s can be retried. The last attempt was abandoned: %s"
-                    .formatted(wished, memory.fact(ABANDONED_WHY).orElse("")),
-                again,
+                    .formatted(preferred, memory.fact(ABANDONED_WHY).orElse("")),
+                retryAt,
                 "fix the cause, or set spec.source back"))
         : Optional.empty();
   }
@@ -101,8 +107,8 @@ public record SourceWish(Memory memory) {
    * Returns the recorded source, which a UnitSet's topology spec should prefer from now on. Returns
    * empty while the user requests another source.
    */
-  public Optional<String> standing(String wished) {
-    return memory.source().filter(_ -> isUnchanged(wished));
+  public Optional<String> standing(String preferred) {
+    return memory.source().filter(_ -> isUnchanged(preferred));
   }
 
   /**

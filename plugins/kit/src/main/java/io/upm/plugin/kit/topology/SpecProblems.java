@@ -22,7 +22,7 @@ public final class SpecProblems {
   private static final Pattern HOST =
       Pattern.compile("[A-Za-z0-9:]([A-Za-z0-9._:-]*[A-Za-z0-9])?\\.?");
   private static final Pattern NUMBERED = Pattern.compile("[^,]+-([0-9]{1,3})");
-  private static final int LONGEST_HOST = 255;
+  private static final int MAX_HOST_LENGTH = 255;
 
   private final List<Problem> problems = new ArrayList<>();
   private final Set<String> names = new HashSet<>();
@@ -31,8 +31,8 @@ public final class SpecProblems {
   /**
    * Returns the path of a server in a list that has the source at index 0 and then the replicas.
    */
-  public static String sourceOrReplica(int place) {
-    return place == 0 ? "spec.source" : "spec.replica[%d]".formatted(place - 1);
+  public static String sourceOrReplica(int index) {
+    return index == 0 ? "spec.source" : "spec.replica[%d]".formatted(index - 1);
   }
 
   /**
@@ -52,11 +52,11 @@ public final class SpecProblems {
    * @param path returns the path of the server at an index
    */
   public void servers(List<? extends Participant> servers, IntFunction<String> path) {
-    for (int place = 0; place < servers.size(); place++) {
-      Participant server = servers.get(place);
-      server(path.apply(place), server);
+    for (int index = 0; index < servers.size(); index++) {
+      Participant server = servers.get(index);
+      server(path.apply(index), server);
       address(
-          path.apply(place), server, server.host().toLowerCase(Locale.ROOT) + " " + server.port());
+          path.apply(index), server, server.host().toLowerCase(Locale.ROOT) + " " + server.port());
     }
   }
 
@@ -64,26 +64,26 @@ public final class SpecProblems {
    * Like {@link #servers}, for {@code spec.members} and {@code spec.leaving} of an engine that
    * identifies each server by the number at the end of its name.
    *
-   * @param more the engine's own checks of one server, given its path
+   * @param engineRules the engine's own checks of one server, given its path
    */
   public <S extends Participant> void numbered(
-      List<S> members, List<S> leaving, BiConsumer<String, S> more) {
+      List<S> members, List<S> leaving, BiConsumer<String, S> engineRules) {
     List<S> all = Stream.concat(members.stream(), leaving.stream()).toList();
     IntFunction<String> path =
-        at ->
-            at < members.size()
-                ? "spec.members[%s]".formatted(at)
-                : "spec.leaving[%s]".formatted(at - members.size());
+        index ->
+            index < members.size()
+                ? "spec.members[%s]".formatted(index)
+                : "spec.leaving[%s]".formatted(index - members.size());
     servers(all, path);
     var numbers = new HashSet<Integer>();
-    for (int at = 0; at < all.size(); at++) {
-      Matcher name = NUMBERED.matcher(all.get(at).name());
+    for (int index = 0; index < all.size(); index++) {
+      Matcher name = NUMBERED.matcher(all.get(index).name());
       require(
           name.matches() && numbers.add(Integer.valueOf(name.group(1))),
-          path.apply(at) + ".name",
-          all.get(at).name(),
+          path.apply(index) + ".name",
+          all.get(index).name(),
           "a Unit's name that ends with a unique number");
-      more.accept(path.apply(at), all.get(at));
+      engineRules.accept(path.apply(index), all.get(index));
     }
   }
 
@@ -115,7 +115,7 @@ public final class SpecProblems {
   /** Requires a DNS name or an IP address, which is safe to use in an engine's commands. */
   public void host(String field, String host) {
     require(
-        host.length() <= LONGEST_HOST && HOST.matcher(host).matches(),
+        host.length() <= MAX_HOST_LENGTH && HOST.matcher(host).matches(),
         field,
         host,
         "a DNS name or an address");

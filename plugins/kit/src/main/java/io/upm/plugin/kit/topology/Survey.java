@@ -42,7 +42,7 @@ import java.util.function.UnaryOperator;
  * @param <K> a reachable server
  */
 public abstract class Survey<M extends Participant, S, K extends Respondent<M, S>> {
-  private static final Duration MOMENT = Duration.ofSeconds(1);
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final List<M> members;
   private final Map<String, Reading<S>> readings;
@@ -65,13 +65,13 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
     this.readings = Map.copyOf(readings);
     this.at = at;
     this.memory = memory;
-    var answered = new ArrayList<K>();
+    var reachable = new ArrayList<K>();
     for (M member : members) {
       reading(member.name())
           .value()
-          .ifPresent(state -> answered.add(respondent.apply(member, state)));
+          .ifPresent(state -> reachable.add(respondent.apply(member, state)));
     }
-    this.known = List.copyOf(answered);
+    this.known = List.copyOf(reachable);
   }
 
   /** Returns the time of the observation, which is the only clock that a decision may use. */
@@ -130,8 +130,8 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   }
 
   /** Returns all reachable servers except one. */
-  public final List<K> others(K but) {
-    return where(one -> !one.name().equals(but.name()));
+  public final List<K> others(K excluded) {
+    return where(one -> !one.name().equals(excluded.name()));
   }
 
   /** Returns the names of the unreachable {@linkplain Participant#belongs active members}. */
@@ -146,11 +146,11 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
   /**
    * Returns an intent that starts now, at the next epoch.
    *
-   * @param limit the time after which it is abandoned
+   * @param timeout the time after which it is abandoned
    */
   public final Intent intent(
-      String kind, String target, Duration limit, Map<String, String> notes) {
-    return new Intent(kind, target, memory.epoch() + 1, at, at.plus(limit), notes);
+      String kind, String target, Duration timeout, Map<String, String> notes) {
+    return new Intent(kind, target, memory.epoch() + 1, at, at.plus(timeout), notes);
   }
 
   /**
@@ -165,24 +165,25 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
 
   /** Waits for something that the servers resolve by themselves, and checks again in a second. */
   public final Decision waitShortly(String predicate) {
-    return new WaitFor(predicate, at.plus(MOMENT), "nothing needs to be done");
+    return new WaitFor(predicate, at.plus(RECHECK_INTERVAL), "nothing needs to be done");
   }
 
   /**
    * Waits while two names refer to the same server. Call it before any other rule, because such a
    * server would count twice or be told to replicate from itself.
    *
-   * @param sign the evidence, such as {@code they have the same id}
+   * @param evidence the evidence, such as {@code they have the same id}
    * @param unblock what the user can do
    */
-  public final Optional<Decision> twins(ServerIdentity<S> identity, String sign, String unblock) {
+  public final Optional<Decision> twins(
+      ServerIdentity<S> identity, String evidence, String unblock) {
     Map<String, String> names = new HashMap<>();
     for (K server : known) {
       String twin = names.put(identity.of().apply(server.state()), server.name());
       if (twin != null) {
         return Optional.of(
             waitFor(
-                "%s and %s are different servers; %s".formatted(twin, server.name(), sign),
+                "%s and %s are different servers; %s".formatted(twin, server.name(), evidence),
                 unblock));
       }
     }
@@ -235,8 +236,8 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
    * Returns one report for each server. An unreachable server has no role and no route, and is
    * ready only if it is not an active member.
    */
-  public final List<NodeReport> reports(Function<K, NodeReport> answered) {
-    return reports(answered, why -> "unknown: " + why);
+  public final List<NodeReport> reports(Function<K, NodeReport> reachable) {
+    return reports(reachable, reason -> "unknown: " + reason);
   }
 
   /**
@@ -245,11 +246,11 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
    * @param problem builds that message from the reason why the server is unknown
    */
   public final List<NodeReport> reports(
-      Function<K, NodeReport> answered, UnaryOperator<String> problem) {
+      Function<K, NodeReport> reachable, UnaryOperator<String> problem) {
     return members.stream()
         .map(member ->
             known(member.name())
-                .map(answered)
+                .map(reachable)
                 .orElseGet(() ->
                     NodeReports.absent(
                         member.name(),

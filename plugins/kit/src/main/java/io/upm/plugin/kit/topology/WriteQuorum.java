@@ -33,17 +33,17 @@ public record WriteQuorum(Set<String> confirmers, int needed) {
    * Returns the acknowledging servers that are not among these in-sync replicas, in their original
    * order.
    */
-  public Set<String> unheard(Collection<String> witnesses) {
-    var rest = new LinkedHashSet<>(confirmers);
-    rest.removeAll(witnesses);
-    return rest;
+  public Set<String> unheard(Collection<String> inSyncReplicas) {
+    var missing = new LinkedHashSet<>(confirmers);
+    missing.removeAll(inSyncReplicas);
+    return missing;
   }
 
   /**
    * Whether these in-sync replicas hold every acknowledged write, and too few other servers remain
    * to acknowledge a new one. A replica that is not in {@link #confirmers} doesn't count.
    */
-  public boolean isProvenBy(Collection<String> witnesses) {
-    return unheard(witnesses).size() < needed;
+  public boolean isProvenBy(Collection<String> inSyncReplicas) {
+    return unheard(inSyncReplicas).size() < needed;
   }
 }

@@ -63,7 +63,7 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
       "Set to true to replace the unit's data. The old data is moved aside on its" + " volume.";
 
   private static final String STAGING = ".restore-";
-  private static final String NOTE = "replacement";
+  private static final String JOURNAL = "replacement";
   private static final String FAILED = "the data directory can't be replaced";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -73,11 +73,11 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     /**
      * Builds and verifies the new data. If it throws, the current data is untouched.
      *
-     * @param made the new data directory, which doesn't exist yet
+     * @param newData the new data directory, which doesn't exist yet
      * @param staging its parent, which may hold temporary files and is deleted afterwards
      * @return the action's result; the location of the old data is added to it
      */
-    ActionResult fill(Path made, Path staging) throws IOException;
+    ActionResult fill(Path newData, Path staging) throws IOException;
   }
 
   public DataExchange {
@@ -103,8 +103,8 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
    * @throws PluginException of kind USER if the new data was removed
    */
   public boolean finish() {
-    return Files.exists(note())
-        && FileWork.get(FAILED, () -> Uninterrupted.run("exchange", this::goOn));
+    return Files.exists(journal())
+        && FileWork.get(FAILED, () -> Uninterrupted.run("exchange", this::resumeInterruptedSwap));
   }
 
   /**
@@ -118,9 +118,9 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
    */
   public Optional<ActionResult> resume(String action, @Nullable String overwrite) {
     if (finish() && !"true".equals(overwrite)) {
-      String sentence =
+      String message =
           "an interrupted %s was completed, and its data is in place".formatted(action);
-      return Optional.of(new ActionResult(sentence, Map.of()));
+      return Optional.of(new ActionResult(message, Map.of()));
     }
     checkOverwrite(overwrite);
     return Optional.empty();
@@ -151,7 +151,8 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
    * @throws PluginException of kind USER if it doesn't
    */
   public void checkRoom(long bytes) {
-    VolumeRoom.check(bytes, FileWork.get("the volume's free space can't be read", this::free));
+    VolumeSpace.check(
+        bytes, FileWork.get("the volume's free space can't be read", this::freeBytes));
   }
 
   /**
@@ -175,20 +176,21 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
           StagingFolder staging = StagingFolder.make(root(), STAGING);
           try {
             checkRoom(bytes);
-            Path made = staging.path().resolve(data.getFileName());
-            ActionResult result = fill(filler, made, staging);
-            Directories.flushFiles(made);
+            Path newData = staging.path().resolve(data.getFileName());
+            ActionResult result = fill(filler, newData, staging);
+            Directories.flushFiles(newData);
             Directories.flushAll(staging.path());
             Instant now = clock.instant();
-            return told(result, Uninterrupted.run("exchange", () -> exchange(made, aside, now)));
+            return withReplacedDirectory(
+                result, Uninterrupted.run("exchange", () -> swap(newData, aside, now)));
           } finally {
-            clear(staging);
+            clearStaging(staging);
           }
         });
   }
 
-  private void clear(StagingFolder staging) {
-    if (!hasData() && Files.exists(note())) {
+  private void clearStaging(StagingFolder staging) {
+    if (!hasData() && Files.exists(journal())) {
       // The staging folder holds the instance's only data.
       return;
     }
@@ -199,16 +201,16 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     }
   }
 
-  private static ActionResult fill(Filler filler, Path made, StagingFolder staging)
+  private static ActionResult fill(Filler filler, Path newData, StagingFolder staging)
       throws IOException {
     try {
-      return filler.fill(made, staging.path());
+      return filler.fill(newData, staging.path());
     } catch (PluginException e) {
-      throw VolumeRoom.explain(e, staging.free());
+      throw VolumeSpace.explain(e, staging.free());
     }
   }
 
-  private static ActionResult told(ActionResult result, Optional<String> aside) {
+  private static ActionResult withReplacedDirectory(ActionResult result, Optional<String> aside) {
     if (aside.isEmpty()) {
       return result;
     }
@@ -221,25 +223,25 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
   }
 
   /** Returns a name with a timestamp for something that is moved aside. Names sort by time. */
-  public static String asideName(String beginning, Instant now) {
-    return beginning + TIME.format(now);
+  public static String asideName(String prefix, Instant now) {
+    return prefix + TIME.format(now);
   }
 
   /** The lock keeps a concurrent {@link #finish} from mistaking the journal for that of a crash. */
-  private Optional<String> exchange(Path made, String beginning, Instant now) throws IOException {
+  private Optional<String> swap(Path newData, String prefix, Instant now) throws IOException {
     synchronized (DataExchange.class) {
-      String name = asideName(beginning, now);
+      String name = asideName(prefix, now);
       // A small data directory can be replaced twice within a second.
       for (int later = 1; Files.exists(root().resolve(name)); later++) {
-        name = asideName(beginning, now.plusSeconds(later));
+        name = asideName(prefix, now.plusSeconds(later));
       }
       Path aside = Files.createDirectory(root().resolve(name));
-      Path next = made;
+      Path next = newData;
       if (finished.isPresent() && hasData()) {
-        next = Files.move(made, finished.get(), StandardCopyOption.ATOMIC_MOVE);
+        next = Files.move(newData, finished.get(), StandardCopyOption.ATOMIC_MOVE);
         Directories.flush(root());
       }
-      Directories.write(note(), root().relativize(next) + "\n" + name + "\n");
+      Directories.write(journal(), root().relativize(next) + "\n" + name + "\n");
       try {
         move(next, aside);
       } catch (IOException e) {
@@ -248,33 +250,33 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
             : new IOException(
                 e.getMessage() + "; the replacement will be completed when the engine starts", e);
       }
-      return dropIfEmpty(aside) ? Optional.empty() : Optional.of(name);
+      return deleteIfEmpty(aside) ? Optional.empty() : Optional.of(name);
     }
   }
 
-  private boolean goOn() throws IOException {
+  private boolean resumeInterruptedSwap() throws IOException {
     synchronized (DataExchange.class) {
-      if (hasData() || !Files.exists(note())) {
-        Files.deleteIfExists(note());
+      if (hasData() || !Files.exists(journal())) {
+        Files.deleteIfExists(journal());
         return false;
       }
-      List<String> lines = Files.readAllLines(note());
-      Path made = root().resolve(lines.get(0));
+      List<String> lines = Files.readAllLines(journal());
+      Path newData = root().resolve(lines.get(0));
       Path aside = root().resolve(lines.get(1));
-      if (!Files.isDirectory(made)) {
+      if (!Files.isDirectory(newData)) {
         throw PluginException.user(
             ("%s names %s, which doesn't exist, and there is no data directory. The"
                         + " previous data is in")
-                    .formatted(note(), made)
-                + " %s: move it back, and delete %s".formatted(aside, note()));
+                    .formatted(journal(), newData)
+                + " %s: move it back, and delete %s".formatted(aside, journal()));
       }
-      move(made, Files.createDirectories(aside));
-      dropIfEmpty(aside);
+      move(newData, Files.createDirectories(aside));
+      deleteIfEmpty(aside);
       return true;
     }
   }
 
-  private void move(Path made, Path aside) throws IOException {
+  private void move(Path newData, Path aside) throws IOException {
     for (Path each : Stream.concat(Stream.of(data), companions.stream()).toList()) {
       if (Files.exists(each)) {
         Files.move(each, aside.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
@@ -282,14 +284,14 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     }
     Directories.flush(aside);
     Directories.flush(root());
-    Files.move(made, data, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(newData, data, StandardCopyOption.ATOMIC_MOVE);
     Directories.flush(root());
-    Files.delete(note());
+    Files.delete(journal());
     Directories.flush(root());
   }
 
   /** Deletes the directory for the old data if it contains no files. */
-  private static boolean dropIfEmpty(Path aside) {
+  private static boolean deleteIfEmpty(Path aside) {
     try (Stream<Path> content = Files.walk(aside)) {
       if (!content.allMatch(Files::isDirectory)) {
         return false;
@@ -302,12 +304,12 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     }
   }
 
-  private long free() throws IOException {
+  private long freeBytes() throws IOException {
     return Files.getFileStore(root()).getUsableSpace();
   }
 
-  private Path note() {
-    return root().resolve(NOTE);
+  private Path journal() {
+    return root().resolve(JOURNAL);
   }
 
   private Path root() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * requires a running server, as proof that the new data is good.
  */
 public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoParameters> {
-  private final List<String> beginnings;
+  private final List<String> prefixes;
 
   /** The action has no parameters. */
   public record NoParameters() {}
@@ -25,11 +25,12 @@ public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoPara
   /**
    * Creates the action.
    *
-   * @param others the name prefixes of other directories that the plugin moves aside on the data
-   *     volume, in addition to {@link DataExchange#REPLACED}
+   * @param otherPrefixes the name prefixes of other directories that the plugin moves aside on the
+   *     data volume, in addition to {@link DataExchange#REPLACED}
    */
-  public DiscardReplaced(String... others) {
-    this.beginnings = Stream.concat(Stream.of(DataExchange.REPLACED), Stream.of(others)).toList();
+  public DiscardReplaced(String... otherPrefixes) {
+    this.prefixes =
+        Stream.concat(Stream.of(DataExchange.REPLACED), Stream.of(otherPrefixes)).toList();
   }
 
   @Override
@@ -44,16 +45,17 @@ public final class DiscardReplaced implements AgentAction<DiscardReplaced.NoPara
   }
 
   @Override
-  public ActionResult run(NoParameters wanted, ActionContext context) {
+  public ActionResult run(NoParameters parameters, ActionContext context) {
     Path root = context.instance().layout().data();
-    List<String> gone =
-        beginnings.stream()
+    List<String> deleted =
+        prefixes.stream()
             .map(each ->
                 FileWork.get(
                     "the replaced data can't be deleted", () -> Directories.deleteAll(root, each)))
             .flatMap(List::stream)
             .toList();
     return new ActionResult(
-        gone.isEmpty() ? "nothing was replaced" : "deleted " + String.join(", ", gone), Map.of());
+        deleted.isEmpty() ? "nothing was replaced" : "deleted " + String.join(", ", deleted),
+        Map.of());
   }
 }

@@ -20,12 +20,12 @@ public final class StagingFolder implements AutoCloseable {
    * Creates a folder that only its owner can read, and deletes earlier ones with the same prefix.
    *
    * @param root the root of the volume
-   * @param kind the name prefix, such as {@code .backup-}. Only one folder with a prefix may be in
-   *     use at a time.
+   * @param prefix the name prefix, such as {@code .backup-}. Only one folder with a prefix may be
+   *     in use at a time.
    */
-  public static StagingFolder make(Path root, String kind) throws IOException {
-    Directories.deleteAll(root, kind);
-    return new StagingFolder(Files.createTempDirectory(root, kind));
+  public static StagingFolder make(Path root, String prefix) throws IOException {
+    Directories.deleteAll(root, prefix);
+    return new StagingFolder(Files.createTempDirectory(root, prefix));
   }
 
   public Path path() {

@@ -180,8 +180,8 @@ class DataExchangeTest {
                 }))
         .hasMessageContaining("expand the volume");
     PluginException failure = PluginException.user("error 28");
-    assertThat(VolumeRoom.explain(failure, 1 << 30)).isSameAs(failure);
-    assertThat(VolumeRoom.explain(failure, 1 << 20))
+    assertThat(VolumeSpace.explain(failure, 1 << 30)).isSameAs(failure);
+    assertThat(VolumeSpace.explain(failure, 1 << 20))
         .hasMessageStartingWith("the data volume is full")
         .hasMessageEndingWith("error 28");
   }

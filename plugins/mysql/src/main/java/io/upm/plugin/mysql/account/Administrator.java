@@ -20,16 +20,16 @@ final class Administrator {
    * @param passwords the passwords to try, in order
    * @throws PluginException of kind USER if the server accepts none of them
    */
-  static MysqlSession session(Instance instance, Duration limit, Accounts... passwords)
+  static MysqlSession session(Instance instance, Duration timeout, Accounts... passwords)
       throws SQLException {
     String user = instance.user(MysqlEngine.ADMIN);
-    var known = new LinkedHashSet<Password>();
-    for (Accounts some : passwords) {
-      some.password(user).ifPresent(known::add);
+    var candidates = new LinkedHashSet<Password>();
+    for (Accounts accounts : passwords) {
+      accounts.password(user).ifPresent(candidates::add);
     }
-    for (Password password : known) {
+    for (Password password : candidates) {
       try {
-        return MysqlSession.open(MysqlLogin.local(instance, user, password), limit);
+        return MysqlSession.open(MysqlLogin.local(instance, user, password), timeout);
       } catch (SQLException e) {
         if (!MysqlFailure.isAccessDenied(e)) {
           throw e;

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class LoginWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
-  private static final Duration LIMIT = Duration.ofSeconds(1);
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(1);
 
   /** A single refusal may coincide with a change of the Secret. */
   private static final int REFUSALS_TO_REPORT = 2;
@@ -56,7 +56,7 @@ public final class LoginWatch {
 
   private void tryLogin(MysqlLogin login) {
     try {
-      MysqlSession.open(login, LIMIT).close();
+      MysqlSession.open(login, LOGIN_TIMEOUT).close();
       refusals = 0;
     } catch (SQLException e) {
       if (MysqlFailure.isAccessDenied(e)) {

@@ -3,10 +3,10 @@ package io.upm.plugin.mysql.account;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.account.PasswordChanges.Need;
 import io.upm.plugin.mysql.account.PasswordChanges.PasswordChange;
-import io.upm.plugin.mysql.client.Acknowledgement;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SemiSyncCheck;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -26,9 +26,9 @@ import java.util.TreeSet;
  */
 public final class MysqlLivePasswords implements LiveAccounts {
   /** Allows for a commit that waits for replicas. */
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private static final Duration LOGIN = Duration.ofSeconds(4);
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(4);
 
   /** The accounts that this plugin creates. The same names with other hosts belong to the user. */
   private static final String ACCOUNTS =
@@ -38,82 +38,86 @@ public final class MysqlLivePasswords implements LiveAccounts {
       FROM mysql.user WHERE host IN ('localhost', '%')\
       """;
 
-  private static final String BESIDE = "?@? IDENTIFIED BY ? RETAIN CURRENT PASSWORD";
-  private static final String ALONE = "?@? IDENTIFIED BY ?";
+  private static final String RETAINING_OLD = "?@? IDENTIFIED BY ? RETAIN CURRENT PASSWORD";
+  private static final String REPLACING = "?@? IDENTIFIED BY ?";
 
-  private final Accounts inForce;
+  private final Accounts current;
 
   /** An account as stored on the server. */
-  private record Present(String user, String host, boolean second) {}
+  private record ServerAccount(String user, String host, boolean hasSecondary) {}
 
-  public MysqlLivePasswords(Accounts inForce) {
-    this.inForce = inForce;
+  public MysqlLivePasswords(Accounts current) {
+    this.current = current;
   }
 
   @Override
-  public Optional<String> change(Instance instance, Accounts wanted, Accounts former) {
-    List<PasswordChange> changes = PasswordChanges.of(instance, inForce, wanted, former);
-    try (MysqlSession session = Administrator.session(instance, LIMIT, inForce, wanted, former)) {
-      Set<String> taken = taken(instance, changes);
-      List<Present> accounts = accounts(session);
+  public Optional<String> change(Instance instance, Accounts desired, Accounts previous) {
+    List<PasswordChange> changes = PasswordChanges.of(instance, current, desired, previous);
+    try (MysqlSession session =
+        Administrator.session(instance, TIMEOUT, current, desired, previous)) {
+      Set<String> accepted = usersWithAcceptedPassword(instance, changes);
+      List<ServerAccount> accounts = accounts(session);
       if (session.isWritable()) {
-        return alter(session, accounts, changes, taken);
+        return alterUsers(session, accounts, changes, accepted);
       }
       List<String> refused =
           changes.stream()
               .map(PasswordChange::user)
-              .filter(user -> !taken.contains(user))
+              .filter(user -> !accepted.contains(user))
               .filter(user -> accounts.stream().anyMatch(one -> one.user().equals(user)))
               .toList();
       return refused.isEmpty()
-          ? new ReplicaLogin(session).moveTo(wanted, instance.user(MysqlEngine.REPLICATION))
+          ? new ReplicaLogin(session)
+              .updatePassword(desired, instance.user(MysqlEngine.REPLICATION))
           : Optional.of(
               "the new password of \"%s\" has not been replicated to this server yet"
                   .formatted(String.join("\", \"", refused)));
     } catch (SQLException e) {
-      throw unanswered(e);
+      throw rotationFailure(e);
     }
   }
 
   @Override
-  public Optional<String> settle(Instance instance, Accounts former) {
-    try (MysqlSession session = Administrator.session(instance, LIMIT, inForce)) {
-      List<Present> both =
+  public Optional<String> settle(Instance instance, Accounts previous) {
+    try (MysqlSession session = Administrator.session(instance, TIMEOUT, current)) {
+      List<ServerAccount> withTwoPasswords =
           accounts(session).stream()
-              .filter(account -> account.second() && former.password(account.user()).isPresent())
+              .filter(account ->
+                  account.hasSecondary() && previous.password(account.user()).isPresent())
               .toList();
       if (!session.isWritable()) {
         String user = instance.user(MysqlEngine.REPLICATION);
         return new ReplicaLogin(session)
-            .moveTo(inForce, user)
+            .updatePassword(current, user)
             .or(() ->
-                both.isEmpty()
+                withTwoPasswords.isEmpty()
                     ? Optional.empty()
                     : Optional.of("the source still accepts the previous passwords"));
       }
-      Optional<String> awaited = both.isEmpty() ? Optional.empty() : awaited(session);
-      if (awaited.isPresent()) {
-        return awaited;
+      Optional<String> blocker =
+          withTwoPasswords.isEmpty() ? Optional.empty() : commitBlocker(session);
+      if (blocker.isPresent()) {
+        return blocker;
       }
-      for (Present account : both) {
+      for (ServerAccount account : withTwoPasswords) {
         session.run("ALTER USER ?@? DISCARD OLD PASSWORD", account.user(), account.host());
       }
       return Optional.empty();
     } catch (SQLException e) {
-      throw unanswered(e);
+      throw rotationFailure(e);
     }
   }
 
   /** Returns the users whose desired password the server already accepts. */
-  private static Set<String> taken(Instance instance, List<PasswordChange> changes)
-      throws SQLException {
-    var taken = new TreeSet<String>();
+  private static Set<String> usersWithAcceptedPassword(
+      Instance instance, List<PasswordChange> changes) throws SQLException {
+    var accepted = new TreeSet<String>();
     for (PasswordChange change : changes) {
-      if (takes(MysqlLogin.local(instance, change.user(), change.wanted()))) {
-        taken.add(change.user());
+      if (acceptsLogin(MysqlLogin.local(instance, change.user(), change.desired()))) {
+        accepted.add(change.user());
       }
     }
-    return taken;
+    return accepted;
   }
 
   /**
@@ -121,26 +125,29 @@ public final class MysqlLivePasswords implements LiveAccounts {
    *
    * @return what the change is waiting for; empty if it is done
    */
-  private static Optional<String> alter(
-      MysqlSession session, List<Present> accounts, List<PasswordChange> changes, Set<String> taken)
+  private static Optional<String> alterUsers(
+      MysqlSession session,
+      List<ServerAccount> accounts,
+      List<PasswordChange> changes,
+      Set<String> accepted)
       throws SQLException {
     var parts = new ArrayList<String>();
     var values = new ArrayList<Object>();
     for (PasswordChange change : changes) {
-      Need need = PasswordChanges.need(change, taken.contains(change.user()));
-      for (Present account : accounts) {
+      Need need = PasswordChanges.need(change, accepted.contains(change.user()));
+      for (ServerAccount account : accounts) {
         if (need != Need.NOTHING && account.user().equals(change.user())) {
-          parts.add(need == Need.CHANGE ? BESIDE : ALONE);
-          values.addAll(List.of(account.user(), account.host(), change.wanted().reveal()));
+          parts.add(need == Need.CHANGE ? RETAINING_OLD : REPLACING);
+          values.addAll(List.of(account.user(), account.host(), change.desired().reveal()));
         }
       }
     }
     if (parts.isEmpty()) {
       return Optional.empty();
     }
-    Optional<String> awaited = awaited(session);
-    if (awaited.isPresent()) {
-      return awaited;
+    Optional<String> blocker = commitBlocker(session);
+    if (blocker.isPresent()) {
+      return blocker;
     }
     try {
       session.run(
@@ -158,17 +165,17 @@ public final class MysqlLivePasswords implements LiveAccounts {
   }
 
   /** Doesn't wait, because the agent calls again soon. */
-  private static Optional<String> awaited(MysqlSession session) throws SQLException {
-    Optional<String> awaited = Acknowledgement.awaited(session, Duration.ZERO);
-    session.within(LIMIT);
-    return awaited;
+  private static Optional<String> commitBlocker(MysqlSession session) throws SQLException {
+    Optional<String> blocker = SemiSyncCheck.findBlocker(session, Duration.ZERO);
+    session.within(TIMEOUT);
+    return blocker;
   }
 
-  private static List<Present> accounts(MysqlSession session) throws SQLException {
-    var accounts = new ArrayList<Present>();
+  private static List<ServerAccount> accounts(MysqlSession session) throws SQLException {
+    var accounts = new ArrayList<ServerAccount>();
     for (Map<String, String> row : session.rows(ACCOUNTS)) {
       accounts.add(
-          new Present(
+          new ServerAccount(
               row.getOrDefault("user", ""),
               row.getOrDefault("host", ""),
               row.getOrDefault("second", "0").equals("1")));
@@ -176,8 +183,8 @@ public final class MysqlLivePasswords implements LiveAccounts {
     return accounts;
   }
 
-  static boolean takes(MysqlLogin login) throws SQLException {
-    try (MysqlSession session = MysqlSession.open(login, LOGIN)) {
+  static boolean acceptsLogin(MysqlLogin login) throws SQLException {
+    try (MysqlSession session = MysqlSession.open(login, LOGIN_TIMEOUT)) {
       return true;
     } catch (SQLException e) {
       if (MysqlFailure.isAccessDenied(e)) {
@@ -187,8 +194,10 @@ public final class MysqlLivePasswords implements LiveAccounts {
     }
   }
 
-  private static PluginException unanswered(SQLException e) {
+  private static PluginException rotationFailure(SQLException e) {
     return PluginException.retryable(
-        "the passwords can't be changed on the server: " + MysqlFailure.withoutText(e), e);
+        "the passwords can't be changed on the server: "
+            + MysqlFailure.describeWithoutServerText(e),
+        e);
   }
 }

@@ -22,11 +22,11 @@ final class PasswordChanges {
    * An account that has a password in the Secret.
    *
    * @param user the user name
-   * @param wanted the password in the Secret
+   * @param desired the password in the Secret
    * @param changed whether it differs from the current one
    * @param reverted whether it is the previous one, which the server may still accept
    */
-  record PasswordChange(String user, Password wanted, boolean changed, boolean reverted) {}
+  record PasswordChange(String user, Password desired, boolean changed, boolean reverted) {}
 
   /** What an account needs on the writable server. */
   enum Need {
@@ -49,20 +49,20 @@ final class PasswordChanges {
    * @throws PluginException of kind USER if a password is invalid
    */
   static List<PasswordChange> of(
-      Instance instance, Accounts inForce, Accounts wanted, Accounts former) {
+      Instance instance, Accounts current, Accounts desired, Accounts previous) {
     var changes = new ArrayList<PasswordChange>();
     for (Account account : MysqlEngine.DESCRIPTOR.accounts()) {
       String user = instance.user(account);
-      Optional<Password> password = wanted.password(user);
+      Optional<Password> password = desired.password(user);
       check(account, user, password);
-      boolean known = changes.stream().anyMatch(change -> change.user().equals(user));
-      if (password.isPresent() && !known) {
+      boolean listed = changes.stream().anyMatch(change -> change.user().equals(user));
+      if (password.isPresent() && !listed) {
         changes.add(
             new PasswordChange(
                 user,
                 password.get(),
-                !inForce.password(user).equals(password),
-                former.password(user).equals(password)));
+                !current.password(user).equals(password),
+                previous.password(user).equals(password)));
       }
     }
     return changes;
@@ -84,10 +84,10 @@ final class PasswordChanges {
   }
 
   /**
-   * @param taken whether the server accepts the desired password now
+   * @param accepted whether the server accepts the desired password now
    */
-  static Need need(PasswordChange change, boolean taken) {
-    if (!taken || change.reverted()) {
+  static Need need(PasswordChange change, boolean accepted) {
+    if (!accepted || change.reverted()) {
       return Need.CHANGE;
     }
     return change.changed() ? Need.CONFIRM : Need.NOTHING;

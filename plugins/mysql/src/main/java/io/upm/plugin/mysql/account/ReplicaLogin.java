@@ -30,30 +30,30 @@ final class ReplicaLogin {
    *
    * @return what the change is waiting for; empty if it is done or the server doesn't replicate
    */
-  Optional<String> moveTo(Accounts accounts, String user) throws SQLException {
-    Optional<Password> wanted = accounts.password(user);
+  Optional<String> updatePassword(Accounts accounts, String user) throws SQLException {
+    Optional<Password> desired = accounts.password(user);
     Optional<Map<String, String>> channel = session.row(CHANNEL);
-    if (wanted.isEmpty()
+    if (desired.isEmpty()
         || channel.isEmpty()
         || !channel.get().getOrDefault("user_name", "").equals(user)
-        || channel.get().getOrDefault("user_password", "").equals(wanted.get().reveal())) {
+        || channel.get().getOrDefault("user_password", "").equals(desired.get().reveal())) {
       return Optional.empty();
     }
     String host = channel.get().getOrDefault("host", "");
     int port = Integer.parseInt(channel.get().getOrDefault("port", "0"));
-    if (!MysqlLivePasswords.takes(new MysqlLogin(host, port, user, wanted.get()))) {
+    if (!MysqlLivePasswords.acceptsLogin(new MysqlLogin(host, port, user, desired.get()))) {
       return Optional.of(
           "the source %s does not accept the new password of \"%s\" yet".formatted(host, user));
     }
-    change(wanted.get());
+    changeSourcePassword(desired.get());
     return Optional.empty();
   }
 
   /**
    * Restarts the receiver only if it was running. The relay log is kept, and the applier continues.
    */
-  private void change(Password wanted) throws SQLException {
-    boolean runs =
+  private void changeSourcePassword(Password desired) throws SQLException {
+    boolean running =
         session
             .row(RECEIVER)
             .filter(row -> !row.getOrDefault("replica_io_running", "No").equals("No"))
@@ -61,9 +61,9 @@ final class ReplicaLogin {
     session.run("STOP REPLICA IO_THREAD FOR CHANNEL ''");
     try {
       session.run(
-          "CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ? FOR CHANNEL ''", wanted.reveal());
+          "CHANGE REPLICATION SOURCE TO SOURCE_PASSWORD = ? FOR CHANNEL ''", desired.reveal());
     } finally {
-      if (runs) {
+      if (running) {
         session.run("START REPLICA IO_THREAD FOR CHANNEL ''");
       }
     }

@@ -2,9 +2,9 @@ package io.upm.plugin.mysql.action;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -25,23 +25,23 @@ import org.jspecify.annotations.Nullable;
  * Runs {@code CHECK TABLE} on every user table, including its indexes, and counts the rows. This
  * verifies a restored backup.
  */
-public final class CheckData implements AgentAction<CheckData.Wanted> {
-  private static final int NAMED = 10;
+public final class CheckData implements AgentAction<CheckData.Parameters> {
+  private static final int MAX_LISTED = 10;
 
   /**
    * The action's parameters.
    *
    * @param gtidExecuted the transactions that the server must have
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(
               "GTID set that the server must have executed, as reported by the backup."
                   + " Not checked if omitted.")
           @Nullable String gtidExecuted) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("check-data", Wanted.class, false, Engine.RUNNING, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("check-data", Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override
@@ -55,48 +55,49 @@ public final class CheckData implements AgentAction<CheckData.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted parameters, ActionContext context) {
-    Optional<GtidSet> wanted = GtidParameter.of("gtidExecuted", parameters.gtidExecuted());
-    try (MysqlSession session = ServerBeside.open(context)) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    Optional<GtidSet> required = GtidParameter.of("gtidExecuted", parameters.gtidExecuted());
+    try (MysqlSession session = LocalMysql.open(context)) {
       GtidSet executed = session.executed();
-      wanted.ifPresent(set -> compare(executed, set));
+      required.ifPresent(set -> requireTransactions(executed, set));
       List<CheckedTable> tables = CheckedTable.all(session);
       var damaged = new ArrayList<String>();
       long rows = 0;
-      for (int place = 0; place < tables.size(); place++) {
-        CheckedTable table = tables.get(place);
-        context.progress(new Progress(place, tables.size(), "checks " + table));
-        Optional<String> wrong = StoppableCheck.run(table, table::check, context);
-        wrong.ifPresent(why -> damaged.add("%s (%s)".formatted(table, why)));
-        if (wrong.isEmpty()) {
-          rows += StoppableCheck.run(table, table::rows, context);
+      for (int index = 0; index < tables.size(); index++) {
+        CheckedTable table = tables.get(index);
+        context.progress(new Progress(index, tables.size(), "checks " + table));
+        Optional<String> damage = StoppableCheck.run(table, table::check, context);
+        damage.ifPresent(finding -> damaged.add("%s (%s)".formatted(table, finding)));
+        if (damage.isEmpty()) {
+          rows += StoppableCheck.run(table, table::countRows, context);
         }
       }
       context.progress(new Progress(tables.size(), tables.size(), "all tables are checked"));
       return result(tables.size(), rows, executed, damaged);
     } catch (SQLException e) {
       throw PluginException.retryable(
-          "the server's tables can't be listed: " + MysqlFailure.sentence(e), e);
+          "the server's tables can't be listed: " + MysqlFailure.describe(e), e);
     }
   }
 
-  private static void compare(GtidSet executed, GtidSet wanted) {
-    if (!executed.contains(wanted)) {
+  private static void requireTransactions(GtidSet executed, GtidSet required) {
+    if (!executed.contains(required)) {
       throw PluginException.user(
-          "the server lacks transactions that it should have: " + wanted.minus(executed));
+          "the server lacks transactions that it should have: " + required.minus(executed));
     }
   }
 
   private static ActionResult result(
       int tables, long rows, GtidSet executed, List<String> damaged) {
     if (!damaged.isEmpty()) {
-      String more = damaged.size() > NAMED ? " and %d more".formatted(damaged.size() - NAMED) : "";
+      String more =
+          damaged.size() > MAX_LISTED ? " and %d more".formatted(damaged.size() - MAX_LISTED) : "";
       throw PluginException.user(
           "%d of %d tables are damaged: %s%s"
               .formatted(
                   damaged.size(),
                   tables,
-                  String.join(", ", damaged.subList(0, Math.min(NAMED, damaged.size()))),
+                  String.join(", ", damaged.subList(0, Math.min(MAX_LISTED, damaged.size()))),
                   more));
     }
     return new ActionResult(

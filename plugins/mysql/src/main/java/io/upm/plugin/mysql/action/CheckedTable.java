@@ -10,14 +10,14 @@ import java.util.Optional;
 
 /** A user table. */
 record CheckedTable(String schema, String name) {
-  private static final String OURS =
+  private static final String USER_TABLES =
       "SELECT table_schema AS db, table_name AS name FROM information_schema.tables"
           + " WHERE table_type = 'BASE TABLE' AND table_schema NOT IN"
           + " ('mysql', 'sys', 'information_schema', 'performance_schema', 'ndbinfo')"
           + " ORDER BY table_schema, table_name";
 
   static List<CheckedTable> all(MysqlSession session) throws SQLException {
-    return session.rows(OURS).stream()
+    return session.rows(USER_TABLES).stream()
         .map(row -> new CheckedTable(row.getOrDefault("db", ""), row.getOrDefault("name", "")))
         .toList();
   }
@@ -31,19 +31,19 @@ record CheckedTable(String schema, String name) {
     // There is one row per finding, and a last one with the overall status. An engine without the
     // check returns a note (manual, 15.7.3.2).
     return session.rows("CHECK TABLE " + quoted()).stream()
-        .filter(CheckedTable::isBad)
+        .filter(CheckedTable::reportsDamage)
         .map(row -> row.getOrDefault("msg_text", ""))
         .reduce((one, other) -> one + "; " + other);
   }
 
-  long rows(MysqlSession session) throws SQLException {
+  long countRows(MysqlSession session) throws SQLException {
     return session
         .row("SELECT COUNT(*) AS number FROM " + quoted())
         .map(row -> Long.parseLong(row.get("number")))
         .orElse(0L);
   }
 
-  private static boolean isBad(Map<String, String> row) {
+  private static boolean reportsDamage(Map<String, String> row) {
     String text = row.getOrDefault("msg_text", "");
     return switch (row.getOrDefault("msg_type", "").toLowerCase(Locale.ROOT)) {
       case "error", "warning" -> true;

@@ -5,8 +5,8 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.engine.BinlogTruncation;
 import io.upm.plugin.mysql.engine.HeldStart;
-import io.upm.plugin.mysql.engine.LogCut;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * transactions that no other server has from the binary log, so that the server can rejoin as a
  * replica without a clone.
  */
-public final class CutLog implements AgentAction<CutLog.Wanted> {
+public final class CutLog implements AgentAction<CutLog.Parameters> {
   public static final String NAME = "cut-log";
 
   /** The parameter with the id of the server run that was killed. */
-  public static final String LIFE = "life";
+  public static final String RUN_ID = "life";
 
   /** The parameter with the GTID set of the server that took over. */
   public static final String KNOWN = "known";
@@ -42,7 +42,7 @@ public final class CutLog implements AgentAction<CutLog.Wanted> {
    * @param life the id of the killed server run, as the agent reports it
    * @param known the transactions of the server that took over
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(
               "Id of the server run that was killed, as reported by the agent. Nothing is"
                   + " done if the server has been started since.")
@@ -63,8 +63,8 @@ public final class CutLog implements AgentAction<CutLog.Wanted> {
 
   /** The engine is normally down. If it is running, it must not be stopped for this action. */
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, true, Engine.ANY, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.ANY, false);
   }
 
   @Override
@@ -74,34 +74,35 @@ public final class CutLog implements AgentAction<CutLog.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    Optional<GtidSet> known = GtidParameter.of(KNOWN, wanted.known());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    Optional<GtidSet> known = GtidParameter.of(KNOWN, parameters.known());
     start.begin();
     try {
       return new ActionResult(
           known
-              .map(all -> cut(wanted.life(), all, context))
-              .orElseGet(() -> leave(wanted.life(), context)),
+              .map(gtids -> truncate(parameters.life(), gtids, context))
+              .orElseGet(() -> keepWholeLog(parameters.life(), context)),
           Map.of());
     } finally {
-      start.end(wanted.life());
+      start.release(parameters.life());
     }
   }
 
-  private static String leave(String life, ActionContext context) {
+  private static String keepWholeLog(String life, ActionContext context) {
     FileWork.run(
         "the pending truncation of the binary log can't be cancelled",
-        () -> LogCut.forget(MysqlDataLayout.of(context.instance()), life));
+        () -> BinlogTruncation.cancel(MysqlDataLayout.of(context.instance()), life));
     return "the server starts with its whole binary log";
   }
 
   /**
    * If the truncation is not possible, the server starts with its whole log and is re-cloned later.
    */
-  private String cut(String life, GtidSet known, ActionContext context) {
+  private String truncate(String life, GtidSet known, ActionContext context) {
     try {
-      Optional<LogCut.Done> done =
-          LogCut.run(MysqlDataLayout.of(context.instance()), life, known, clock.instant());
+      Optional<BinlogTruncation.Result> done =
+          BinlogTruncation.run(
+              MysqlDataLayout.of(context.instance()), life, known, clock.instant());
       return done.map(cut ->
               MysqlFailure.shortened(
                   ("unreplicated transactions were truncated from the binary log, and are kept"

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses a GTID set in an action's parameters. */
 public final class GtidParameter {
-  static final String WORDS = "a GTID set, as in 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77";
+  static final String EXPECTED = "a GTID set, as in 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77";
 
   private GtidParameter() {}
 
@@ -20,7 +20,7 @@ public final class GtidParameter {
     try {
       return Optional.ofNullable(text).map(GtidSet::parse);
     } catch (IllegalArgumentException e) {
-      throw Place.wrong(field, text, WORDS);
+      throw Place.wrong(field, text, EXPECTED);
     }
   }
 }

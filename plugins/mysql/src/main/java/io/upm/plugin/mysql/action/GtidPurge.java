@@ -3,9 +3,9 @@ package io.upm.plugin.mysql.action;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * href="https://dev.mysql.com/doc/refman/8.4/en/replication-options-gtids.html#sysvar_gtid_purged">manual,
  * 19.1.6.5</a>).
  */
-public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
+public final class GtidPurge implements AgentAction<GtidPurge.Parameters> {
   private static final String RECEIVING =
       "SELECT COUNT(*) AS number FROM performance_schema.replication_connection_status"
           + " WHERE service_state <> 'OFF'";
@@ -38,7 +38,7 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
    * @param gtidSet the transactions that the data contains
    * @param username accepted for compatibility and ignored
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(
               "Transactions that the data already contains, such as"
                   + " 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-77.")
@@ -49,13 +49,13 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
     GtidSet gtids() {
       return GtidParameter.of("gtidSet", gtidSet)
           .filter(set -> !set.isEmpty())
-          .orElseThrow(() -> Place.wrong("gtidSet", gtidSet, GtidParameter.WORDS));
+          .orElseThrow(() -> Place.wrong("gtidSet", gtidSet, GtidParameter.EXPECTED));
     }
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("gtid-purge", Wanted.class, true, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("gtid-purge", Parameters.class, true, Engine.RUNNING, false);
   }
 
   @Override
@@ -65,16 +65,16 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted parameters, ActionContext context) {
-    GtidSet wanted = parameters.gtids();
-    try (MysqlSession session = ServerBeside.open(context)) {
-      if (isFollowed(session)) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    GtidSet requested = parameters.gtids();
+    try (MysqlSession session = LocalMysql.open(context)) {
+      if (hasReplicas(session)) {
         throw refused("another server replicates from it and would never get them");
       }
       if (isReceiving(session)) {
         throw refused("it is a replica, and gets missing transactions through replication");
       }
-      GtidSet added = wanted.minus(session.executed());
+      GtidSet added = requested.minus(session.executed());
       if (!added.isEmpty()) {
         session.run("SET @@GLOBAL.gtid_purged = ?", "+" + added);
       }
@@ -84,12 +84,12 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
           Map.of("gtidExecuted", now.toString()));
     } catch (SQLException e) {
       throw PluginException.retryable(
-          "gtid_purged can't be changed: " + MysqlFailure.sentence(e), e);
+          "gtid_purged can't be changed: " + MysqlFailure.describe(e), e);
     }
   }
 
   /** Uses the process list, because small servers run without the performance schema. */
-  private static boolean isFollowed(MysqlSession session) throws SQLException {
+  private static boolean hasReplicas(MysqlSession session) throws SQLException {
     return session.rows("SHOW PROCESSLIST").stream()
         .anyMatch(row -> row.getOrDefault("command", "").startsWith("Binlog Dump"));
   }
@@ -101,7 +101,7 @@ public final class GtidPurge implements AgentAction<GtidPurge.Wanted> {
             .anyMatch(row -> !row.getOrDefault("replica_io_running", "No").equals("No"));
   }
 
-  private static PluginException refused(String why) {
-    return PluginException.user("no transactions are added to this server: " + why);
+  private static PluginException refused(String reason) {
+    return PluginException.user("no transactions are added to this server: " + reason);
   }
 }

@@ -31,22 +31,22 @@ final class LiveChanges {
   private final List<Problem> problems = new ArrayList<>();
 
   /**
-   * @param present the server's variables, with lower-case names
-   * @param wanted the requested values, with names as in {@code spec.parameters}
+   * @param current the server's variables, with lower-case names
+   * @param requested the requested values, with names as in {@code spec.parameters}
    */
-  LiveChanges(Instance instance, Map<String, String> present, Map<String, String> wanted) {
+  LiveChanges(Instance instance, Map<String, String> current, Map<String, String> requested) {
     ParameterCatalog catalog = MysqlParameters.of(instance.version());
     var dynamic = new TreeMap<String, String>();
-    Map<String, String> values = NormalValues.normalize(catalog, wanted);
-    if (values.size() < wanted.size()) {
+    Map<String, String> values = NormalValues.normalize(catalog, requested);
+    if (values.size() < requested.size()) {
       problems.add(
           new Problem(
-              PATH + "variables", String.join(", ", wanted.keySet()), "each variable once"));
+              PATH + "variables", String.join(", ", requested.keySet()), "each variable once"));
     }
     values.forEach((name, value) -> {
       Optional<Parameter> parameter = catalog.find(name);
       String before =
-          present.get(
+          current.get(
               VariableValues.variable(
                   parameter.map(Parameter::name).orElse(name.toLowerCase(ROOT).replace('-', '_'))));
       if (parameter.isPresent()
@@ -61,7 +61,7 @@ final class LiveChanges {
       }
     });
     for (Problem one : new MysqlConfig().check(new ConfigInput(instance, dynamic))) {
-      problems.add(new Problem(renamed(one.field()), one.value(), one.allowed()));
+      problems.add(new Problem(toVariableField(one.field()), one.value(), one.allowed()));
     }
   }
 
@@ -78,7 +78,7 @@ final class LiveChanges {
     return List.copyOf(problems);
   }
 
-  private static String renamed(String field) {
+  private static String toVariableField(String field) {
     return field.startsWith(PATH) ? field(field.substring(PATH.length())) : field;
   }
 

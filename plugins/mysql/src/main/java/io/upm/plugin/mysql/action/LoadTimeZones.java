@@ -13,13 +13,14 @@ import java.util.Map;
  * Reloads the time zone tables on the source, from where they replicate. Use it for a data
  * directory that UPM created without them, or after time zone rules have changed.
  */
-public final class LoadTimeZones implements AgentAction<LoadTimeZones.Wanted> {
+public final class LoadTimeZones implements AgentAction<LoadTimeZones.Parameters> {
   /** The action has no parameters. */
-  public record Wanted() {}
+  public record Parameters() {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("load-time-zones", Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(
+        "load-time-zones", Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -28,12 +29,12 @@ public final class LoadTimeZones implements AgentAction<LoadTimeZones.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     String count =
         WritableServer.use(
             context,
             server -> {
-              for (String statement : TimeZones.renewing()) {
+              for (String statement : TimeZones.reloadStatements()) {
                 server.run(statement);
               }
               return server

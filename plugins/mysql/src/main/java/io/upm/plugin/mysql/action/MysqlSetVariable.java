@@ -1,9 +1,9 @@
 package io.upm.plugin.mysql.action;
 
 import io.upm.plugin.kit.action.VariableParameters;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
 import io.upm.plugin.mysql.live.VariableChange;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.spi.PluginException;
@@ -42,25 +42,25 @@ public final class MysqlSetVariable implements AgentAction<VariableParameters> {
 
   @Override
   public ActionResult run(VariableParameters parameters, ActionContext context) {
-    Map<String, String> wanted = parameters.texts("ON", "OFF");
-    try (MysqlSession session = ServerBeside.open(context)) {
+    Map<String, String> requested = parameters.texts("ON", "OFF");
+    try (MysqlSession session = LocalMysql.open(context)) {
       var changes =
-          new LiveChanges(context.instance(), session.pairs("SHOW GLOBAL VARIABLES"), wanted);
+          new LiveChanges(context.instance(), session.pairs("SHOW GLOBAL VARIABLES"), requested);
       if (!changes.problems().isEmpty()) {
         throw PluginException.user(
             changes.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
       }
-      return carryOut(changes.changes(), session, context);
+      return apply(changes.changes(), session, context);
     } catch (SQLException e) {
-      throw MysqlFailure.unanswered(e);
+      throw MysqlFailure.queryFailed(e);
     }
   }
 
-  private static ActionResult carryOut(
+  private static ActionResult apply(
       List<VariableChange> changes, MysqlSession session, ActionContext context) {
     Map<String, String> values =
         new VariableChanges(session)
-            .carryOut(
+            .applyAll(
                 changes,
                 (change, done) ->
                     context.progress(

@@ -12,17 +12,17 @@ import java.util.concurrent.ExecutionException;
 /** Runs a long statement on one table, and kills it when the action is cancelled. */
 final class StoppableCheck {
   /** A statement that takes longer than this is assumed to hang. */
-  private static final Duration LONGEST = Duration.ofDays(2);
+  private static final Duration TIMEOUT = Duration.ofDays(2);
 
   private StoppableCheck() {}
 
-  static <T> T run(CheckedTable table, WritableServer.Use<T> question, ActionContext context)
+  static <T> T run(CheckedTable table, WritableServer.Use<T> query, ActionContext context)
       throws SQLException {
     try {
       return LongStatement.run(
           context,
-          LONGEST,
-          question,
+          TIMEOUT,
+          query,
           () -> {
             if (context.cancelled()) {
               throw cancelled(table);
@@ -34,9 +34,9 @@ final class StoppableCheck {
     } catch (ExecutionException e) {
       // A server may crash when it reads a corrupt page.
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      String why =
-          cause instanceof SQLException sql ? MysqlFailure.sentence(sql) : String.valueOf(cause);
-      throw PluginException.user("%s can't be read: %s".formatted(table, why), cause);
+      String reason =
+          cause instanceof SQLException sql ? MysqlFailure.describe(sql) : String.valueOf(cause);
+      throw PluginException.user("%s can't be read: %s".formatted(table, reason), cause);
     }
   }
 

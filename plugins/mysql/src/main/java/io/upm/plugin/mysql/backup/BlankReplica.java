@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
@@ -16,7 +16,7 @@ final class BlankReplica {
 
   static void refuse(ActionContext context) {
     if (MysqlEngine.replicates(context.instance().mode())
-        && ServerBeside.ask(context, BlankReplica::isBlank)) {
+        && LocalMysql.query(context, BlankReplica::isBlank)) {
       throw PluginException.user(
           "unit %s has no transactions and isn't connected to a source, so its backup would be empty: back up another unit"
               .formatted(context.instance().identity().unit()));

@@ -7,9 +7,9 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
-import io.upm.plugin.mysql.event.IdleEvents;
+import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.Instance;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * Streams a consistent dump of all databases and accounts, or of one database, from a running
  * server into an object store. The log position is taken from the dump itself.
  */
-public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
-  static final String NAME = "logical-backup";
-  static final String DATA = "data.sql";
-  static final String GTID_SET = "gtidExecuted";
+public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> {
+  public static final String NAME = "logical-backup";
+  public static final String DATA = "data.sql";
+  public static final String GTID_SET = "gtidExecuted";
 
   private static final List<String> ALL =
       List.of("--all-databases", "--set-gtid-purged=ON", "--routines", "--events");
@@ -50,7 +50,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
    * @param database the only database to dump
    * @param tables the only tables of that database to dump
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
@@ -75,13 +75,13 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
           @Nullable String database,
       @JsonPropertyDescription("Dumps only these tables of the database.")
           @Nullable List<String> tables) {
-    private BackupParameters to() {
+    private BackupParameters common() {
       return new BackupParameters(destination, endpoint, region, compression, encryption);
     }
   }
 
   public LogicalBackup(InstantSource clock) {
-    super(MysqlEngine.DESCRIPTOR, NAME, Wanted.class, clock);
+    super(MysqlEngine.DESCRIPTOR, NAME, Parameters.class, clock);
   }
 
   @Override
@@ -90,35 +90,36 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    Optional<Part> part = Part.of(wanted.backupType(), wanted.database(), wanted.tables());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    Optional<DumpScope> part =
+        DumpScope.of(parameters.backupType(), parameters.database(), parameters.tables());
     BlankReplica.refuse(context);
     try (NewBackup backup =
         part.isPresent()
-            ? begin(Part.METHOD, Part::folder, wanted.to(), context)
-            : begin(wanted.to(), context)) {
-      Facts facts = ServerBeside.ask(context, session -> facts(part, session));
+            ? begin(DumpScope.METHOD, DumpScope::folder, parameters.common(), context)
+            : begin(parameters.common(), context)) {
+      Preflight facts = LocalMysql.query(context, session -> facts(part, session));
       ProcessSpec dump = dump(part, facts, context.instance());
-      IdleEvents idle = IdleEvents.now(context);
+      DisabledEvents idle = DisabledEvents.read(context);
       String head =
           store(backup, new Feed(dump, ClientOptions.of(context), facts.bytes()), context);
       var position = new LinkedHashMap<>(facts.known());
       position.putAll(DumpHead.position(head));
-      backup.publish(idle.with(position));
+      backup.publish(idle.addTo(position));
       return backup.result(
           "backup %s is complete%s%s"
               .formatted(
                   backup.place(),
-                  told(", without these invalid views: ", facts.lost()),
-                  told(
+                  listIfAny(", without these invalid views: ", facts.lost()),
+                  listIfAny(
                       "; these non-transactional tables may include later changes: ",
                       facts.loose())),
           position);
     }
   }
 
-  private static String told(String what, List<String> names) {
-    return names.isEmpty() ? "" : what + String.join(", ", names);
+  private static String listIfAny(String prefix, List<String> names) {
+    return names.isEmpty() ? "" : prefix + String.join(", ", names);
   }
 
   /** Stores the dump and returns its header. */
@@ -130,7 +131,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
           bytes -> {
             if (bytes > 0) {
               // Output shows that mysqldump has opened its session.
-              defaults.putBack();
+              defaults.restore();
             }
             context.progress(
                 new ActionContext.Progress(bytes, Math.max(bytes, feed.estimate()), "dumps"));
@@ -146,16 +147,17 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
    * @param lost the invalid views, which can't be dumped
    * @param loose the non-transactional tables, which may be inconsistent with the rest
    */
-  private record Facts(
+  private record Preflight(
       long bytes, Map<String, String> known, List<String> lost, List<String> loose) {}
 
-  private static Facts facts(Optional<Part> part, MysqlSession session) throws SQLException {
-    List<String> loose = LooseTables.of(part, session);
+  private static Preflight facts(Optional<DumpScope> part, MysqlSession session)
+      throws SQLException {
+    List<String> loose = NonTransactionalTables.of(part, session);
     if (part.isPresent()) {
-      Map<String, String> known = part.get().facts(session);
-      return new Facts(part.get().bytes(session), known, LostViews.of(part, session), loose);
+      Map<String, String> known = part.get().manifestValues(session);
+      return new Preflight(part.get().bytes(session), known, InvalidViews.of(part, session), loose);
     }
-    return new Facts(
+    return new Preflight(
         session
             .row(
                 "SELECT CAST(COALESCE(SUM(data_length), 0) AS UNSIGNED) AS bytes"
@@ -163,7 +165,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
             .map(row -> Long.parseLong(row.get("bytes")))
             .orElse(0L),
         Map.of(),
-        LostViews.of(part, session),
+        InvalidViews.of(part, session),
         loose);
   }
 
@@ -172,7 +174,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
    * href="https://dev.mysql.com/doc/refman/8.4/en/mysqldump.html">manual, 6.5.4</a>). The log
    * position is recorded at that moment.
    */
-  private static ProcessSpec dump(Optional<Part> part, Facts facts, Instance instance) {
+  private static ProcessSpec dump(Optional<DumpScope> part, Preflight facts, Instance instance) {
     var command =
         new ArrayList<>(
             List.of(
@@ -186,7 +188,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Wanted> {
                 "--default-character-set=utf8mb4",
                 "--max-allowed-packet=1G"));
     facts.lost().forEach(view -> command.add("--ignore-table=" + view));
-    command.addAll(part.map(Part::arguments).orElse(ALL));
+    command.addAll(part.map(DumpScope::arguments).orElse(ALL));
     return new ProcessSpec(command, Map.of(), instance.layout().data());
   }
 }

@@ -8,10 +8,15 @@ import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
+import io.upm.plugin.mysql.backup.pitr.BinlogRecoveryTarget;
+import io.upm.plugin.mysql.backup.pitr.BinlogReplay;
+import io.upm.plugin.mysql.backup.pitr.PointInTimePlan;
+import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.AccountScript;
-import io.upm.plugin.mysql.engine.Replacement;
-import io.upm.plugin.mysql.event.IdleEvents;
+import io.upm.plugin.mysql.engine.DataReplacement;
+import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
@@ -34,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * same volume. The current data is moved aside only after the backup was read and verified and that
  * server has shut down cleanly. Nothing is changed before that, and nothing is deleted afterwards.
  */
-public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
+public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> {
   private final InstantSource clock;
 
   /**
@@ -46,7 +51,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
    * @param overwrite whether existing data may be replaced
    * @param until the target of a point-in-time recovery
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(
               "Location of the backup, as reported by logical-backup or physical-backup.")
           @NotNull
@@ -75,8 +80,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("restore", Wanted.class, true, Engine.STOPPED, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("restore", Parameters.class, true, Engine.STOPPED, true);
   }
 
   @Override
@@ -90,27 +95,28 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     return MysqlDataLayout.of(context.instance())
         .exchange()
-        .resume("restore", wanted.overwrite())
-        .orElseGet(() -> restore(plan(wanted, context), context));
+        .resume("restore", parameters.overwrite())
+        .orElseGet(() -> restore(plan(parameters, context), context));
   }
 
-  private static Plan plan(Wanted wanted, ActionContext context) {
+  private static Plan plan(Parameters parameters, ActionContext context) {
     if (MysqlDataLayout.of(context.instance()).exchange().hasData()) {
-      MysqlRestoreRules.checkAlone(context.instance());
+      MysqlRestoreRules.requireSingleUnit(context.instance());
     }
-    Optional<Until> until = Until.parse(wanted.until());
-    FoundBackup source = FoundBackup.find(wanted.from(), MysqlEngine.DESCRIPTOR, context);
-    if (!Archived.of(source).isFull()) {
+    Optional<BinlogRecoveryTarget> until = BinlogRecoveryTarget.parse(parameters.until());
+    FoundBackup source = FoundBackup.find(parameters.from(), MysqlEngine.DESCRIPTOR, context);
+    if (!ArchivedBackup.of(source).isFull()) {
       throw source.refusal(
           "a full %s or %s of MySQL".formatted(LogicalBackup.NAME, PhysicalBackup.NAME));
     }
     MysqlRestoreRules.checkVersion(source.manifest().version(), context.instance().version());
     return new Plan(
         source,
-        until.map(to -> BinlogHistory.find(source, to, String.valueOf(wanted.until()), context)));
+        until.map(
+            to -> PointInTimePlan.find(source, to, String.valueOf(parameters.until()), context)));
   }
 
   /**
@@ -119,55 +125,55 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Wanted> {
    * @param source the full backup
    * @param history the binary logs to replay after it
    */
-  private record Plan(FoundBackup source, Optional<BinlogHistory> history) {
+  private record Plan(FoundBackup source, Optional<PointInTimePlan> history) {
     long bytes() {
-      return source.bytes() + history.map(BinlogHistory::bytes).orElse(0L);
+      return source.bytes() + history.map(PointInTimePlan::bytes).orElse(0L);
     }
 
     ActionContext.Progress progress(long bytes, String message) {
       return new ActionContext.Progress(bytes, bytes(), message);
     }
 
-    String sentence() {
+    String resultMessage() {
       return "backup %s is restored%s"
           .formatted(source.place(), history.map(to -> " up to " + to.until()).orElse(""));
     }
   }
 
   private ActionResult restore(Plan plan, ActionContext context) {
-    return Replacement.run(
+    return DataReplacement.run(
         MysqlDataLayout.of(context.instance()),
         DataExchange.REPLACED,
-        plan.source().bytes() + plan.history().map(BinlogHistory::staged).orElse(0L),
+        plan.source().bytes() + plan.history().map(PointInTimePlan::stagingBytes).orElse(0L),
         clock,
-        (made, staging) -> {
-          Map<String, String> position = load(plan, made, staging, context);
+        (newData, staging) -> {
+          Map<String, String> position = load(plan, newData, staging, context);
           context.progress(plan.progress(plan.bytes(), "replaces the data"));
-          return new ActionResult(plan.sentence(), position);
+          return new ActionResult(plan.resultMessage(), position);
         });
   }
 
   /** Loads the backup and the logs, and returns the resulting log position. */
-  private static Map<String, String> load(Plan plan, Path made, Path staging, ActionContext context)
-      throws IOException {
+  private static Map<String, String> load(
+      Plan plan, Path newData, Path staging, ActionContext context) throws IOException {
     Instance instance = context.instance();
     FoundBackup source = plan.source();
     var accounts = new AccountScript(instance, context.accounts());
     context.progress(plan.progress(0, "creates a data directory"));
     Map<String, String> position = source.manifest().position();
     LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loads"));
-    try (PrivateServer server = Loaded.open(source, made, staging, context, loaded)) {
-      if (Archived.of(source).isPhysical()) {
+    try (PrivateServer server = BackupLoader.open(source, newData, staging, context, loaded)) {
+      if (ArchivedBackup.of(source).isPhysical()) {
         position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
       }
       if (plan.history().isPresent()) {
-        LongConsumer told =
+        LongConsumer replayed =
             bytes -> context.progress(plan.progress(source.bytes() + bytes, "replays"));
-        GtidSet reached = new Replay(server, staging, told).run(plan.history().get());
+        GtidSet reached = new BinlogReplay(server, staging, replayed).run(plan.history().get());
         position = Map.of(LogicalBackup.GTID_SET, reached.toString());
       }
       List<String> enabled =
-          BinlogEvents.enable(server, IdleEvents.in(source.manifest().position()));
+          RestoredEvents.enable(server, DisabledEvents.fromPosition(source.manifest().position()));
       if (!enabled.isEmpty()) {
         context.log(
             "these events, which were disabled on the replica, are enabled again: "

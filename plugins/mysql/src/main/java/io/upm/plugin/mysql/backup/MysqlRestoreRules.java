@@ -8,7 +8,7 @@ import io.upm.spi.instance.Instance;
 import java.util.Optional;
 
 /** Checks whether a backup can be restored on a unit. */
-final class MysqlRestoreRules {
+public final class MysqlRestoreRules {
   private MysqlRestoreRules() {}
 
   /**
@@ -17,14 +17,14 @@ final class MysqlRestoreRules {
    *
    * @throws PluginException of kind USER if the versions are incompatible
    */
-  static void checkVersion(String backup, EngineVersion here) {
+  public static void checkVersion(String backup, EngineVersion target) {
     EngineVersion from = EngineVersion.parse(backup);
-    if (from.compareTo(here) > 0 || !series(from).equals(series(here))) {
+    if (from.compareTo(target) > 0 || !series(from).equals(series(target))) {
       throw PluginException.user(
           ("spec.parameters.source: a backup of MySQL %s can be restored on %s and"
                       + " later releases of its")
                   .formatted(from, from)
-              + " series, but not on %s".formatted(here));
+              + " series, but not on %s".formatted(target));
     }
   }
 
@@ -33,14 +33,14 @@ final class MysqlRestoreRules {
    *
    * @throws PluginException of kind USER if the server is older
    */
-  static void checkNotOlder(String backup, EngineVersion here) {
+  static void checkNotOlder(String backup, EngineVersion target) {
     EngineVersion from = EngineVersion.parse(backup);
-    if (from.compareTo(here) > 0) {
+    if (from.compareTo(target) > 0) {
       throw PluginException.user(
           ("spec.parameters.source: a backup of MySQL %s can be restored on %s and"
                       + " later, but not on")
                   .formatted(from, from)
-              + " %s".formatted(here));
+              + " %s".formatted(target));
     }
   }
 
@@ -49,7 +49,7 @@ final class MysqlRestoreRules {
    *
    * @throws PluginException of kind USER if the set has other replicating units
    */
-  static void checkAlone(Instance instance) {
+  static void requireSingleUnit(Instance instance) {
     if (MysqlEngine.sharesData(instance.mode()) && instance.peers().size() > 1) {
       throw PluginException.user(
           "UnitSet %s has %d units that replicate: scale it to 1, or restore into another set"

@@ -8,9 +8,11 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
-import io.upm.plugin.mysql.event.IdleEvents;
+import io.upm.plugin.mysql.clone.CloneRules;
+import io.upm.plugin.mysql.clone.LocalClone;
+import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
@@ -27,13 +29,13 @@ import java.util.Map;
  * the running server.
  */
 public final class PhysicalBackup extends BackupAction<BackupParameters> {
-  static final String NAME = "physical-backup";
-  static final String DATA = "data.tar";
+  public static final String NAME = "physical-backup";
+  public static final String DATA = "data.tar";
 
   private static final String STAGING = ".backup-";
 
   /** The position key for the server's GTID set at the end of the clone. */
-  static final String GTIDS_AT_END = "gtidAtEnd";
+  public static final String GTIDS_AT_END = "gtidAtEnd";
 
   public PhysicalBackup(InstantSource clock) {
     super(MysqlEngine.DESCRIPTOR, NAME, BackupParameters.class, clock);
@@ -47,15 +49,15 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
   }
 
   @Override
-  public ActionResult run(BackupParameters wanted, ActionContext context) {
-    var encoding = WantedEncoding.of(wanted.compression(), wanted.encryption(), context);
+  public ActionResult run(BackupParameters parameters, ActionContext context) {
+    var encoding = WantedEncoding.of(parameters.compression(), parameters.encryption(), context);
     CloneRules.checkEncrypted(
-        wanted.encryption(), encoding.key().isPresent(), context.instance().mode());
+        parameters.encryption(), encoding.key().isPresent(), context.instance().mode());
     BlankReplica.refuse(context);
     return FileWork.get(
         "the copy can't be created",
         () -> {
-          try (NewBackup backup = begin(wanted, context);
+          try (NewBackup backup = begin(parameters, context);
               StagingFolder staging =
                   StagingFolder.make(context.instance().layout().data(), STAGING)) {
             return backUp(backup, staging, context);
@@ -66,10 +68,10 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
   private ActionResult backUp(NewBackup backup, StagingFolder staging, ActionContext context)
       throws IOException {
     Path copy = staging.path().resolve("data");
-    long bytes = ServerBeside.ask(context, LocalClone::bytes);
-    GtidSet before = ServerBeside.ask(context, MysqlSession::executed);
-    IdleEvents idle = IdleEvents.now(context);
-    CloneRules.checkRoom(bytes, staging.free());
+    long bytes = LocalMysql.query(context, LocalClone::bytes);
+    GtidSet before = LocalMysql.query(context, MysqlSession::executed);
+    DisabledEvents disabledEvents = DisabledEvents.read(context);
+    CloneRules.checkDiskSpace(bytes, staging.free());
     // All data is read twice: by the clone and by the upload.
     context.progress(new Progress(0, 2 * bytes, "copies"));
     LocalClone.run(
@@ -77,13 +79,13 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
         context,
         copied -> context.progress(new Progress(Math.min(copied, bytes), 2 * bytes, "copies")));
     // Check again, because a table that can't be cloned may have been created meanwhile.
-    ServerBeside.ask(context, LocalClone::bytes);
+    LocalMysql.query(context, LocalClone::bytes);
     Map<String, String> position =
         Map.of(
             LogicalBackup.GTID_SET,
             before.toString(),
             GTIDS_AT_END,
-            ServerBeside.ask(context, MysqlSession::executed).toString());
+            LocalMysql.query(context, MysqlSession::executed).toString());
     // Manifest times are whole seconds, so round up to a second after the clone ended.
     Instant ended = clock().instant().plusSeconds(1);
     backup.pack(
@@ -92,7 +94,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
         packed ->
             context.progress(
                 new Progress(bytes + packed, bytes + Math.max(bytes, packed), "stores")));
-    backup.publish(idle.with(position), ended);
+    backup.publish(disabledEvents.addTo(position), ended);
     return backup.result(position);
   }
 }

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.backup;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.engine.OwnServer;
+import io.upm.plugin.mysql.engine.PrivateServerOptions;
 import io.upm.plugin.mysql.engine.ServerLog;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -27,15 +27,15 @@ import java.util.concurrent.TimeoutException;
  * own socket, and runs without networking, grant tables, events, replication and binary log. If
  * anything fails, its directory is discarded.
  */
-final class PrivateServer implements AutoCloseable {
-  private static final Duration STARTING = Duration.ofMinutes(10);
-  private static final Duration LOOK = Duration.ofSeconds(30);
-  private static final Duration LIFE = Duration.ofDays(7);
-  private static final Duration STOPPING = Duration.ofMinutes(30);
+public final class PrivateServer implements AutoCloseable {
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration RUN_TIMEOUT = Duration.ofDays(7);
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(30);
 
   private static final String SYNTAX_ERROR = "ERROR 1064 ";
 
-  private static final String MARK = "upm: ";
+  private static final String ROW_PREFIX = "upm: ";
 
   private static final String USER = "upm.restore";
   private static final String ACCOUNT = "'%s'@'localhost'".formatted(USER);
@@ -43,7 +43,7 @@ final class PrivateServer implements AutoCloseable {
   private final ProcessRunner processes;
   private final Path directory;
   private final Path socket;
-  private final FutureTask<Result> end;
+  private final FutureTask<Result> exit;
   private final Thread thread;
   private String user = "root";
 
@@ -51,8 +51,8 @@ final class PrivateServer implements AutoCloseable {
     this.processes = processes;
     this.directory = directory;
     this.socket = socket;
-    this.end = new FutureTask<>(() -> processes.run(server, new byte[0], LIFE));
-    this.thread = Thread.ofVirtual().name("private server").start(end);
+    this.exit = new FutureTask<>(() -> processes.run(server, new byte[0], RUN_TIMEOUT));
+    this.thread = Thread.ofVirtual().name("private server").start(exit);
   }
 
   /**
@@ -61,7 +61,8 @@ final class PrivateServer implements AutoCloseable {
    * @param data its data directory
    * @param directory its working directory
    */
-  static PrivateServer open(Instance instance, ProcessRunner processes, Path data, Path directory) {
+  public static PrivateServer open(
+      Instance instance, ProcessRunner processes, Path data, Path directory) {
     return start(instance, processes, directory, options(instance, data, directory));
   }
 
@@ -99,7 +100,7 @@ final class PrivateServer implements AutoCloseable {
                 "--max-allowed-packet=1G",
                 // The data is discarded after a crash, and a clean shutdown flushes everything.
                 "--innodb-flush-log-at-trx-commit=0"));
-    options.addAll(OwnServer.options());
+    options.addAll(PrivateServerOptions.options());
     return options;
   }
 
@@ -113,7 +114,7 @@ final class PrivateServer implements AutoCloseable {
         new PrivateServer(
             processes, directory, socket(instance), new ProcessSpec(command, Map.of(), directory));
     try {
-      server.awaitOpen();
+      server.awaitReady();
     } catch (RuntimeException e) {
       server.close();
       throw e;
@@ -122,7 +123,7 @@ final class PrivateServer implements AutoCloseable {
   }
 
   /** Returns a client process that reads statements from its standard input. */
-  ProcessSpec client() {
+  public ProcessSpec client() {
     return program("mysql", List.of("--binary-mode", "--max-allowed-packet=1G"));
   }
 
@@ -130,7 +131,7 @@ final class PrivateServer implements AutoCloseable {
    * Loads the grant tables, so that account statements can run. It creates a temporary account for
    * itself, which {@link #finish} drops.
    */
-  void admitAccounts() {
+  public void loadGrantTables() {
     run(
         """
         FLUSH PRIVILEGES;
@@ -144,8 +145,8 @@ final class PrivateServer implements AutoCloseable {
   }
 
   /** Returns the server's executed GTID set. */
-  GtidSet executed() {
-    return GtidSet.parse(texts("@@GLOBAL.gtid_executed", "DUAL").getFirst());
+  public GtidSet executed() {
+    return GtidSet.parse(queryStrings("@@GLOBAL.gtid_executed", "DUAL").getFirst());
   }
 
   /**
@@ -155,48 +156,49 @@ final class PrivateServer implements AutoCloseable {
    * @param from the FROM clause
    * @return one value per row
    */
-  List<String> texts(String expression, String from) {
-    String said =
+  public List<String> queryStrings(String expression, String from) {
+    String output =
         run(
             "SET NAMES utf8mb4;\nSELECT CONCAT('%s', HEX(%s)) FROM %s;\n"
-                .formatted(MARK, expression, from),
+                .formatted(ROW_PREFIX, expression, from),
             "the private server can't be queried");
     // The client may print warnings too.
-    return said.lines()
-        .filter(line -> line.startsWith(MARK))
-        .map(line -> HexFormat.of().parseHex(line.substring(MARK.length())))
+    return output
+        .lines()
+        .filter(line -> line.startsWith(ROW_PREFIX))
+        .map(line -> HexFormat.of().parseHex(line.substring(ROW_PREFIX.length())))
         .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
         .toList();
   }
 
   /** Runs statements that may take very long. */
-  void execute(String statements, String otherwise) {
-    run(statements, otherwise, LIFE);
+  public void execute(String statements, String failureMessage) {
+    run(statements, failureMessage, RUN_TIMEOUT);
   }
 
-  private String run(String statements, String otherwise) {
-    return run(statements, otherwise, LOOK);
+  private String run(String statements, String failureMessage) {
+    return run(statements, failureMessage, QUERY_TIMEOUT);
   }
 
-  private String run(String statements, String otherwise, Duration limit) {
+  private String run(String statements, String failureMessage, Duration timeout) {
     Result done =
         processes.run(
             program("mysql", List.of("--batch", "--raw", "--skip-column-names")),
             statements.getBytes(StandardCharsets.UTF_8),
-            limit);
+            timeout);
     if (!done.succeeded()) {
       // A syntax error quotes the statement, which may contain a password.
-      String said =
+      String output =
           done.output().contains(SYNTAX_ERROR)
               ? "a statement has a syntax error"
               : done.output().strip();
-      throw PluginException.retryable(otherwise + ": " + said, null);
+      throw PluginException.retryable(failureMessage + ": " + output, null);
     }
     return done.output();
   }
 
   /** Loads the grant tables, runs statements (one per line), and shuts the server down cleanly. */
-  void finish(byte[] statements) {
+  public void finish(byte[] statements) {
     var all = new ByteArrayOutputStream();
     all.writeBytes("FLUSH PRIVILEGES;\n".getBytes(StandardCharsets.UTF_8));
     all.writeBytes(statements);
@@ -206,19 +208,19 @@ final class PrivateServer implements AutoCloseable {
   }
 
   /** Runs statements and shuts the server down cleanly. */
-  void stop(String statements) {
+  public void stop(String statements) {
     stop(statements.getBytes(StandardCharsets.UTF_8), "the private server can't be stopped");
   }
 
-  private void stop(byte[] statements, String otherwise) {
+  private void stop(byte[] statements, String failureMessage) {
     var all = new ByteArrayOutputStream();
     all.writeBytes(statements);
     all.writeBytes("SHUTDOWN;\n".getBytes(StandardCharsets.UTF_8));
-    Result done = processes.run(client(), all.toByteArray(), STOPPING);
+    Result done = processes.run(client(), all.toByteArray(), STOP_TIMEOUT);
     if (!done.succeeded()) {
-      throw PluginException.retryable(otherwise + ": " + done.output().strip(), null);
+      throw PluginException.retryable(failureMessage + ": " + done.output().strip(), null);
     }
-    Result ended = awaitEnd(STOPPING);
+    Result ended = awaitExit(STOP_TIMEOUT);
     if (!ended.succeeded()) {
       throw PluginException.retryable(
           "the private server ended with exit code %d: %s"
@@ -233,7 +235,7 @@ final class PrivateServer implements AutoCloseable {
     thread.interrupt();
     boolean interrupted = Thread.interrupted();
     try {
-      thread.join(LOOK);
+      thread.join(QUERY_TIMEOUT);
     } catch (InterruptedException e) {
       interrupted = true;
     }
@@ -242,25 +244,27 @@ final class PrivateServer implements AutoCloseable {
     }
   }
 
-  private void awaitOpen() {
+  private void awaitReady() {
     ProcessSpec ping = program("mysqladmin", List.of("--connect-timeout=2", "--wait=1", "ping"));
-    long deadline = System.nanoTime() + STARTING.toNanos();
-    while (!processes.run(ping, new byte[0], LOOK).succeeded()) {
-      if (end.isDone()) {
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    while (!processes.run(ping, new byte[0], QUERY_TIMEOUT).succeeded()) {
+      if (exit.isDone()) {
         throw PluginException.retryable(
-            "the private server did not start: " + ServerLog.firstError(awaitEnd(LOOK).output()),
+            "the private server did not start: "
+                + ServerLog.firstError(awaitExit(QUERY_TIMEOUT).output()),
             null);
       }
       if (System.nanoTime() > deadline) {
         throw PluginException.retryable(
-            "the private server did not start within %d s".formatted(STARTING.toSeconds()), null);
+            "the private server did not start within %d s".formatted(START_TIMEOUT.toSeconds()),
+            null);
       }
     }
   }
 
-  private Result awaitEnd(Duration limit) {
+  private Result awaitExit(Duration timeout) {
     try {
-      return end.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return exit.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw PluginException.retryable("interrupted", e);

@@ -9,10 +9,12 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
+import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.WritableServer;
-import io.upm.plugin.mysql.event.IdleEvents;
+import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -36,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * overwrites nothing: the database must be absent or empty. To replace a database, restore it under
  * another name first.
  */
-public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted> {
-  private static final String NAME_OF_SET = "[a-z0-9_]{1,64}";
+public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parameters> {
+  private static final String CHARSET_NAME = "[a-z0-9_]{1,64}";
 
   /** Lists the objects that a restore would conflict with. */
   private static final String CONTENT =
@@ -54,7 +56,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
    * @param region the region of the bucket
    * @param targetDatabase the name of the restored database
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(
               "Location of the backup, as reported by logical-backup with the parameter"
                   + " database.")
@@ -71,8 +73,9 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
           @Nullable String targetDatabase) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("restore-database", Wanted.class, false, Engine.RUNNING, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(
+        "restore-database", Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override
@@ -81,64 +84,69 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    var from = new SourceParameters(wanted.source(), wanted.endpoint(), wanted.region());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    var from =
+        new SourceParameters(parameters.source(), parameters.endpoint(), parameters.region());
     FoundBackup source = FoundBackup.find(from, MysqlEngine.DESCRIPTOR, context);
-    if (!Archived.of(source).isPart()) {
+    if (!ArchivedBackup.of(source).isPartial()) {
       throw source.refusal(
           "a %s with the parameter database of MySQL".formatted(LogicalBackup.NAME));
     }
     MysqlRestoreRules.checkNotOlder(source.manifest().version(), context.instance().version());
     Map<String, String> facts = source.manifest().position();
-    String origin = facts.getOrDefault(Part.DATABASE, "");
-    String target = WantedEncoding.said(wanted.targetDatabase(), origin);
+    String origin = facts.getOrDefault(DumpScope.DATABASE, "");
+    String target = WantedEncoding.said(parameters.targetDatabase(), origin);
     if (!target.matches(Sql.DATABASE)) {
       throw Place.wrong("targetDatabase", target, Sql.DATABASE_WORDS);
     }
-    boolean made = WritableServer.use(context, server -> make(target, facts, server));
+    boolean created = WritableServer.use(context, server -> createIfAbsent(target, facts, server));
     try {
       FileWork.run("the client can't be started", () -> load(source, target, context));
     } catch (PluginException e) {
-      throw undone(FormerName.explain(e, origin, target), target, made, context);
+      throw cleanUp(DatabaseRename.explain(e, origin, target), target, created, context);
     }
-    List<String> paused =
+    List<String> disabledEvents =
         WritableServer.use(
             context,
             server -> {
               if (!target.equals(origin)) {
-                return BinlogEvents.disable(target, server);
+                return RestoredEvents.disable(target, server);
               }
-              BinlogEvents.enable(target, IdleEvents.in(facts), server);
+              RestoredEvents.enable(target, DisabledEvents.fromPosition(facts), server);
               return List.of();
             });
-    List<String> tied =
+    List<String> staleReferences =
         target.equals(origin)
             ? List.of()
             : WritableServer.use(
-                context, server -> new FormerName(origin, target, server).settle());
+                context, server -> new DatabaseRename(origin, target, server).updateReferences());
     return new ActionResult(
         "backup %s is restored as database %s%s%s"
-            .formatted(source.place(), target, sentence(paused), sentence(origin, tied)),
-        Map.of(Part.DATABASE, target));
+            .formatted(
+                source.place(),
+                target,
+                resultNote(disabledEvents),
+                resultNote(origin, staleReferences)),
+        Map.of(DumpScope.DATABASE, target));
   }
 
-  private static String sentence(List<String> paused) {
-    return paused.isEmpty()
+  private static String resultNote(List<String> disabledEvents) {
+    return disabledEvents.isEmpty()
         ? ""
         : "; its events are disabled, because those of the original may be running: "
-            + String.join(", ", paused);
+            + String.join(", ", disabledEvents);
   }
 
-  private static String sentence(String origin, List<String> tied) {
-    return tied.isEmpty()
+  private static String resultNote(String origin, List<String> staleReferences) {
+    return staleReferences.isEmpty()
         ? ""
         : "; these objects still refer to database %s: %s"
-            .formatted(origin, String.join(", ", tied));
+            .formatted(origin, String.join(", ", staleReferences));
   }
 
   /** Creates the database unless it exists and is empty. Returns whether it was created. */
-  private static boolean make(String target, Map<String, String> facts, MysqlSession server)
-      throws SQLException {
+  private static boolean createIfAbsent(
+      String target, Map<String, String> facts, MysqlSession server) throws SQLException {
     List<Map<String, String>> content = server.rows(CONTENT, target, target, target);
     if (!content.isEmpty()) {
       throw Place.wrong(
@@ -149,23 +157,25 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
                   .formatted(content.size())
               + " events");
     }
-    boolean there =
+    boolean exists =
         !server
             .rows(
                 "SELECT 1 AS found FROM information_schema.schemata WHERE schema_name = ?", target)
             .isEmpty();
-    if (!there) {
+    if (!exists) {
       server.run(
           "CREATE DATABASE %s CHARACTER SET %s COLLATE %s"
               .formatted(
-                  Sql.quoted(target), set(facts, Part.CHARACTER_SET), set(facts, Part.COLLATION)));
+                  Sql.quoted(target),
+                  charsetOption(facts, DumpScope.CHARACTER_SET),
+                  charsetOption(facts, DumpScope.COLLATION)));
     }
-    return !there;
+    return !exists;
   }
 
-  private static String set(Map<String, String> facts, String name) {
+  private static String charsetOption(Map<String, String> facts, String name) {
     String value = facts.getOrDefault(name, "");
-    if (!value.matches(NAME_OF_SET)) {
+    if (!value.matches(CHARSET_NAME)) {
       throw PluginException.user(
           "spec.parameters.source: the manifest has the invalid %s \"%s\"".formatted(name, value));
     }
@@ -199,9 +209,9 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
   /**
    * Drops a partly loaded database if this action created it. An existing one belongs to the user.
    */
-  private static PluginException undone(
-      PluginException failure, String target, boolean made, ActionContext context) {
-    if (!made) {
+  private static PluginException cleanUp(
+      PluginException failure, String target, boolean created, ActionContext context) {
+    if (!created) {
       return PluginException.user(
           "%s; database %s is partly loaded: drop it before the next attempt"
               .formatted(failure.getMessage(), target),
@@ -214,8 +224,8 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Wanted
             server.run("DROP DATABASE IF EXISTS " + Sql.quoted(target));
             return true;
           });
-    } catch (PluginException left) {
-      failure.addSuppressed(left);
+    } catch (PluginException dropFailure) {
+      failure.addSuppressed(dropFailure);
     }
     return failure;
   }

@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.backup;
 
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.client.ServerBeside;
 import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ final class SessionDefaults implements AutoCloseable {
   private static final Map<String, String> LOAD = Map.of("max_allowed_packet", "1073741824");
 
   private final ActionContext context;
-  private final Map<String, String> former = new LinkedHashMap<>();
+  private final Map<String, String> previous = new LinkedHashMap<>();
 
   private SessionDefaults(ActionContext context) {
     this.context = context;
@@ -40,24 +40,24 @@ final class SessionDefaults implements AutoCloseable {
     return new SessionDefaults(context).change(LOAD);
   }
 
-  private SessionDefaults change(Map<String, String> wanted) {
-    try (MysqlSession session = ServerBeside.open(context)) {
-      for (Map.Entry<String, String> each : wanted.entrySet()) {
+  private SessionDefaults change(Map<String, String> overrides) {
+    try (MysqlSession session = LocalMysql.open(context)) {
+      for (Map.Entry<String, String> each : overrides.entrySet()) {
         String name = each.getKey();
-        String present =
+        String current =
             session
                 .row("SELECT @@GLOBAL.%s AS present".formatted(name))
                 .orElseThrow()
                 .get("present");
-        if (!each.getValue().equals(present)) {
-          former.put(name, String.valueOf(present));
+        if (!each.getValue().equals(current)) {
+          previous.put(name, String.valueOf(current));
           set(name, each.getValue(), session);
         }
       }
       return this;
     } catch (SQLException e) {
-      putBack();
-      throw MysqlFailure.unanswered(e);
+      restore();
+      throw MysqlFailure.queryFailed(e);
     }
   }
 
@@ -65,24 +65,24 @@ final class SessionDefaults implements AutoCloseable {
    * Restores the previous values. It is idempotent, and safe once the program's session has
    * started.
    */
-  synchronized void putBack() {
-    if (former.isEmpty()) {
+  synchronized void restore() {
+    if (previous.isEmpty()) {
       return;
     }
-    try (MysqlSession session = ServerBeside.open(context)) {
-      for (Map.Entry<String, String> each : former.entrySet()) {
+    try (MysqlSession session = LocalMysql.open(context)) {
+      for (Map.Entry<String, String> each : previous.entrySet()) {
         set(each.getKey(), each.getValue(), session);
       }
     } catch (SQLException e) {
       context.log(
-          "variables can't be restored to %s: %s".formatted(former, MysqlFailure.sentence(e)));
+          "variables can't be restored to %s: %s".formatted(previous, MysqlFailure.describe(e)));
     }
-    former.clear();
+    previous.clear();
   }
 
   @Override
   public void close() {
-    putBack();
+    restore();
   }
 
   private static void set(String name, String value, MysqlSession session) throws SQLException {

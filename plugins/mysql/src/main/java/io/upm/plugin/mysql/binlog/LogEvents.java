@@ -26,8 +26,8 @@ public final class LogEvents {
   private static final int NAME_BYTES = 25;
 
   private final InputStream in;
-  private long at = Integer.BYTES;
-  private int left;
+  private long offset = Integer.BYTES;
+  private int unreadBytes;
 
   /**
    * @throws IOException if the stream is not a binary log
@@ -46,8 +46,8 @@ public final class LogEvents {
    * @throws EOFException if the file ends within an event
    */
   public Optional<LogEvent> next() throws IOException {
-    in.skipNBytes(left);
-    left = 0;
+    in.skipNBytes(unreadBytes);
+    unreadBytes = 0;
     byte[] header = in.readNBytes(HEADER);
     if (header.length == 0) {
       return Optional.empty();
@@ -56,24 +56,24 @@ public final class LogEvents {
     if (size < HEADER) {
       throw new EOFException("it ends within an event");
     }
-    var event = new LogEvent(header[TYPE_AT] & 0xff, at, size - HEADER);
-    at += size;
-    left = event.size();
+    var event = new LogEvent(header[TYPE_AT] & 0xff, offset, size - HEADER);
+    offset += size;
+    unreadBytes = event.size();
     return Optional.of(event);
   }
 
   /**
    * Reads the body of the last event. Call it at most once per event.
    *
-   * @param most the maximum number of bytes
+   * @param maxBytes the maximum number of bytes
    */
-  public byte[] body(int most) throws IOException {
-    int wanted = Math.min(most, left);
-    byte[] body = in.readNBytes(wanted);
-    if (body.length < wanted) {
+  public byte[] body(int maxBytes) throws IOException {
+    int length = Math.min(maxBytes, unreadBytes);
+    byte[] body = in.readNBytes(length);
+    if (body.length < length) {
       throw new EOFException("it ends within an event");
     }
-    left -= wanted;
+    unreadBytes -= length;
     return body;
   }
 
@@ -82,18 +82,18 @@ public final class LogEvents {
    *
    * @param body the start of the event's body
    */
-  public static Name name(byte[] body) throws IOException {
+  public static Gtid parseGtid(byte[] body) throws IOException {
     if (body.length < NAME_BYTES) {
       throw new EOFException("it ends within an event");
     }
     ByteBuffer uuid = ByteBuffer.wrap(body);
-    return new Name(
+    return new Gtid(
         new UUID(uuid.getLong(SERVER_AT), uuid.getLong(SERVER_AT + Long.BYTES)).toString(),
         littleEndian(body).getLong(NUMBER_AT));
   }
 
   /** A GTID: the UUID of the originating server, and the transaction's number there. */
-  public record Name(String server, long number) {
+  public record Gtid(String server, long number) {
     @Override
     public String toString() {
       return server + ":" + number;

@@ -19,7 +19,7 @@ record LoggedStatement(String database, String text, boolean inEngine) {
   private static final int STARTED_BYTES = 2 * Integer.BYTES;
 
   /** The lengths of the status variables that have a fixed size, by code. */
-  private static final Map<Integer, Integer> FIXED =
+  private static final Map<Integer, Integer> FIXED_LENGTHS =
       Map.ofEntries(
           Map.entry(0, 4),
           Map.entry(1, 8),
@@ -73,7 +73,7 @@ record LoggedStatement(String database, String text, boolean inEngine) {
   }
 
   private static void skip(ByteBuffer event, int variable) throws IOException {
-    Integer fixed = FIXED.get(variable);
+    Integer fixed = FIXED_LENGTHS.get(variable);
     if (fixed != null) {
       event.position(event.position() + fixed);
       return;

@@ -40,15 +40,15 @@ public record Channel(
     /** It is stopped. */
     NO("No");
 
-    private final String word;
+    private final String text;
 
-    Receiver(String word) {
-      this.word = word;
+    Receiver(String text) {
+      this.text = text;
     }
 
     /** Returns the state as {@code SHOW REPLICA STATUS} spells it. */
-    public String word() {
-      return word;
+    public String text() {
+      return text;
     }
 
     /** Whether the source has accepted its connection. */
@@ -56,11 +56,11 @@ public record Channel(
       return this == YES || this == SILENT;
     }
 
-    static Receiver of(String word, boolean silent) {
-      if (word.equals("Yes")) {
+    static Receiver of(String text, boolean silent) {
+      if (text.equals("Yes")) {
         return silent ? SILENT : YES;
       }
-      return word.equals("No") ? NO : CONNECTING;
+      return text.equals("No") ? NO : CONNECTING;
     }
   }
 
@@ -99,7 +99,7 @@ public record Channel(
   }
 
   /** Whether the channel is configured for this server. */
-  public boolean leadsTo(Endpoint server) {
+  public boolean pointsTo(Endpoint server) {
     return source.port() == server.port() && source.host().equalsIgnoreCase(server.host());
   }
 

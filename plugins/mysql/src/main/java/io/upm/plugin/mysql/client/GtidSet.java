@@ -61,8 +61,8 @@ public final class GtidSet {
       throw new IllegalArgumentException("not a GTID set: " + group);
     }
     var origin = new Origin(uuid, "");
-    for (int place = 1; place < parts.length; place++) {
-      String part = parts[place].strip();
+    for (int index = 1; index < parts.length; index++) {
+      String part = parts[index].strip();
       if (TAG.matcher(part).matches()) {
         origin = new Origin(uuid, part);
       } else {
@@ -118,20 +118,20 @@ public final class GtidSet {
   }
 
   /** Returns the transactions that didn't originate on the server with this {@code server_uuid}. */
-  public GtidSet fromOthersThan(String uuid) {
+  public GtidSet withoutOrigin(String uuid) {
     var rest = new TreeMap<>(transactions);
     rest.keySet().removeIf(origin -> origin.uuid().equals(uuid.toLowerCase(Locale.ROOT)));
     return new GtidSet(rest);
   }
 
   /** Returns the first GTIDs individually, in the format of {@code gtid_next}. */
-  public List<String> first(int most) {
+  public List<String> first(int limit) {
     var names = new ArrayList<String>();
     transactions.forEach((origin, intervals) -> {
       String before = origin.uuid() + ":" + (origin.tag().isEmpty() ? "" : origin.tag() + ":");
       for (Intervals.Interval interval : intervals.list()) {
         for (long number = interval.first();
-            number <= interval.last() && names.size() < most;
+            number <= interval.last() && names.size() < limit;
             number++) {
           names.add(before + number);
         }
@@ -144,12 +144,12 @@ public final class GtidSet {
   public long count() {
     long sum = 0;
     for (Intervals intervals : transactions.values()) {
-      sum = saturated(sum, intervals.count());
+      sum = saturatedAdd(sum, intervals.count());
     }
     return sum;
   }
 
-  static long saturated(long one, long other) {
+  static long saturatedAdd(long one, long other) {
     long sum = one + other;
     return sum < 0 ? Long.MAX_VALUE : sum;
   }

@@ -82,7 +82,7 @@ record Intervals(List<Interval> list) {
   long count() {
     long sum = 0;
     for (Interval interval : list) {
-      sum = GtidSet.saturated(sum, interval.last() - interval.first() + 1);
+      sum = GtidSet.saturatedAdd(sum, interval.last() - interval.first() + 1);
     }
     return sum;
   }

@@ -6,7 +6,7 @@ import io.upm.spi.PluginException;
 /** Checks that a password is short enough for a login. */
 public final class LoginPassword {
   /** Without TLS, the password is encrypted with the server's 2048-bit RSA key. */
-  private static final int MOST_BYTES = 213;
+  private static final int MAX_BYTES = 213;
 
   private LoginPassword() {}
 
@@ -15,10 +15,10 @@ public final class LoginPassword {
    */
   public static void check(String user, Password password) {
     int bytes = password.utf8().length;
-    if (bytes == 0 || bytes > MOST_BYTES) {
+    if (bytes == 0 || bytes > MAX_BYTES) {
       throw PluginException.user(
           "the password of \"%s\" has %d bytes: 1 to %d are allowed"
-              .formatted(user, bytes, MOST_BYTES));
+              .formatted(user, bytes, MAX_BYTES));
     }
   }
 }

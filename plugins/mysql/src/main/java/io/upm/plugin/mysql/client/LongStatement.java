@@ -13,27 +13,27 @@ import java.util.concurrent.TimeoutException;
  * that it can be cancelled with {@code KILL QUERY}. A statement can't be interrupted otherwise.
  */
 public final class LongStatement {
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private LongStatement() {}
 
   /** Called twice a second while the statement runs. An exception cancels the statement. */
-  public interface Look {
-    void meanwhile() throws SQLException;
+  public interface Monitor {
+    void poll() throws SQLException;
   }
 
   /**
    * Runs the statement. If this method ends early, it first kills the statement and waits for it.
    *
-   * @param longest the timeout of the statement
+   * @param timeout the timeout of the statement
    * @throws ExecutionException if the statement itself failed
    */
   public static <T> T run(
-      ActionContext context, Duration longest, WritableServer.Use<T> statement, Look look)
+      ActionContext context, Duration timeout, WritableServer.Use<T> statement, Monitor monitor)
       throws SQLException, InterruptedException, ExecutionException {
-    MysqlSession session = ServerBeside.open(context);
-    long id = id(session);
-    session.within(longest);
+    MysqlSession session = LocalMysql.open(context);
+    long id = connectionId(session);
+    session.within(timeout);
     var task =
         new FutureTask<T>(() -> {
           try (session) {
@@ -44,19 +44,19 @@ public final class LongStatement {
     try {
       while (true) {
         try {
-          return task.get(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+          return task.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          look.meanwhile();
+          monitor.poll();
         }
       }
     } finally {
       if (!task.isDone()) {
-        end(id, thread, context);
+        killQuery(id, thread, context);
       }
     }
   }
 
-  private static long id(MysqlSession session) throws SQLException {
+  private static long connectionId(MysqlSession session) throws SQLException {
     try {
       return Long.parseLong(session.row("SELECT CONNECTION_ID() AS id").orElseThrow().get("id"));
     } catch (SQLException e) {
@@ -65,13 +65,13 @@ public final class LongStatement {
     }
   }
 
-  private static void end(long id, Thread thread, ActionContext context) {
+  private static void killQuery(long id, Thread thread, ActionContext context) {
     boolean interrupted = Thread.interrupted();
-    try (MysqlSession other = ServerBeside.open(context)) {
+    try (MysqlSession other = LocalMysql.open(context)) {
       // Repeat until the session's timeout, because KILL misses a statement that hasn't started.
       do {
         other.run("KILL QUERY " + id);
-      } while (!thread.join(BETWEEN_LOOKS));
+      } while (!thread.join(POLL_INTERVAL));
     } catch (SQLException ignored) {
       // The statement has ended, or the server is going down.
     } catch (InterruptedException e) {

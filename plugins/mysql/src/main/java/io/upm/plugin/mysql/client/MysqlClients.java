@@ -18,25 +18,26 @@ public final class MysqlClients {
    * Kills client connections, so that writers reconnect to the new source. It skips this session,
    * and connections that are gone or that this account may not kill.
    *
-   * @param spared a user whose connections stay; empty for none
+   * @param exemptUser a user whose connections stay; empty for none
    * @return the ids of the killed connections
    */
-  public static Set<String> cut(MysqlSession session, String spared) throws SQLException {
-    String own = session.value("SELECT CONNECTION_ID()");
-    var cut = new TreeSet<String>();
+  public static Set<String> disconnectAll(MysqlSession session, String exemptUser)
+      throws SQLException {
+    String ownId = session.value("SELECT CONNECTION_ID()");
+    var disconnected = new TreeSet<String>();
     for (Map<String, String> row : session.rows("SHOW PROCESSLIST")) {
       String user = row.getOrDefault("user", "");
       String id = row.getOrDefault("id", "0");
       boolean client =
-          !id.equals(own)
-              && !user.equals(spared)
+          !id.equals(ownId)
+              && !user.equals(exemptUser)
               && !SYSTEM_USERS.contains(user)
               && !row.getOrDefault("command", "").startsWith("Binlog Dump");
       if (client && kill(session, Long.parseLong(id))) {
-        cut.add(id);
+        disconnected.add(id);
       }
     }
-    return cut;
+    return disconnected;
   }
 
   /** Kills a thread. Returns false if it is gone, or this account may not kill it. */

@@ -16,21 +16,21 @@ public final class MysqlFailure {
 
   private static final Set<Integer> PASSWORD_NOT_ALLOWED = Set.of(1819, 3638);
   private static final int EXECUTION_TIME_EXCEEDED = 3024;
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
 
   private MysqlFailure() {}
 
-  public static String sentence(Throwable failure) {
+  public static String describe(Throwable failure) {
     return NetworkFailure.sentence(failure)
         .orElseGet(() ->
             failure instanceof SQLException sql
-                ? sentence(sql)
+                ? describe(sql)
                 : failure.getClass().getSimpleName());
   }
 
   /** Returns a retryable exception for a failed query. */
-  public static PluginException unanswered(SQLException failure) {
-    return PluginException.retryable("the server can't be queried: " + sentence(failure), failure);
+  public static PluginException queryFailed(SQLException failure) {
+    return PluginException.retryable("the server can't be queried: " + describe(failure), failure);
   }
 
   /** Whether the server rejected the user or the password. */
@@ -49,13 +49,13 @@ public final class MysqlFailure {
   }
 
   /** Whether the server itself returned the error, which shows that it is running. */
-  public static boolean isAnswer(SQLException failure) {
+  public static boolean isServerError(SQLException failure) {
     return NetworkFailure.causes(failure)
-        .anyMatch(cause -> cause instanceof SQLException said && said.getErrorCode() != 0);
+        .anyMatch(cause -> cause instanceof SQLException sql && sql.getErrorCode() != 0);
   }
 
   /** Whether the server refuses clients because it is shutting down or in offline mode. */
-  public static boolean isClosed(SQLException failure) {
+  public static boolean isShuttingDownOrOffline(SQLException failure) {
     return failure.getErrorCode() == SERVER_SHUTDOWN || failure.getErrorCode() == OFFLINE;
   }
 
@@ -74,7 +74,7 @@ public final class MysqlFailure {
     return NetworkFailure.isRefused(failure);
   }
 
-  private static String sentence(SQLException failure) {
+  private static String describe(SQLException failure) {
     if (isAccessDenied(failure)) {
       return "it rejects the user or the password";
     }
@@ -88,18 +88,20 @@ public final class MysqlFailure {
   }
 
   /**
-   * Like {@link #sentence}, but gives only the number of a server error. Its message may quote a
+   * Like {@link #describe}, but gives only the number of a server error. Its message may quote a
    * statement with a password.
    */
-  public static String withoutText(SQLException failure) {
-    boolean spoken =
+  public static String describeWithoutServerText(SQLException failure) {
+    boolean mayQuoteStatement =
         failure.getErrorCode() != 0 && !isAccessDenied(failure) && !isTooManyConnections(failure);
-    return spoken ? "it answers with error " + failure.getErrorCode() : sentence(failure);
+    return mayQuoteStatement
+        ? "it answers with error " + failure.getErrorCode()
+        : describe(failure);
   }
 
   /** Shortens a text to one line of at most 200 characters. */
   public static String shortened(String text) {
     String line = text.replaceAll("\\s+", " ").strip();
-    return line.length() <= LONGEST ? line : line.substring(0, LONGEST - 1) + "…";
+    return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH - 1) + "…";
   }
 }

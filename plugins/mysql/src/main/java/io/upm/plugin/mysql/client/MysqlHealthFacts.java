@@ -39,7 +39,7 @@ public final class MysqlHealthFacts {
     if (state.channel().filter(Channel::isActive).isPresent()) {
       return "replica";
     }
-    return state.isOpen() ? "source" : "";
+    return state.isWritable() ? "source" : "";
   }
 
   private static Map<String, String> facts(MysqlServerState state) {
@@ -57,7 +57,7 @@ public final class MysqlHealthFacts {
   }
 
   private static void channel(Channel channel, Map<String, String> facts) {
-    facts.put(REPLICA_IO, channel.receiver().word());
+    facts.put(REPLICA_IO, channel.receiver().text());
     facts.put(REPLICA_SQL, channel.applier() ? "Yes" : "No");
     facts.put(SOURCE_HOST, channel.source().host());
     facts.put(SOURCE_PORT, String.valueOf(channel.source().port()));

@@ -20,7 +20,7 @@ import java.sql.SQLException;
  */
 public record MysqlLogin(String host, int port, String user, Password password) {
   /** Tries the current and then the previous passwords. */
-  public static final FirstPassword<SQLException> FIRST =
+  public static final FirstPassword<SQLException> PASSWORD_FALLBACK =
       new FirstPassword<>(SQLException.class, MysqlFailure::isAccessDenied);
 
   /** Returns a login to the local server. */

@@ -63,9 +63,9 @@ public record MysqlServerState(
    * @param clients the semi-sync replicas that the source counts; one that left is counted until
    *     the source next sends to it
    * @param waiting the sessions whose commit is waiting for an ack
-   * @param needed the required acks per commit
-   * @param endless whether a commit waits without a timeout; otherwise it may succeed although no
-   *     replica has it
+   * @param requiredAcks the required acks per commit
+   * @param waitsForever whether a commit waits without a timeout; otherwise it may succeed although
+   *     no replica has it
    * @param replicaEnabled whether acknowledgements were enabled since the server started; this
    *     takes effect when the receiver restarts
    * @param replicaActive whether the running receiver sends acknowledgements
@@ -76,8 +76,8 @@ public record MysqlServerState(
       boolean sourceActive,
       int clients,
       int waiting,
-      int needed,
-      boolean endless,
+      int requiredAcks,
+      boolean waitsForever,
       boolean replicaEnabled,
       boolean replicaActive) {
     public static final SemiSync NONE =
@@ -85,17 +85,17 @@ public record MysqlServerState(
 
     /** Whether a commit would need more replicas than are connected. */
     public boolean lacksReplicas() {
-      return sourceEnabled && clients < needed;
+      return sourceEnabled && clients < requiredAcks;
     }
   }
 
   /** Whether all users with write privileges can write. */
-  public boolean isOpen() {
+  public boolean isWritable() {
     return !readOnly && !superReadOnly;
   }
 
   /** Whether {@code super_read_only} is on, so that not even administrators can write. */
-  public boolean isClosed() {
+  public boolean isReadOnly() {
     return superReadOnly;
   }
 
@@ -105,12 +105,12 @@ public record MysqlServerState(
    *
    * @param others the other reachable servers
    */
-  public GtidSet aloneAmong(List<MysqlServerState> others) {
+  public GtidSet errantAmong(List<MysqlServerState> others) {
     return gtids
         .executed()
         .minus(
             others.stream()
-                .filter(other -> !other.isClosed())
+                .filter(other -> !other.isReadOnly())
                 .findFirst()
                 .map(MysqlServerState::received)
                 .orElseGet(() ->

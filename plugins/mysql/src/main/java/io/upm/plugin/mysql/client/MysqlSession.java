@@ -25,7 +25,7 @@ public final class MysqlSession extends SqlSession {
    * 14.8.1</a>), {@code max_execution_time} can abort any SELECT, and {@code wait_timeout} closes
    * an idle session.
    */
-  private static final String OWN_DEFAULTS =
+  private static final String SESSION_SETTINGS =
       "SET NAMES utf8mb4, SESSION sql_mode = '', SESSION autocommit = 1, SESSION completion_type ="
           + " 0, SESSION transaction_read_only = 0, SESSION max_execution_time = 0, SESSION"
           + " lock_wait_timeout = 31536000, SESSION wait_timeout = 28800, SESSION sql_big_selects = 1,"
@@ -36,13 +36,13 @@ public final class MysqlSession extends SqlSession {
   }
 
   /**
-   * @param limit the timeout for connecting and all statements together, until {@link #within} sets
-   *     another
+   * @param timeout the timeout for connecting and all statements together, until {@link #within}
+   *     sets another
    * @throws SQLException if the server is unreachable, refuses the login, or times out
    */
-  public static MysqlSession open(MysqlLogin login, Duration limit) throws SQLException {
-    long deadline = System.nanoTime() + limit.toNanos();
-    int millis = Math.toIntExact(limit.toMillis());
+  public static MysqlSession open(MysqlLogin login, Duration timeout) throws SQLException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    int millis = Math.toIntExact(timeout.toMillis());
     var source = new MysqlDataSource();
     source.setServerName(login.host());
     source.setPortNumber(login.port());
@@ -62,7 +62,7 @@ public final class MysqlSession extends SqlSession {
     source.setLogger("com.mysql.cj.log.Slf4JLogger");
     var session = new MysqlSession(connect(source, deadline), deadline);
     try {
-      session.run(OWN_DEFAULTS);
+      session.run(SESSION_SETTINGS);
       return session;
     } catch (SQLException e) {
       session.close();
@@ -88,7 +88,7 @@ public final class MysqlSession extends SqlSession {
 
   @Override
   protected void reset() throws SQLException {
-    run(OWN_DEFAULTS);
+    run(SESSION_SETTINGS);
   }
 
   /** Returns a global variable. The name is put into the statement without escaping. */

@@ -38,8 +38,8 @@ public final class PartialTransaction {
 
   /** Runs {@code STOP REPLICA} without waiting for the rest of a partial transaction. */
   public static void stopReplica(MysqlSession session) throws SQLException {
-    long end = System.nanoTime() + WAIT_FOR_AGENT.toNanos();
-    while (System.nanoTime() - end < 0 && killBlockedApplier(session)) {
+    long deadline = System.nanoTime() + WAIT_FOR_AGENT.toNanos();
+    while (System.nanoTime() - deadline < 0 && killBlockedApplier(session)) {
       session.pause(POLL);
     }
     session.run("STOP REPLICA");

@@ -9,7 +9,7 @@ import io.upm.spi.PluginException;
  * fail to log in.
  */
 public final class ReplicationPassword {
-  private static final int MOST_BYTES = 32;
+  private static final int MAX_BYTES = 32;
 
   private ReplicationPassword() {}
 
@@ -18,12 +18,12 @@ public final class ReplicationPassword {
    */
   public static void check(String user, Password password) {
     String text = password.reveal();
-    boolean beyond = text.codePoints().anyMatch(Character::isSupplementaryCodePoint);
-    if (beyond || password.utf8().length > MOST_BYTES) {
+    boolean hasSupplementary = text.codePoints().anyMatch(Character::isSupplementaryCodePoint);
+    if (hasSupplementary || password.utf8().length > MAX_BYTES) {
       throw PluginException.user(
           ("the password of \"%s\" can't be stored by a replication channel: use at"
                       + " most %d bytes, and no")
-                  .formatted(user, MOST_BYTES)
+                  .formatted(user, MAX_BYTES)
               + " characters beyond U+FFFF such as emoji");
     }
   }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Reads a server's replication state in a few queries. It works with the performance schema off.
  */
 public final class ServerReader {
-  private static final String OLDEST = "8.0.26";
+  private static final String MIN_VERSION = "8.0.26";
 
   private static final String SELF =
       """
@@ -48,7 +48,7 @@ public final class ServerReader {
    * Measures the silence, but only while the receiver is waiting for the source and has run for a
    * while. Otherwise it may be busy itself, or the timestamps may predate its start.
    */
-  private static final String HEARD =
+  private static final String LAST_CONTACT =
       """
       SELECT TIMESTAMPDIFF(MICROSECOND,
           GREATEST(heard.last_heartbeat_timestamp, heard.last_queued_transaction_end_queue_timestamp,
@@ -66,7 +66,7 @@ public final class ServerReader {
   public static final Duration STALL = Duration.ofMillis(250);
 
   /** Finds out how the variable that marks an in-sync replica got its value. */
-  private static final String MARK =
+  private static final String REPLICA_ENABLED_ORIGIN =
       """
       SELECT variable_source AS origin FROM performance_schema.variables_info
       WHERE variable_name = 'rpl_semi_sync_replica_enabled'\
@@ -91,7 +91,7 @@ public final class ServerReader {
     UnsupportedServerException(String version) {
       super(
           "it runs MySQL %s, but UPM manages replication only from %s on"
-              .formatted(version, OLDEST));
+              .formatted(version, MIN_VERSION));
     }
   }
 
@@ -101,38 +101,38 @@ public final class ServerReader {
    */
   public static MysqlServerState read(MysqlSession session)
       throws SQLException, UnsupportedServerException {
-    return read(session, quiet -> {}, position -> false);
+    return read(session, onSilence -> {}, position -> false);
   }
 
   /**
    * Like {@link #read(MysqlSession)}, with hooks for detecting a silent source.
    *
-   * @param quiet receives how long a waiting replica has had no contact with its source; it is not
-   *     called if that is unknown
+   * @param onSilence receives how long a waiting replica has had no contact with its source; it is
+   *     not called if that is unknown
    * @param knownStall gets the position of a running receiver, and says whether it is known to have
    *     stayed there for {@link #STALL}. That saves a failover the time to measure it.
    */
   public static MysqlServerState read(
-      MysqlSession session, Consumer<Duration> quiet, Predicate<String> knownStall)
+      MysqlSession session, Consumer<Duration> onSilence, Predicate<String> knownStall)
       throws SQLException, UnsupportedServerException {
     session.run("SET SESSION time_zone = 'SYSTEM'");
     Map<String, String> self = session.row(SELF).orElseThrow();
     String version = self.getOrDefault("version", "");
     // The text after the first dash describes the build.
     if (EngineVersion.tryParse(version.replaceFirst("-.*", ""))
-        .filter(known -> known.atLeast(OLDEST))
+        .filter(known -> known.atLeast(MIN_VERSION))
         .isEmpty()) {
       throw new UnsupportedServerException(version);
     }
     List<Map<String, String>> channels = session.rows(CHANNELS);
     Map<String, String> status = session.pairs(STATUS);
     Map<String, String> semiSync = session.pairs(SEMI_SYNC);
-    Optional<Map<String, String>> own =
+    Optional<Map<String, String>> defaultChannel =
         channels.stream().filter(row -> field(row, "channel_name").isEmpty()).findFirst();
     LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
     boolean silent =
-        own.filter(row -> field(row, "replica_io_running").equals("Yes")).isPresent()
-            && isSilent(session, own.orElseThrow(), quiet, knownStall);
+        defaultChannel.filter(row -> field(row, "replica_io_running").equals("Yes")).isPresent()
+            && isSilent(session, defaultChannel.orElseThrow(), onSilence, knownStall);
     return new MysqlServerState(
         new MysqlServerState.Identity(
             field(self, "uuid"),
@@ -145,34 +145,38 @@ public final class ServerReader {
         field(self, "super_read_only").equals("1"),
         new MysqlServerState.Gtids(
             GtidSet.parse(field(self, "executed")), GtidSet.parse(field(self, "purged"))),
-        own.map(row -> channel(row, silent, clock)),
-        channels.size() - (own.isPresent() ? 1 : 0),
-        semiSync(semiSync, status, isMarked(session, semiSync)));
+        defaultChannel.map(row -> channel(row, silent, clock)),
+        channels.size() - (defaultChannel.isPresent() ? 1 : 0),
+        semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync)));
   }
 
   /**
    * Whether acknowledgements were enabled since the server started. A persisted value doesn't
    * count, because it survives a restart that discards the relay log.
    */
-  private static boolean isMarked(MysqlSession session, Map<String, String> variables)
-      throws SQLException {
+  private static boolean isReplicaEnabledSinceStart(
+      MysqlSession session, Map<String, String> variables) throws SQLException {
     return field(variables, "rpl_semi_sync_replica_enabled").equals("ON")
-        && session.row(MARK).filter(row -> field(row, "origin").equals("PERSISTED")).isEmpty();
+        && session
+            .row(REPLICA_ENABLED_ORIGIN)
+            .filter(row -> field(row, "origin").equals("PERSISTED"))
+            .isEmpty();
   }
 
   private static boolean isSilent(
       MysqlSession session,
       Map<String, String> channel,
-      Consumer<Duration> quiet,
+      Consumer<Duration> onSilence,
       Predicate<String> knownStall)
       throws SQLException {
-    Optional<Map<String, String>> heard = session.row(HEARD);
+    Optional<Map<String, String>> lastContact = session.row(LAST_CONTACT);
     Optional<Duration> silence =
-        heard.map(row -> Duration.of(number(field(row, "silence")).orElse(0), ChronoUnit.MICROS));
-    silence.ifPresent(quiet);
+        lastContact.map(
+            row -> Duration.of(number(field(row, "silence")).orElse(0), ChronoUnit.MICROS));
+    silence.ifPresent(onSilence);
     boolean stalled = knownStall.test(position(channel));
     return silence.filter(time -> time.compareTo(SILENCE) > 0).isPresent()
-        && (field(heard.orElseThrow(), "queueing").isEmpty()
+        && (field(lastContact.orElseThrow(), "queueing").isEmpty()
             || stalled
             || isStalled(session, channel));
   }
@@ -194,7 +198,7 @@ public final class ServerReader {
   }
 
   private static MysqlServerState.SemiSync semiSync(
-      Map<String, String> variables, Map<String, String> status, boolean marked) {
+      Map<String, String> variables, Map<String, String> status, boolean replicaEnabled) {
     if (!variables.containsKey("rpl_semi_sync_source_enabled")
         || !variables.containsKey("rpl_semi_sync_replica_enabled")) {
       return MysqlServerState.SemiSync.NONE;
@@ -208,7 +212,7 @@ public final class ServerReader {
         (int) number(field(variables, "rpl_semi_sync_source_wait_for_replica_count")).orElse(1),
         number(field(variables, "rpl_semi_sync_source_timeout")).orElse(0) >= ENDLESS_MILLIS
             && field(variables, "rpl_semi_sync_source_wait_no_replica").equals("ON"),
-        marked,
+        replicaEnabled,
         field(status, "rpl_semi_sync_replica_status").equals("ON"));
   }
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 /** Opens administrator sessions with the local server, and requires that it is writable. */
 public final class WritableServer {
   /** Allows for a commit that waits for replicas, and for dropping a large database. */
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Allows for a replica that was just pointed at this source. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(20);
 
   private WritableServer() {}
 
@@ -30,14 +30,15 @@ public final class WritableServer {
   public static <T> T use(ActionContext context, Use<T> use) {
     try (MysqlSession session =
         MysqlSession.open(
-            MysqlLogin.administrator(context.instance(), context.accounts()), LIMIT)) {
+            MysqlLogin.administrator(context.instance(), context.accounts()), TIMEOUT)) {
       if (!session.isWritable()) {
         throw PluginException.retryable("this server is read-only", null);
       }
       return use.of(session);
     } catch (SQLException e) {
       // Omit the server's message, which may quote a statement with a password.
-      throw PluginException.retryable("a statement failed: " + MysqlFailure.withoutText(e), e);
+      throw PluginException.retryable(
+          "a statement failed: " + MysqlFailure.describeWithoutServerText(e), e);
     }
   }
 
@@ -45,13 +46,13 @@ public final class WritableServer {
    * Call this before the first account statement, and only if there is one.
    *
    * @throws PluginException of kind TRANSIENT while replicas don't acknowledge commits
-   * @see Acknowledgement
+   * @see SemiSyncCheck
    */
   public static void awaitReplicas(MysqlSession session) throws SQLException {
-    Optional<String> awaited = Acknowledgement.awaited(session, PATIENCE);
-    if (awaited.isPresent()) {
-      throw PluginException.retryable(awaited.get(), null);
+    Optional<String> blocker = SemiSyncCheck.findBlocker(session, REPLICA_TIMEOUT);
+    if (blocker.isPresent()) {
+      throw PluginException.retryable(blocker.get(), null);
     }
-    session.within(LIMIT);
+    session.within(TIMEOUT);
   }
 }

@@ -23,13 +23,13 @@ record MemoryPlan(
   static final long GIB = 1L << 30;
 
   /** With a smaller pool, the server spends its time rereading pages. */
-  static final long LEAST_BUFFER_POOL = 64 * MIB;
+  static final long MIN_BUFFER_POOL = 64 * MIB;
 
   /** A unit without a memory limit is sized for this much. */
   private static final long UNLIMITED = GIB;
 
   /** The minimum size of a group member's message cache. */
-  private static final long MESSAGES = 128 * MIB;
+  private static final long MIN_MESSAGE_CACHE = 128 * MIB;
 
   private static final long AGENT = 100 * MIB;
   private static final long INSTRUMENTATION = 180 * MIB;
@@ -42,24 +42,24 @@ record MemoryPlan(
   private static final int POOL_COST_PERCENT = 107;
 
   /** The inputs that users can change. */
-  record Wishes(long connections, boolean instrumented, long temporary, long applying) {}
+  record Settings(long connections, boolean instrumented, long temporary, long applying) {}
 
-  static MemoryPlan of(EngineVersion version, Limits limits, Wishes wishes) {
+  static MemoryPlan of(EngineVersion version, Limits limits, Settings settings) {
     return new MemoryPlan(
         memory(limits),
         AGENT + server(version),
-        wishes.instrumented() ? INSTRUMENTATION : 0,
-        wishes.connections() * PER_CONNECTION,
-        wishes.temporary(),
-        wishes.applying());
+        settings.instrumented() ? INSTRUMENTATION : 0,
+        settings.connections() * PER_CONNECTION,
+        settings.temporary(),
+        settings.applying());
   }
 
   /** Reserves a group member's message cache, as far as the minimum buffer pool allows. */
-  MemoryPlan inGroup() {
-    long spare = Math.max(0, bufferPool() - LEAST_BUFFER_POOL) * POOL_COST_PERCENT / 100;
+  MemoryPlan forGroupMember() {
+    long spare = Math.max(0, bufferPool() - MIN_BUFFER_POOL) * POOL_COST_PERCENT / 100;
     return new MemoryPlan(
         limit,
-        fixed + Math.min(MESSAGES, spare),
+        fixed + Math.min(MIN_MESSAGE_CACHE, spare),
         instrumentation,
         connections,
         temporary,
@@ -77,8 +77,8 @@ record MemoryPlan(
   }
 
   /** Returns how many connections fit with the minimum buffer pool. It is negative if none do. */
-  long mostConnections() {
-    long spare = bufferPool() - LEAST_BUFFER_POOL;
+  long maxConnections() {
+    long spare = bufferPool() - MIN_BUFFER_POOL;
     return (connections + spare * POOL_COST_PERCENT / 100) / PER_CONNECTION;
   }
 

@@ -33,8 +33,7 @@ public final class MysqlConfig implements ConfigRenderer {
     return new ConfigCheck(input, MysqlEngine.MINIMUM)
         .parameters(MysqlParameters.of(instance.version()), DefaultTimeZone::check)
         .then(() -> sizing(input).problems())
-        .require(
-            units <= ServerId.MOST_UNITS, "spec.units", units, "at most " + ServerId.MOST_UNITS)
+        .require(units <= ServerId.MAX_UNITS, "spec.units", units, "at most " + ServerId.MAX_UNITS)
         .socket(MysqlDataLayout.of(instance).socketX())
         .problems();
   }

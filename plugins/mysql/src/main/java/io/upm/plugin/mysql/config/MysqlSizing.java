@@ -26,39 +26,42 @@ final class MysqlSizing {
   private static final Set<String> TRUE = Set.of("on", "1", "true");
   private static final String POOL = "innodb_buffer_pool_size";
   private static final String CONNECTIONS = "max_connections";
-  private static final long MOST_WRITES = 0xFFFF_FFFFL;
+  private static final long MAX_IO_CAPACITY = 0xFFFF_FFFFL;
 
   private final EngineVersion version;
-  private final Map<String, String> set;
+  private final Map<String, String> userValues;
   private final long memory;
   private final int cores;
   private final MemoryPlan plan;
 
-  MysqlSizing(Instance instance, Map<String, String> set) {
+  MysqlSizing(Instance instance, Map<String, String> userValues) {
     Limits limits = instance.limits();
     this.version = instance.version();
-    this.set = set;
+    this.userValues = userValues;
     this.memory = MemoryPlan.memory(limits);
     this.cores = limits.cpuMillis() == 0 ? 2 : (int) Math.ceilDiv(limits.cpuMillis(), 1000L);
-    MemoryPlan alone =
+    MemoryPlan basePlan =
         MemoryPlan.of(
             version,
             limits,
-            new MemoryPlan.Wishes(
+            new MemoryPlan.Settings(
                 connections(),
                 instrumented(),
                 temporary(),
                 number("replica_pending_jobs_size_max", pending())));
-    this.plan = instance.mode().equals(MysqlEngine.GROUP_REPLICATION) ? alone.inGroup() : alone;
+    this.plan =
+        instance.mode().equals(MysqlEngine.GROUP_REPLICATION)
+            ? basePlan.forGroupMember()
+            : basePlan;
   }
 
   /** Returns the computed values in the order of the file, without those that the user has set. */
   Map<String, String> values() {
     var values = new LinkedHashMap<String, String>();
-    memory(values);
-    redo(values);
-    threads(values);
-    values.keySet().removeAll(set.keySet());
+    sizeMemory(values);
+    sizeRedoLog(values);
+    sizeThreads(values);
+    values.keySet().removeAll(userValues.keySet());
     return values;
   }
 
@@ -66,33 +69,33 @@ final class MysqlSizing {
   List<Problem> problems() {
     var problems = new ArrayList<Problem>();
     long fits = plan.bufferPool();
-    if (fits < MemoryPlan.LEAST_BUFFER_POOL) {
-      problems.add(tooLittle());
-    } else if (set.containsKey(POOL) && bufferPool() > fits) {
+    if (fits < MemoryPlan.MIN_BUFFER_POOL) {
+      problems.add(insufficientMemory());
+    } else if (userValues.containsKey(POOL) && bufferPool() > fits) {
       problems.add(
           new Problem(
               "spec.parameters." + POOL,
-              set.getOrDefault(POOL, ""),
+              userValues.getOrDefault(POOL, ""),
               "at most %d MiB with a memory limit of %d MiB".formatted(fits / MIB, memory / MIB)));
     }
     return problems;
   }
 
-  private Problem tooLittle() {
-    return set.containsKey(CONNECTIONS)
+  private Problem insufficientMemory() {
+    return userValues.containsKey(CONNECTIONS)
         ? new Problem(
             "spec.parameters." + CONNECTIONS,
-            set.getOrDefault(CONNECTIONS, ""),
+            userValues.getOrDefault(CONNECTIONS, ""),
             "at most %d with a memory limit of %d MiB"
-                .formatted(Math.max(1, plan.mostConnections()), memory / MIB))
+                .formatted(Math.max(1, plan.maxConnections()), memory / MIB))
         : new Problem(
             "spec.resources.limits.memory",
             memory / MIB + "Mi",
             "%d MiB more, or smaller values for the parameters that take memory"
-                .formatted(Math.ceilDiv(MemoryPlan.LEAST_BUFFER_POOL - plan.bufferPool(), MIB)));
+                .formatted(Math.ceilDiv(MemoryPlan.MIN_BUFFER_POOL - plan.bufferPool(), MIB)));
   }
 
-  private void memory(Map<String, String> values) {
+  private void sizeMemory(Map<String, String> values) {
     long pool = bufferPool();
     values.put(POOL, String.valueOf(pool));
     values.put("innodb_buffer_pool_instances", String.valueOf(instances(pool)));
@@ -115,7 +118,7 @@ final class MysqlSizing {
     values.put("replica_net_timeout", instrumented() ? "10" : "5");
   }
 
-  private void redo(Map<String, String> values) {
+  private void sizeRedoLog(Map<String, String> values) {
     long capacity = clamp(bufferPool() / 2 / MIB * MIB, 64 * MIB, 4 * GIB);
     if (version.atLeast("8.0.30")) {
       values.put("innodb_redo_log_capacity", String.valueOf(capacity));
@@ -123,19 +126,19 @@ final class MysqlSizing {
       values.put("innodb_log_file_size", String.valueOf(capacity / 2));
     }
     values.put("innodb_flush_method", "O_DIRECT");
-    values.put("innodb_io_capacity_max", String.valueOf(mostWrites()));
+    values.put("innodb_io_capacity_max", String.valueOf(ioCapacityMax()));
   }
 
   /**
    * Uses the server's own formula at startup. A running server doesn't recompute it, and caps
    * {@code innodb_io_capacity} at the old maximum.
    */
-  private long mostWrites() {
-    long usual = number("innodb_io_capacity", version.atLeast("8.4") ? 10_000 : 200);
-    return clamp(2 * usual, 2000, MOST_WRITES);
+  private long ioCapacityMax() {
+    long capacity = number("innodb_io_capacity", version.atLeast("8.4") ? 10_000 : 200);
+    return clamp(2 * capacity, 2000, MAX_IO_CAPACITY);
   }
 
-  private void threads(Map<String, String> values) {
+  private void sizeThreads(Map<String, String> values) {
     values.put("innodb_log_writer_threads", cores >= 4 ? "ON" : "OFF");
     values.put("innodb_page_cleaners", String.valueOf(Math.max(1, instances(bufferPool()))));
     values.put("innodb_purge_threads", String.valueOf(clamp(cores, 1, 4)));
@@ -161,18 +164,18 @@ final class MysqlSizing {
 
   /** Below 1 GiB, the performance schema's 180 MiB are better spent on the buffer pool. */
   private boolean instrumented() {
-    String wish = set.get("performance_schema");
-    return wish == null ? memory >= GIB : TRUE.contains(wish.toLowerCase(Locale.ROOT));
+    String configured = userValues.get("performance_schema");
+    return configured == null ? memory >= GIB : TRUE.contains(configured.toLowerCase(Locale.ROOT));
   }
 
   /**
    * Returns a multiple of chunk size times instances, because the server rounds other values up.
    */
   private long bufferPool() {
-    if (set.containsKey(POOL)) {
+    if (userValues.containsKey(POOL)) {
       return number(POOL, 0);
     }
-    long fits = Math.max(plan.bufferPool(), MemoryPlan.LEAST_BUFFER_POOL);
+    long fits = Math.max(plan.bufferPool(), MemoryPlan.MIN_BUFFER_POOL);
     long step = chunk(fits) * Math.max(1, instances(fits));
     return step > fits ? fits : fits / step * step;
   }
@@ -185,11 +188,11 @@ final class MysqlSizing {
     return number("innodb_buffer_pool_chunk_size", pool < GIB ? 8 * MIB : 128 * MIB);
   }
 
-  private long number(String name, long otherwise) {
-    String value = set.get(name);
+  private long number(String name, long fallback) {
+    String value = userValues.get(name);
     return value == null
-        ? otherwise
-        : Parameter.bytes(value).map(MysqlSizing::bounded).orElse(otherwise);
+        ? fallback
+        : Parameter.bytes(value).map(MysqlSizing::bounded).orElse(fallback);
   }
 
   private static long bounded(BigDecimal value) {

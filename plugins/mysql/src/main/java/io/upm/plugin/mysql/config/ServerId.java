@@ -14,7 +14,7 @@ import java.util.zip.CRC32;
  * one day, collide with a chance of one in four million.
  */
 final class ServerId {
-  static final int MOST_UNITS = 1023;
+  static final int MAX_UNITS = 1023;
 
   private ServerId() {}
 

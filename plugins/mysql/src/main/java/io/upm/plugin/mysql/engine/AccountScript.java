@@ -22,9 +22,9 @@ import java.util.Optional;
  * any character. The script contains secrets, so pass it only on the server's standard input.
  */
 public final class AccountScript {
-  private static final int LONGEST_USER = 32;
+  private static final int MAX_USER_LENGTH = 32;
 
-  private static final String EVERYTHING = "GRANT ALL ON *.* TO %s WITH GRANT OPTION";
+  private static final String GRANT_ALL = "GRANT ALL ON *.* TO %s WITH GRANT OPTION";
 
   /**
    * The privileges for clones, group members and UPM's management of replication. SUPER is not
@@ -57,10 +57,10 @@ public final class AccountScript {
    *
    * @throws PluginException of kind USER if a password or a name is invalid
    */
-  byte[] utf8() {
+  byte[] forNewDirectory() {
     begin();
-    administrator();
-    return others();
+    addAdministrator();
+    return addOtherAccounts();
   }
 
   /**
@@ -70,12 +70,13 @@ public final class AccountScript {
   public byte[] forRestored() {
     begin();
     for (String host : List.of("localhost", "%")) {
-      String user = at(user(MysqlEngine.ADMIN), host);
+      String user = accountExpression(user(MysqlEngine.ADMIN), host);
       execute("CREATE USER IF NOT EXISTS %s", user);
-      identify("ALTER USER %s IDENTIFIED BY ", user, password(MysqlEngine.ADMIN).orElseThrow());
-      execute(EVERYTHING, user);
+      executeWithPassword(
+          "ALTER USER %s IDENTIFIED BY ", user, password(MysqlEngine.ADMIN).orElseThrow());
+      execute(GRANT_ALL, user);
     }
-    return others();
+    return addOtherAccounts();
   }
 
   private void begin() {
@@ -84,10 +85,10 @@ public final class AccountScript {
     lines.add("SET SESSION sql_log_bin = 0;");
   }
 
-  private byte[] others() {
-    account(MysqlEngine.REPLICATION, replicationGrants(instance.version()));
-    account(MysqlEngine.MONITOR, MONITOR_GRANTS);
-    account(MysqlEngine.PROVISION, List.of(EVERYTHING));
+  private byte[] addOtherAccounts() {
+    addAccount(MysqlEngine.REPLICATION, replicationGrants(instance.version()));
+    addAccount(MysqlEngine.MONITOR, MONITOR_GRANTS);
+    addAccount(MysqlEngine.PROVISION, List.of(GRANT_ALL));
     return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
@@ -104,26 +105,27 @@ public final class AccountScript {
    * else. Without name resolution even 127.0.0.1 is not {@code localhost}, and administrators
    * connect through Services.
    */
-  private void administrator() {
+  private void addAdministrator() {
     Password password = password(MysqlEngine.ADMIN).orElseThrow();
     String user = user(MysqlEngine.ADMIN);
     if (!user.equals("root")) {
-      execute("RENAME USER root@localhost TO %s", at(user, "localhost"));
+      execute("RENAME USER root@localhost TO %s", accountExpression(user, "localhost"));
     }
-    identify("ALTER USER %s IDENTIFIED BY ", at(user, "localhost"), password);
-    identify("CREATE USER %s IDENTIFIED BY ", at(user, "%"), password);
-    execute(EVERYTHING, at(user, "%"));
+    executeWithPassword(
+        "ALTER USER %s IDENTIFIED BY ", accountExpression(user, "localhost"), password);
+    executeWithPassword("CREATE USER %s IDENTIFIED BY ", accountExpression(user, "%"), password);
+    execute(GRANT_ALL, accountExpression(user, "%"));
   }
 
-  private void account(Account account, List<String> grants) {
+  private void addAccount(Account account, List<String> grants) {
     Optional<Password> password = password(account);
     if (password.isEmpty()) {
       return;
     }
-    String user = at(user(account), "%");
+    String user = accountExpression(user(account), "%");
     // Two purposes may share one user, which then has the privileges of both.
-    identify("CREATE USER IF NOT EXISTS %s IDENTIFIED BY ", user, password.get());
-    identify("ALTER USER %s IDENTIFIED BY ", user, password.get());
+    executeWithPassword("CREATE USER IF NOT EXISTS %s IDENTIFIED BY ", user, password.get());
+    executeWithPassword("ALTER USER %s IDENTIFIED BY ", user, password.get());
     for (String grant : grants) {
       execute(grant, user);
     }
@@ -146,35 +148,35 @@ public final class AccountScript {
   private String user(Account account) {
     String user = instance.user(account);
     if (user.isEmpty()
-        || user.codePointCount(0, user.length()) > LONGEST_USER
+        || user.codePointCount(0, user.length()) > MAX_USER_LENGTH
         || user.chars().anyMatch(Character::isISOControl)) {
       throw PluginException.user(
           "%s is \"%s\", which is not a user name of 1 to %d characters"
-              .formatted(account.variable(), user, LONGEST_USER));
+              .formatted(account.variable(), user, MAX_USER_LENGTH));
     }
     return user;
   }
 
   /** Returns an SQL expression for a quoted account. */
-  private static String at(String user, String host) {
-    return "QUOTE(%s), '@', QUOTE('%s')".formatted(text(user), host);
+  private static String accountExpression(String user, String host) {
+    return "QUOTE(%s), '@', QUOTE('%s')".formatted(hexLiteral(user), host);
   }
 
   private void execute(String statement, String account) {
     prepare(concatenated(statement, account));
   }
 
-  private void identify(String statement, String account, Password password) {
+  private void executeWithPassword(String statement, String account, Password password) {
     // The password must never expire, because UPM and replicas use it until the Secret changes.
     prepare(
         concatenated(statement, account)
-            + ", QUOTE(%s), ' PASSWORD EXPIRE NEVER'".formatted(text(password.reveal())));
+            + ", QUOTE(%s), ' PASSWORD EXPIRE NEVER'".formatted(hexLiteral(password.reveal())));
   }
 
   private static String concatenated(String statement, String account) {
-    int place = statement.indexOf("%s");
+    int index = statement.indexOf("%s");
     return "'%s', %s, '%s'"
-        .formatted(statement.substring(0, place), account, statement.substring(place + 2));
+        .formatted(statement.substring(0, index), account, statement.substring(index + 2));
   }
 
   private void prepare(String parts) {
@@ -185,7 +187,7 @@ public final class AccountScript {
     lines.add("SET @statement = NULL;");
   }
 
-  private static String text(String value) {
+  private static String hexLiteral(String value) {
     return "CONVERT(UNHEX('%s') USING utf8mb4)"
         .formatted(HexFormat.of().formatHex(value.getBytes(StandardCharsets.UTF_8)));
   }

@@ -31,7 +31,7 @@ final class CrashMarker {
 
   /** Marks the data directory if the server's last run ended in an unsafe crash. */
   static void recordLastRun(MysqlDataLayout layout) throws IOException {
-    Optional<Cause> cause = LastLog.endedInCrash(layout) ? cause(layout) : Optional.empty();
+    Optional<Cause> cause = LastBinlog.endedInCrash(layout) ? cause(layout) : Optional.empty();
     if (cause.isPresent()) {
       String id = "%016x".formatted(ThreadLocalRandom.current().nextLong());
       Directories.write(layout.server().resolve(MARKER), new UnsafeCrash(cause.get(), id).label());
@@ -58,7 +58,7 @@ final class CrashMarker {
   }
 
   private static Optional<Cause> cause(MysqlDataLayout layout) throws IOException {
-    if (LateWrites.wereSeen(layout) || LateWrites.areConfigured(layout)) {
+    if (RelaxedDurability.wasObserved(layout) || RelaxedDurability.isConfigured(layout)) {
       return Optional.of(Cause.RELAXED_FLUSH);
     }
     return Files.exists(layout.server().resolveSibling(WRITABLE))

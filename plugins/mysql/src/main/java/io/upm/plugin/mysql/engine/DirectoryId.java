@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 final class DirectoryId {
   private static final String FILE = "server_id";
-  private static final long MOST = 0xFFFF_FFFFL;
+  private static final long MAX_ID = 0xFFFF_FFFFL;
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,9}");
 
   private DirectoryId() {}
@@ -30,8 +30,8 @@ final class DirectoryId {
    *
    * @param directory a complete data directory that is not in use
    */
-  static void make(Path directory) throws IOException {
-    long id = ThreadLocalRandom.current().nextLong(1, MOST + 1);
+  static void generate(Path directory) throws IOException {
+    long id = ThreadLocalRandom.current().nextLong(1, MAX_ID + 1);
     Directories.write(directory.resolve(FILE), id + "\n");
   }
 
@@ -49,11 +49,11 @@ final class DirectoryId {
         FileWork.get(
                 file + " can't be read", () -> Files.readString(file, StandardCharsets.US_ASCII))
             .strip();
-    if (!NUMBER.matcher(text).matches() || Long.parseLong(text) > MOST) {
+    if (!NUMBER.matcher(text).matches() || Long.parseLong(text) > MAX_ID) {
       throw PluginException.user(
           ("%s contains \"%s\", which is not a server_id: write a number from 1 to %d"
                       + " that no other server")
-                  .formatted(file, text.length() > 20 ? text.substring(0, 20) + "…" : text, MOST)
+                  .formatted(file, text.length() > 20 ? text.substring(0, 20) + "…" : text, MAX_ID)
               + " of the set has or had");
     }
     return Optional.of(text);

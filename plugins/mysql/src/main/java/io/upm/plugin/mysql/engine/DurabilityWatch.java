@@ -48,9 +48,9 @@ final class DurabilityWatch {
     try {
       if (!relaxed(settings).isEmpty()) {
         lastRelaxed = clock.instant();
-        LateWrites.record(layout);
+        RelaxedDurability.record(layout);
       } else if (clock.instant().isAfter(lastRelaxed.plus(UNTIL_FLUSHED))) {
-        LateWrites.forget(layout);
+        RelaxedDurability.clear(layout);
       }
       CrashMarker.recordWritable(layout, writable);
     } catch (IOException e) {
@@ -82,7 +82,7 @@ final class DurabilityWatch {
     }
     if (instance.mode().equals(MysqlEngine.SEMI_SYNC)
         && state.semiSync().loaded()
-        && !state.semiSync().endless()) {
+        && !state.semiSync().waitsForever()) {
       advice.put(
           Health.ADVICE + "semiSync",
           "losing the source can lose acknowledged writes, and there is no automatic failover,"
@@ -110,7 +110,7 @@ final class DurabilityWatch {
   }
 
   private static List<String> relaxed(Map<String, String> settings) {
-    return LateWrites.SETTINGS.stream()
+    return RelaxedDurability.SETTINGS.stream()
         .filter(name -> !settings.getOrDefault(name, "1").equals("1"))
         .toList();
   }

@@ -12,61 +12,61 @@ import java.util.Optional;
 /**
  * Holds the start of a killed source until it is known whether another server takes over. If one
  * does, this server must truncate its unreplicated transactions, which is possible only before it
- * starts ({@link LogCut}). The hold doesn't delay writes if the runtime is down, because the server
- * stays read-only until the runtime makes it writable. Thread-safe.
+ * starts ({@link BinlogTruncation}). The hold doesn't delay writes if the runtime is down, because
+ * the server stays read-only until the runtime makes it writable. Thread-safe.
  */
 public final class HeldStart {
   /** The time for another server to take over. It is short, because there may be no runtime. */
-  private static final Duration MOST = Duration.ofSeconds(10);
+  private static final Duration MAX_HOLD = Duration.ofSeconds(10);
 
-  private final Duration most;
-  private String life = "";
+  private final Duration maxHold;
+  private String runId = "";
   private long sinceNanos;
-  private boolean over = true;
+  private boolean released = true;
   private boolean busy;
 
   public HeldStart() {
-    this(MOST);
+    this(MAX_HOLD);
   }
 
   /**
-   * @param most the time after which the server starts unchanged
+   * @param maxHold the time after which the server starts unchanged
    */
-  HeldStart(Duration most) {
-    this.most = most;
+  HeldStart(Duration maxHold) {
+    this.maxHold = maxHold;
   }
 
   /** Returns the health to report while the start is held, or empty if the server may start. */
-  public synchronized Optional<Health> awaited(Instance instance) {
+  public synchronized Optional<Health> holdStatus(Instance instance) {
     if (!instance.mode().equals(MysqlEngine.SEMI_SYNC)) {
       return Optional.empty();
     }
-    if (busy && !over) {
+    if (busy && !released) {
       // The files that determine the run id are being changed.
       return Optional.of(held());
     }
     try {
-      Optional<LastLog> log = LastLog.of(MysqlDataLayout.of(instance));
-      String now = log.map(LastLog::life).orElse("");
-      if (!now.equals(life)) {
-        over =
+      Optional<LastBinlog> log = LastBinlog.of(MysqlDataLayout.of(instance));
+      String now = log.map(LastBinlog::runId).orElse("");
+      if (!now.equals(runId)) {
+        released =
             log.isEmpty()
                 || !log.get().isOfKilledSource()
-                || !LogCut.isAllowed(MysqlDataLayout.of(instance));
+                || !BinlogTruncation.isAllowed(MysqlDataLayout.of(instance));
         sinceNanos = System.nanoTime();
-        life = now;
+        runId = now;
       }
     } catch (IOException e) {
       // Let the server start, because it reports problems with its files best.
       return Optional.empty();
     }
-    over |= !busy && System.nanoTime() - sinceNanos >= most.toNanos();
-    return over ? Optional.empty() : Optional.of(held());
+    released |= !busy && System.nanoTime() - sinceNanos >= maxHold.toNanos();
+    return released ? Optional.empty() : Optional.of(held());
   }
 
   private Health held() {
     return Health.down("it is known whether another server takes over from this one")
-        .withFact(MysqlHealthFacts.KILLED, life);
+        .withFact(MysqlHealthFacts.KILLED, runId);
   }
 
   /** Marks that a deciding action is running, during which the hold doesn't time out. */
@@ -75,8 +75,8 @@ public final class HeldStart {
   }
 
   /** Ends that action, and releases the start if it was about the current run. */
-  public synchronized void end(String about) {
+  public synchronized void release(String decidedRunId) {
     busy = false;
-    over |= about.equals(life);
+    released |= decidedRunId.equals(runId);
   }
 }

@@ -47,19 +47,20 @@ final class Initialization {
   void run(Instance instance) {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
     if (!isDone(layout) && !layout.exchange().finish()) {
-      FileWork.run("the data directory can't be created", () -> make(instance, layout));
+      FileWork.run("the data directory can't be created", () -> create(instance, layout));
     }
   }
 
-  private void make(Instance instance, MysqlDataLayout layout) throws IOException {
+  private void create(Instance instance, MysqlDataLayout layout) throws IOException {
     refuseForeignData(layout.server());
-    byte[] accounts = new AccountScript(instance, context.accounts()).utf8();
+    byte[] accounts = new AccountScript(instance, context.accounts()).forNewDirectory();
     try (StagingFolder staging = StagingFolder.make(instance.layout().data(), STAGING)) {
-      Path made = staging.path().resolve("data");
-      new FreshDirectory(context.processes(), layout).make(made, staging.path(), accounts);
-      DirectoryId.make(made);
-      Directories.flushAll(made);
-      Files.move(made, layout.server(), StandardCopyOption.ATOMIC_MOVE);
+      Path newData = staging.path().resolve("data");
+      new DataDirectoryInitializer(context.processes(), layout)
+          .initialize(newData, staging.path(), accounts);
+      DirectoryId.generate(newData);
+      Directories.flushAll(newData);
+      Files.move(newData, layout.server(), StandardCopyOption.ATOMIC_MOVE);
       Directories.flush(instance.layout().data());
     }
   }

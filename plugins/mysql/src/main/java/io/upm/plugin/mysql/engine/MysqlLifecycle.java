@@ -8,10 +8,10 @@ import io.upm.plugin.mysql.account.MysqlLivePasswords;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.event.EventNews;
-import io.upm.plugin.mysql.live.FirstTimeZone;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.live.LiveVariables;
 import io.upm.plugin.mysql.live.OptionFile;
+import io.upm.plugin.mysql.live.StartupTimeZone;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
 import io.upm.spi.instance.Accounts;
@@ -36,7 +36,7 @@ import java.util.Optional;
 
 /** Initializes, starts, stops and probes a MySQL server. */
 public final class MysqlLifecycle implements EngineLifecycle {
-  private static final Duration REOPEN = Duration.ofSeconds(3);
+  private static final Duration REOPEN_TIMEOUT = Duration.ofSeconds(3);
 
   private final Accounts accounts;
   private final Initialization initialization;
@@ -48,7 +48,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final HeldStart start;
   private final LoginWatch logins;
 
-  public MysqlLifecycle(AgentContext context, EventNews news, HeldStart start) {
+  public MysqlLifecycle(AgentContext context, EventRefresh news, HeldStart start) {
     this.start = start;
     this.accounts = context.accounts();
     this.initialization = new Initialization(context);
@@ -89,7 +89,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<Health> awaits(Instance instance) {
-    return start.awaited(instance);
+    return start.holdStatus(instance);
   }
 
   @Override
@@ -97,8 +97,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
     layout.exchange().finish();
     prepareDirectories(instance);
-    FileWork.run("a socket can't be removed", () -> removeLeftovers(layout));
-    FileWork.run("the binary log can't be truncated", () -> LogCut.finish(layout));
+    FileWork.run("a socket can't be removed", () -> removeStaleSockets(layout));
+    FileWork.run("the binary log can't be truncated", () -> BinlogTruncation.finish(layout));
     FileWork.run("the last shutdown can't be checked", () -> checkLastRun(instance, layout));
     certificate.forget();
     return new ProcessSpec(command(instance), Map.of(), instance.layout().data());
@@ -109,13 +109,13 @@ public final class MysqlLifecycle implements EngineLifecycle {
     if (MysqlEngine.sharesData(instance.mode())) {
       CrashMarker.recordLastRun(layout);
     }
-    LateWrites.forget(layout);
+    RelaxedDurability.clear(layout);
   }
 
   private static List<String> command(Instance instance) {
     MysqlDataLayout layout = MysqlDataLayout.of(instance);
     var command = new ArrayList<>(List.of("mysqld", "--defaults-file=" + layout.options()));
-    command.addAll(FirstTimeZone.options(instance));
+    command.addAll(StartupTimeZone.options(instance));
     if (Files.exists(layout.options())) {
       command.addAll(VariableChanges.minimumConnections(OptionFile.in(instance.layout().config())));
     }
@@ -130,7 +130,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
    * a container uses few PIDs. The server would then refuse to start. The lock on its data files
    * still keeps it from running twice.
    */
-  private static void removeLeftovers(MysqlDataLayout layout) throws IOException {
+  private static void removeStaleSockets(MysqlDataLayout layout) throws IOException {
     for (Path socket : List.of(layout.socket(), layout.socketX())) {
       Files.deleteIfExists(socket);
       Files.deleteIfExists(socket.resolveSibling(socket.getFileName() + ".lock"));
@@ -146,7 +146,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   /** The server closes its connections and flushes its data, which may take minutes. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
-    return new StopRequest(MysqlFarewell.of(instance, accounts), budget);
+    return new StopRequest(MysqlShutdown.chooseSignal(instance, accounts), budget);
   }
 
   @Override
@@ -163,8 +163,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
   }
 
   @Override
-  public boolean awaitNews(Instance instance, Duration limit) {
-    return probe.awaitSilence(limit);
+  public boolean awaitNews(Instance instance, Duration timeout) {
+    return probe.awaitSilence(timeout);
   }
 
   @Override
@@ -197,11 +197,11 @@ public final class MysqlLifecycle implements EngineLifecycle {
   @Override
   public void reopenLogs(Instance instance) {
     try (MysqlSession session =
-        MysqlSession.open(MysqlLogin.administrator(instance, accounts), REOPEN)) {
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), REOPEN_TIMEOUT)) {
       session.run("FLUSH NO_WRITE_TO_BINLOG SLOW LOGS");
       session.run("FLUSH NO_WRITE_TO_BINLOG GENERAL LOGS");
     } catch (SQLException e) {
-      throw MysqlFailure.unanswered(e);
+      throw MysqlFailure.queryFailed(e);
     }
   }
 

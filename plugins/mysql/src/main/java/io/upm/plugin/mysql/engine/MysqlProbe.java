@@ -6,14 +6,14 @@ import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
-import io.upm.plugin.mysql.client.MysqlKeptSession;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.PartialTransaction;
+import io.upm.plugin.mysql.client.PersistentSession;
 import io.upm.plugin.mysql.client.ServerReader;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
-import io.upm.plugin.mysql.event.EventNews;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.event.EventWatch;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
@@ -26,70 +26,73 @@ import java.util.Map;
 
 /** Probes the server's health over a persistent connection. */
 final class MysqlProbe implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** How late a heartbeat may be. */
-  private static final Duration LATE = Duration.ofMillis(150);
+  private static final Duration HEARTBEAT_TOLERANCE = Duration.ofMillis(150);
 
   /** The probe interval while a failover may need a {@link PartialTransaction} rolled back. */
-  private static final Duration SOON = Duration.ofMillis(100);
+  private static final Duration FAST_INTERVAL = Duration.ofMillis(100);
 
   private final Accounts accounts;
-  private final MysqlKeptSession session;
+  private final PersistentSession session;
   private final EventWatch events;
   private final DurabilityWatch durability;
   private final ReceiverProgress progress = new ReceiverProgress();
-  private volatile Duration quiet = Duration.ZERO;
+  private volatile Duration silence = Duration.ZERO;
   private volatile boolean probeSoon;
 
   /** What one probe reads. */
-  private record Answer(
+  private record ProbeResult(
       MysqlServerState state, Map<String, String> settings, boolean partialTransaction) {}
 
-  MysqlProbe(AgentContext context, EventNews news) {
+  MysqlProbe(AgentContext context, EventRefresh news) {
     this.accounts = context.accounts();
-    this.session = new MysqlKeptSession(context.accounts());
+    this.session = new PersistentSession(context.accounts());
     this.events = new EventWatch(context.accounts(), news);
     this.durability = new DurabilityWatch(context.clock());
   }
 
   Health run(Instance instance) {
-    long end = System.nanoTime() + LIMIT.toNanos();
-    quiet = Duration.ZERO;
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    silence = Duration.ZERO;
     probeSoon = false;
     try {
-      Answer answer = session.use(instance, LIMIT, this::read);
-      MysqlServerState state = answer.state();
+      ProbeResult result = session.use(instance, TIMEOUT, this::read);
+      MysqlServerState state = result.state();
       boolean replicates = MysqlEngine.sharesData(instance.mode());
       if (replicates) {
-        durability.record(MysqlDataLayout.of(instance), answer.settings(), !state.isClosed());
+        durability.record(MysqlDataLayout.of(instance), result.settings(), !state.isReadOnly());
       }
-      if (answer.partialTransaction() && MysqlEngine.replicates(instance.mode())) {
+      if (result.partialTransaction() && MysqlEngine.replicates(instance.mode())) {
         rollBackOnceStopped(instance, state.channel().orElseThrow());
       }
       Health health = MysqlHealthFacts.of(state, replicates);
-      for (var advice : DurabilityWatch.advice(instance, state, answer.settings()).entrySet()) {
+      for (var advice : DurabilityWatch.advice(instance, state, result.settings()).entrySet()) {
         health = health.withFact(advice.getKey(), advice.getValue());
       }
-      Duration left = Duration.ofNanos(end - System.nanoTime());
-      return replicates ? events.with(health, state, instance, left) : health;
+      Duration remaining = Duration.ofNanos(deadline - System.nanoTime());
+      return replicates ? events.addFacts(health, state, instance, remaining) : health;
     } catch (SQLException e) {
-      return unanswered(e);
+      return healthAfterFailure(e);
     } catch (UnsupportedServerException e) {
       return Health.notReady(String.valueOf(e.getMessage()));
     }
   }
 
-  private Answer read(MysqlSession open) throws SQLException, UnsupportedServerException {
+  private ProbeResult read(MysqlSession connection)
+      throws SQLException, UnsupportedServerException {
     MysqlServerState state =
         ServerReader.read(
-            open,
-            time -> quiet = time,
+            connection,
+            time -> silence = time,
             position -> progress.hasStalledAt(position, System.nanoTime()));
-    boolean cutOff =
+    boolean disconnected =
         state.channel().filter(one -> one.applier() && one.receiver() != Receiver.YES).isPresent();
-    return new Answer(
-        state, DurabilityWatch.readSettings(open), cutOff && PartialTransaction.exists(open));
+    return new ProbeResult(
+        state,
+        DurabilityWatch.readSettings(connection),
+        disconnected && PartialTransaction.exists(connection));
   }
 
   /** A receiver that still runs may yet fetch the rest of the transaction. */
@@ -99,7 +102,7 @@ final class MysqlProbe implements AutoCloseable {
       return;
     }
     try (MysqlSession administrator =
-        MysqlSession.open(MysqlLogin.administrator(instance, accounts), LIMIT.dividedBy(2))) {
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), TIMEOUT.dividedBy(2))) {
       PartialTransaction.killBlockedApplier(administrator);
     } catch (SQLException | PluginException e) {
       // The next probe tries again. Without the kill, STOP REPLICA only takes longer.
@@ -113,13 +116,13 @@ final class MysqlProbe implements AutoCloseable {
    *
    * @return false immediately if it missed none
    */
-  boolean awaitSilence(Duration limit) {
-    Duration left = probeSoon ? SOON : untilSilence(quiet);
-    if (!left.isPositive() || left.compareTo(limit) > 0) {
+  boolean awaitSilence(Duration timeout) {
+    Duration remaining = probeSoon ? FAST_INTERVAL : untilSilence(silence);
+    if (!remaining.isPositive() || remaining.compareTo(timeout) > 0) {
       return false;
     }
     try {
-      Thread.sleep(left);
+      Thread.sleep(remaining);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -128,13 +131,13 @@ final class MysqlProbe implements AutoCloseable {
   }
 
   /**
-   * @param quiet the time since the last contact with the source
+   * @param silence the time since the last contact with the source
    * @return zero if no early probe is needed
    */
-  static Duration untilSilence(Duration quiet) {
-    return quiet.compareTo(ServerReader.HEARTBEAT.plus(LATE)) > 0
-            && quiet.compareTo(ServerReader.SILENCE) <= 0
-        ? ServerReader.SILENCE.minus(quiet).plusMillis(1)
+  static Duration untilSilence(Duration silence) {
+    return silence.compareTo(ServerReader.HEARTBEAT.plus(HEARTBEAT_TOLERANCE)) > 0
+            && silence.compareTo(ServerReader.SILENCE) <= 0
+        ? ServerReader.SILENCE.minus(silence).plusMillis(1)
         : Duration.ZERO;
   }
 
@@ -148,12 +151,12 @@ final class MysqlProbe implements AutoCloseable {
    * A server that rejects the probe still serves its clients, so it stays ready. A failed
    * observation must not take a database out of service.
    */
-  static Health unanswered(SQLException failure) {
-    String reason = MysqlFailure.sentence(failure);
-    if (MysqlFailure.isClosed(failure)) {
+  static Health healthAfterFailure(SQLException failure) {
+    String reason = MysqlFailure.describe(failure);
+    if (MysqlFailure.isShuttingDownOrOffline(failure)) {
       return Health.notReady(reason);
     }
-    return MysqlFailure.isAnswer(failure)
+    return MysqlFailure.isServerError(failure)
         ? new Health(true, true, "", reason, Map.of("probe", reason), Map.of())
         : Health.down(reason);
   }

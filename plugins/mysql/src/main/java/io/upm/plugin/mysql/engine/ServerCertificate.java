@@ -25,12 +25,12 @@ final class ServerCertificate {
   /** The health fact that says why the certificate is not loaded. */
   static final String FACT = "certificate";
 
-  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Retries are rare, because the server logs each rejected certificate. */
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-  private static final String FORMER =
+  private static final String CURRENT_FILES =
       "SELECT @@GLOBAL.ssl_cert AS chain_file, @@GLOBAL.ssl_key AS key_file, @@GLOBAL.ssl_ca AS ca_file";
 
   private final Accounts accounts;
@@ -38,7 +38,7 @@ final class ServerCertificate {
 
   ServerCertificate(AgentContext context) {
     this.accounts = context.accounts();
-    this.renewal = new CertificateRenewal(context.clock(), PAUSE, this::load);
+    this.renewal = new CertificateRenewal(context.clock(), RETRY_DELAY, this::load);
   }
 
   /** A server that has just started has only its self-signed certificate. */
@@ -50,15 +50,15 @@ final class ServerCertificate {
   Health refresh(Instance instance, Health health) {
     return renewal
         .refresh(instance)
-        .map(why -> health.withFact(FACT, "not loaded: " + why))
+        .map(reason -> health.withFact(FACT, "not loaded: " + reason))
         .map(refused -> LastGoodCertificate.advise(instance, refused))
         .orElse(health);
   }
 
   private Optional<String> load(Instance instance, CertificateFiles files) {
     try (MysqlSession session =
-        MysqlSession.open(MysqlLogin.administrator(instance, accounts), LIMIT)) {
-      Map<String, String> former = session.row(FORMER).orElseThrow();
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), TIMEOUT)) {
+      Map<String, String> previous = session.row(CURRENT_FILES).orElseThrow();
       try {
         set(
             session,
@@ -71,21 +71,21 @@ final class ServerCertificate {
         // Restore the variables, because Group Replication uses them and not the active context.
         set(
             session,
-            former.getOrDefault("chain_file", ""),
-            former.getOrDefault("key_file", ""),
-            former.getOrDefault("ca_file", ""));
+            previous.getOrDefault("chain_file", ""),
+            previous.getOrDefault("key_file", ""),
+            previous.getOrDefault("ca_file", ""));
         throw e;
       }
     } catch (SQLException e) {
-      return Optional.of(MysqlFailure.sentence(e));
+      return Optional.of(MysqlFailure.describe(e));
     }
   }
 
-  private static void set(MysqlSession session, String chain, String key, String authority)
+  private static void set(MysqlSession session, String chain, String key, String ca)
       throws SQLException {
     set(session, "ssl_cert", chain);
     set(session, "ssl_key", key);
-    set(session, "ssl_ca", authority);
+    set(session, "ssl_ca", ca);
   }
 
   private static void set(MysqlSession session, String name, String value) throws SQLException {

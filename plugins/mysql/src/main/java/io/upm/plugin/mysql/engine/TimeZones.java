@@ -28,7 +28,7 @@ public final class TimeZones {
   /**
    * During initialization, a statement must be shorter than 20,000 characters (sql_bootstrap.h).
    */
-  private static final int LONGEST = 15_000;
+  private static final int MAX_STATEMENT_LENGTH = 15_000;
 
   private static final List<String> TABLES =
       List.of("time_zone", "time_zone_name", "time_zone_transition", "time_zone_transition_type");
@@ -48,30 +48,40 @@ public final class TimeZones {
         int id = ids.size() + 1;
         ids.put(rules, id);
         zones.add("(" + id + ",'N')");
-        describe(id, rules);
+        addTransitions(id, rules);
       }
       names.add("('" + name + "'," + ids.get(rules) + ")");
     }
   }
 
   /** The UTC offset and daylight saving flag after a transition. */
-  private record Clock(int offset, boolean summer) {}
+  private record TransitionType(int offset, boolean summer) {}
 
   /** Type 0 is the offset at the epoch, whatever the season was. */
-  private void describe(int id, ZoneRules rules) {
-    var clocks = new LinkedHashMap<Clock, Integer>();
-    clocks.put(new Clock(rules.getOffset(BEGINNING).getTotalSeconds(), false), 0);
+  private void addTransitions(int id, ZoneRules rules) {
+    var clocks = new LinkedHashMap<TransitionType, Integer>();
+    clocks.put(new TransitionType(rules.getOffset(BEGINNING).getTotalSeconds(), false), 0);
     ZoneOffsetTransition next = rules.nextTransition(BEGINNING);
     while (next != null && next.getDateTimeBefore().getYear() <= LAST_YEAR) {
       Instant at = next.getInstant();
-      var clock = new Clock(next.getOffsetAfter().getTotalSeconds(), rules.isDaylightSavings(at));
-      clocks.putIfAbsent(clock, clocks.size());
-      transitions.add("(" + id + "," + at.getEpochSecond() + "," + clocks.get(clock) + ")");
+      var transitionType =
+          new TransitionType(next.getOffsetAfter().getTotalSeconds(), rules.isDaylightSavings(at));
+      clocks.putIfAbsent(transitionType, clocks.size());
+      transitions.add(
+          "(" + id + "," + at.getEpochSecond() + "," + clocks.get(transitionType) + ")");
       next = rules.nextTransition(at);
     }
-    clocks.forEach((clock, type) ->
+    clocks.forEach((transitionType, type) ->
         types.add(
-            "(" + id + "," + type + "," + clock.offset() + "," + (clock.summer() ? 1 : 0) + ")"));
+            "("
+                + id
+                + ","
+                + type
+                + ","
+                + transitionType.offset()
+                + ","
+                + (transitionType.summer() ? 1 : 0)
+                + ")"));
   }
 
   private List<String> all() {
@@ -85,7 +95,7 @@ public final class TimeZones {
   }
 
   /** Returns statements that fill empty tables. */
-  public static List<String> filling() {
+  public static List<String> insertStatements() {
     return new TimeZones().all();
   }
 
@@ -93,10 +103,10 @@ public final class TimeZones {
    * Returns statements that replace the tables' content. They use TRUNCATE, which replicates as a
    * statement, because replicas may have different rows.
    */
-  public static List<String> renewing() {
+  public static List<String> reloadStatements() {
     var all = new ArrayList<String>();
     TABLES.forEach(table -> all.add("TRUNCATE TABLE mysql." + table));
-    all.addAll(filling());
+    all.addAll(insertStatements());
     return all;
   }
 
@@ -106,10 +116,10 @@ public final class TimeZones {
   }
 
   /** Appends the insert statements to the initialization script of a new server. */
-  static byte[] after(byte[] script) {
+  static byte[] appendTo(byte[] script) {
     var all = new ByteArrayOutputStream();
     all.writeBytes(script);
-    all.writeBytes(script(filling()).getBytes(StandardCharsets.US_ASCII));
+    all.writeBytes(script(insertStatements()).getBytes(StandardCharsets.US_ASCII));
     return all.toByteArray();
   }
 
@@ -123,7 +133,8 @@ public final class TimeZones {
     }
 
     void add(String row) {
-      if (statements.isEmpty() || statements.getLast().length() + row.length() >= LONGEST) {
+      if (statements.isEmpty()
+          || statements.getLast().length() + row.length() >= MAX_STATEMENT_LENGTH) {
         statements.add(
             new StringBuilder("INSERT INTO mysql.").append(table).append(" VALUES ").append(row));
       } else {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The topology calls it after the server became writable. It is idempotent, and changes nothing on
  * a read-only server.
  */
-public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
+public final class EnableEvents implements AgentAction<EnableEvents.Parameters> {
   static final String NAME = "enable-events";
 
   /**
@@ -37,7 +37,7 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
    * @param former the unit that was the source before
    * @param formerUuid that unit's {@code server_uuid}
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("Events that stay disabled, such as shop.purge,shop.report.")
           @Nullable String disabled,
       @JsonPropertyDescription(
@@ -47,15 +47,15 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
       @JsonPropertyDescription("The server_uuid that this unit had.")
           @Nullable String formerUuid) {}
 
-  private final EventNews news;
+  private final EventRefresh news;
 
-  public EnableEvents(EventNews news) {
+  public EnableEvents(EventRefresh news) {
     this.news = news;
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -64,44 +64,49 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     Set<String> disabled =
-        former(wanted, context)
-            .flatMap(FormerSource::disabled)
-            .orElseGet(() -> EventNames.split(Objects.requireNonNullElse(wanted.disabled(), "")));
+        oldSource(parameters, context)
+            .flatMap(PreviousSourceEvents::disabled)
+            .orElseGet(
+                () -> EventNames.split(Objects.requireNonNullElse(parameters.disabled(), "")));
     if (disabled.contains(EventNames.TOO_MANY)) {
       throw PluginException.user(
           "no event was enabled, because too many were disabled to record, and the"
               + " old source is unreachable: run ALTER EVENT … ENABLE for those that should"
               + " run");
     }
-    ActionResult done = WritableServer.use(context, server -> restore(disabled, server));
-    news.awaitLook();
-    return done;
+    ActionResult result = WritableServer.use(context, server -> enableAllExcept(disabled, server));
+    news.awaitRefresh();
+    return result;
   }
 
-  private static Optional<FormerSource> former(Wanted wanted, ActionContext context) {
+  private static Optional<PreviousSourceEvents> oldSource(
+      Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
     return instance.peers().stream()
-        .filter(peer -> peer.unit().equals(wanted.former()))
+        .filter(peer -> peer.unit().equals(parameters.former()))
         .findFirst()
         .map(peer -> MysqlLogin.at(peer, MysqlEngine.ADMIN, instance, context.accounts()))
-        .map(login -> new FormerSource(login, Objects.requireNonNullElse(wanted.formerUuid(), "")));
+        .map(login ->
+            new PreviousSourceEvents(
+                login, Objects.requireNonNullElse(parameters.formerUuid(), "")));
   }
 
   /** A failure on one event doesn't keep the others from being enabled. */
-  private static ActionResult restore(Set<String> disabled, MysqlSession server)
+  private static ActionResult enableAllExcept(Set<String> disabled, MysqlSession server)
       throws SQLException {
-    var running = new ArrayList<String>();
+    var enabled = new ArrayList<String>();
     var failed = new ArrayList<String>();
-    for (ScheduledEvent event : ScheduledEvent.all(ScheduledEvent.LEFT_BY_REPLICATION, server)) {
+    for (ScheduledEvent event :
+        ScheduledEvent.all(ScheduledEvent.DISABLED_BY_REPLICATION, server)) {
       String name = event.database() + "." + event.name();
       try {
         if (disabled.contains(EventNames.of(event.database(), event.name()))) {
           event.disable(server);
         } else {
           event.enable(server);
-          running.add(name);
+          enabled.add(name);
         }
       } catch (SQLException e) {
         if (MysqlFailure.isTimeout(e)) {
@@ -114,12 +119,12 @@ public final class EnableEvents implements AgentAction<EnableEvents.Wanted> {
       throw PluginException.retryable(
           MysqlFailure.shortened("events can't be altered: " + String.join(", ", failed)), null);
     }
-    return new ActionResult(sentence(running), Map.of());
+    return new ActionResult(resultMessage(enabled), Map.of());
   }
 
-  private static String sentence(List<String> running) {
-    return running.isEmpty()
+  private static String resultMessage(List<String> enabled) {
+    return enabled.isEmpty()
         ? "no event needs to be enabled"
-        : MysqlFailure.shortened("these events are enabled again: " + String.join(", ", running));
+        : MysqlFailure.shortened("these events are enabled again: " + String.join(", ", enabled));
   }
 }

@@ -16,7 +16,7 @@ final class EventNames {
   /** Stands for a list that is too long to store. */
   static final String TOO_MANY = "*";
 
-  private static final int LONGEST = 8000;
+  private static final int MAX_LENGTH = 8000;
 
   private EventNames() {}
 
@@ -31,7 +31,7 @@ final class EventNames {
 
   static String joined(Collection<String> names) {
     String all = String.join(",", new TreeSet<>(names));
-    return all.length() > LONGEST ? TOO_MANY : all;
+    return all.length() > MAX_LENGTH ? TOO_MANY : all;
   }
 
   static Set<String> split(String text) {

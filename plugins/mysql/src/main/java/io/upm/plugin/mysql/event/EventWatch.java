@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.event;
 
-import io.upm.plugin.mysql.client.MysqlKeptSession;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.PersistentSession;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -19,40 +19,40 @@ import java.util.Optional;
  * that may alter events can see them.
  */
 public final class EventWatch implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /** The interval while events are about to be enabled. */
-  private static final Duration SHORT_PAUSE = Duration.ofSeconds(1);
+  private static final Duration SHORT_INTERVAL = Duration.ofSeconds(1);
 
-  private static final Duration LIMIT = Duration.ofMillis(1500);
+  private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
   private static final String DISABLED =
       "SELECT event_schema AS db, event_name AS name, "
-          + ScheduledEvent.LEFT_BY_REPLICATION
+          + ScheduledEvent.DISABLED_BY_REPLICATION
           + " AS is_left FROM information_schema.events WHERE status <> 'ENABLED'";
 
-  private final MysqlKeptSession session;
-  private final EventNews news;
+  private final PersistentSession session;
+  private final EventRefresh refresh;
   private Map<String, String> facts = Map.of();
   private long due = System.nanoTime();
 
-  public EventWatch(Accounts accounts, EventNews news) {
-    this.session = MysqlKeptSession.ofAdministrator(accounts);
-    this.news = news;
+  public EventWatch(Accounts accounts, EventRefresh refresh) {
+    this.session = PersistentSession.ofAdministrator(accounts);
+    this.refresh = refresh;
   }
 
   /**
    * Adds the facts about events to a server's health.
    *
-   * @param patience the time available; the check is skipped if it is too short
+   * @param remaining the time available; the check is skipped if it is too short
    */
-  public synchronized Health with(
-      Health health, MysqlServerState state, Instance instance, Duration patience) {
-    if (!state.isOpen()) {
+  public synchronized Health addFacts(
+      Health health, MysqlServerState state, Instance instance, Duration remaining) {
+    if (!state.isWritable()) {
       facts = Map.of();
       due = System.nanoTime();
-    } else if (isDue() && patience.compareTo(LIMIT) >= 0) {
-      look(instance);
+    } else if (isDue() && remaining.compareTo(TIMEOUT) >= 0) {
+      check(instance);
     }
     Health all = health;
     for (Map.Entry<String, String> fact : facts.entrySet()) {
@@ -62,27 +62,27 @@ public final class EventWatch implements AutoCloseable {
   }
 
   private boolean isDue() {
-    return System.nanoTime() - due >= 0 || news.isWanted();
+    return System.nanoTime() - due >= 0 || refresh.isRequested();
   }
 
-  private void look(Instance instance) {
-    Duration pause = PAUSE;
+  private void check(Instance instance) {
+    Duration interval = INTERVAL;
     try {
-      facts = session.use(instance, LIMIT, EventWatch::read);
-      pause = SeenEvents.areLeft(facts) ? SHORT_PAUSE : PAUSE;
-      news.looked();
+      facts = session.use(instance, TIMEOUT, EventWatch::read);
+      interval = ReportedEvents.anyDisabledByReplication(facts) ? SHORT_INTERVAL : INTERVAL;
+      refresh.markChecked();
     } catch (SQLException e) {
       // Keep the last result. A failed check doesn't make the server unhealthy.
     }
-    due = System.nanoTime() + pause.toNanos();
+    due = System.nanoTime() + interval.toNanos();
   }
 
   private static Map<String, String> read(MysqlSession session) throws SQLException {
     List<Map<String, String>> rows = session.rows(DISABLED);
-    return SeenEvents.facts(areLeft(rows), EventNames.joined(names(rows)));
+    return ReportedEvents.facts(anyDisabledByReplication(rows), EventNames.joined(names(rows)));
   }
 
-  private static boolean areLeft(List<Map<String, String>> rows) {
+  private static boolean anyDisabledByReplication(List<Map<String, String>> rows) {
     return rows.stream().anyMatch(row -> "1".equals(row.get("is_left")));
   }
 
@@ -93,7 +93,7 @@ public final class EventWatch implements AutoCloseable {
    */
   static Optional<List<String>> disabled(MysqlSession session) throws SQLException {
     List<Map<String, String>> rows = session.rows(DISABLED);
-    return areLeft(rows) ? Optional.empty() : Optional.of(names(rows));
+    return anyDisabledByReplication(rows) ? Optional.empty() : Optional.of(names(rows));
   }
 
   private static List<String> names(List<Map<String, String>> rows) {

@@ -20,11 +20,14 @@ public record ScheduledEvent(String database, String name, String session, Strin
    * The condition for events that are disabled on a replica, in the terms of 8.0 and of later
    * versions (manual, 19.5.1.16).
    */
-  public static final String OF_A_REPLICA =
+  public static final String REPLICA_SIDE_DISABLED =
       "status IN ('SLAVESIDE_DISABLED', 'REPLICA_SIDE_DISABLED')";
 
-  /** Like {@link #OF_A_REPLICA}, without events that were given that status on this server. */
-  static final String LEFT_BY_REPLICATION = OF_A_REPLICA + " AND originator <> @@GLOBAL.server_id";
+  /**
+   * Like {@link #REPLICA_SIDE_DISABLED}, without events that were given that status on this server.
+   */
+  static final String DISABLED_BY_REPLICATION =
+      REPLICA_SIDE_DISABLED + " AND originator <> @@GLOBAL.server_id";
 
   /** Quotes an identifier in a way that works in any SQL mode. */
   private static final String QUOTED = "CONCAT('`', REPLACE(%s, '`', '``'), '`')";
@@ -39,7 +42,7 @@ public record ScheduledEvent(String database, String name, String session, Strin
           + " = CHAR_LENGTH(CONCAT(definer, event_schema, event_name)), character_set_client,"
           + " 'utf8mb4')";
 
-  private static final String LIKE_ITS_OWN =
+  private static final String EVENT_SESSION_SETTINGS =
       "CONCAT('SET SESSION sql_mode = ', QUOTE(sql_mode), ', character_set_client = ', "
           + CLIENT
           + ", ', collation_connection = ', collation_connection)";
@@ -52,11 +55,11 @@ public record ScheduledEvent(String database, String name, String session, Strin
               QUOTED.formatted("event_schema"),
               QUOTED.formatted("event_name"));
 
-  private static final String AS_BEFORE = "SET NAMES utf8mb4, SESSION sql_mode = ''";
+  private static final String RESET_SESSION = "SET NAMES utf8mb4, SESSION sql_mode = ''";
 
-  private static final String FOUND =
+  private static final String SELECT_EVENTS =
       "SELECT event_schema AS db, event_name AS name, "
-          + LIKE_ITS_OWN
+          + EVENT_SESSION_SETTINGS
           + " AS session, "
           + ALTERING
           + " AS statement FROM information_schema.events WHERE ";
@@ -66,9 +69,9 @@ public record ScheduledEvent(String database, String name, String session, Strin
    *
    * @param verb an expression that gives {@code ENABLE} or {@code DISABLE}
    */
-  public static String altering(String verb) {
+  public static String alterExpression(String verb) {
     return "CONCAT(%s, ';\\n', %s, %s, ';\\n%s;\\n')"
-        .formatted(LIKE_ITS_OWN, ALTERING, verb, AS_BEFORE.replace("'", "''"));
+        .formatted(EVENT_SESSION_SETTINGS, ALTERING, verb, RESET_SESSION.replace("'", "''"));
   }
 
   /**
@@ -79,12 +82,13 @@ public record ScheduledEvent(String database, String name, String session, Strin
   public static List<ScheduledEvent> of(String database, String condition, MysqlSession server)
       throws SQLException {
     return events(
-        server.rows(FOUND + condition + " AND event_schema = ? ORDER BY event_name", database));
+        server.rows(
+            SELECT_EVENTS + condition + " AND event_schema = ? ORDER BY event_name", database));
   }
 
   /** Finds the matching events of all databases. */
   static List<ScheduledEvent> all(String condition, MysqlSession server) throws SQLException {
-    return events(server.rows(FOUND + condition + " ORDER BY event_schema, event_name"));
+    return events(server.rows(SELECT_EVENTS + condition + " ORDER BY event_schema, event_name"));
   }
 
   private static List<ScheduledEvent> events(List<Map<String, String>> rows) {
@@ -111,7 +115,7 @@ public record ScheduledEvent(String database, String name, String session, Strin
     try {
       server.run(statement + verb);
     } finally {
-      server.run(AS_BEFORE);
+      server.run(RESET_SESSION);
     }
   }
 }

@@ -22,45 +22,46 @@ import java.util.function.BiConsumer;
 
 /** Runs one step, after checking that the conditions of the decision still hold. */
 final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
 
   /** Shorter than the step's timeout, so that the cause of a failure can still be reported. */
-  private static final Duration SESSION = Duration.ofSeconds(25);
+  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(25);
 
   /** A joining server continues by itself, and other servers may need attention meanwhile. */
-  private static final Duration JOINING = Duration.ofSeconds(4);
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(4);
 
   /** When the primary changes, clients whose transactions run longer than this are disconnected. */
-  private static final int HANDOVER_SECONDS = 10;
+  private static final int SWITCHOVER_SECONDS = 10;
 
   private final Credential management;
 
   GroupAct(Nodes nodes, Step step) {
-    super(nodes, step, GroupSteps.SERVER, LIMIT);
+    super(nodes, step, GroupSteps.SERVER, STEP_TIMEOUT);
     this.management = nodes.credential(MysqlLogins.MANAGEMENT);
   }
 
   void run() {
     switch (step.kind()) {
-      case GroupSteps.FOUND -> found();
-      case GroupSteps.SHRINK -> {
+      case GroupSteps.BOOTSTRAP -> bootstrap();
+      case GroupSteps.FORCE_MEMBERS -> {
         requireOthersOut();
-        alter(this::shrink);
+        alter(this::forceMembers);
       }
       case GroupSteps.JOIN -> {
-        Credential login = login();
+        Credential login = replicationLogin();
         alter((session, state) -> join(session, state, login));
       }
       case GroupSteps.LEAVE -> alter(this::leave);
       case GroupSteps.SET_PRIMARY -> alter(this::setPrimary);
-      case GroupSteps.DISARM -> alter((session, state) -> disarm(session));
+      case GroupSteps.CLEAR_BOOTSTRAP_FLAG ->
+          alter((session, state) -> disableBootstrapFlag(session));
       default -> throw noSuchStep();
     }
   }
 
   @Override
   protected MysqlSession connect(Node node) throws SQLException {
-    return MysqlLogins.session(nodes, node, management, SESSION);
+    return MysqlLogins.session(nodes, node, management, SESSION_TIMEOUT);
   }
 
   @Override
@@ -81,19 +82,20 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
    * Sets the bootstrap flag before the last check of the other servers. If two runtimes are about
    * to bootstrap on different servers, at least one of them sees the other's flag.
    */
-  private void found() {
+  private void bootstrap() {
     Credential login = nodes.credential(MysqlLogins.REPLICATION);
-    alter(this::arm);
+    alter(this::enableBootstrapFlag);
     try {
-      requireNobodyElse();
+      requireNoOtherGroup();
     } catch (PluginException e) {
-      alter((session, state) -> disarm(session));
+      alter((session, state) -> disableBootstrapFlag(session));
       throw e;
     }
-    alter((session, state) -> found(session, state, login));
+    alter((session, state) -> bootstrap(session, state, login));
   }
 
-  private void arm(MysqlSession session, GroupMemberState state) throws SQLException {
+  private void enableBootstrapFlag(MysqlSession session, GroupMemberState state)
+      throws SQLException {
     requireOffline(state);
     session.run("SET GLOBAL group_replication_bootstrap_group = ON");
   }
@@ -103,21 +105,21 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
    * read-only.
    */
   private void requireOffline(GroupMemberState state) {
-    if (state.own() != State.OFFLINE) {
-      throw changed("it is %s".formatted(state.own()));
+    if (state.memberState() != State.OFFLINE) {
+      throw changed("it is %s".formatted(state.memberState()));
     }
   }
 
-  private void requireNobodyElse() {
-    GtidSet founder = GtidSet.parse(step.argument(GroupSteps.GTIDS));
-    everybody((name, state) -> {
-      if (state.own() != State.OFFLINE) {
-        throw changed("%s is %s".formatted(name, state.own()));
+  private void requireNoOtherGroup() {
+    GtidSet bootstrapGtids = GtidSet.parse(step.argument(GroupSteps.GTIDS));
+    checkAllServers((name, state) -> {
+      if (state.memberState() != State.OFFLINE) {
+        throw changed("%s is %s".formatted(name, state.memberState()));
       }
-      if (state.group().settings().founds() && !name.equals(step.node())) {
+      if (state.group().settings().bootstrapFlag() && !name.equals(step.node())) {
         throw changed("%s is about to bootstrap a group".formatted(name));
       }
-      if (!flag(GroupSteps.WITHOUT_OTHERS) && !founder.contains(state.received())) {
+      if (!flag(GroupSteps.WITHOUT_OTHERS) && !bootstrapGtids.contains(state.received())) {
         throw changed("%s has more transactions".formatted(name));
       }
     });
@@ -126,17 +128,17 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
   /** Requires that every server whose address is not in the new membership has left the group. */
   private void requireOthersOut() {
     List<String> staying = names(GroupSteps.MEMBERS);
-    everybody((name, state) -> {
+    checkAllServers((name, state) -> {
       boolean stays = staying.contains(state.group().settings().address());
-      if (!flag(GroupSteps.WITHOUT_OTHERS) && !stays && !state.isOut()) {
-        throw changed("%s is %s".formatted(name, state.own()));
+      if (!flag(GroupSteps.WITHOUT_OTHERS) && !stays && !state.isOutsideGroup()) {
+        throw changed("%s is %s".formatted(name, state.memberState()));
       }
     });
   }
 
   /** An unreachable server fails the check, unless the user has accepted data loss. */
-  private void everybody(BiConsumer<String, GroupMemberState> check) {
-    GroupObserve.members(nodes)
+  private void checkAllServers(BiConsumer<String, GroupMemberState> check) {
+    GroupObserve.readMembers(nodes)
         .forEach((name, reading) -> {
           if (reading.value().isPresent()) {
             check.accept(name, reading.value().get());
@@ -146,59 +148,59 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
         });
   }
 
-  private void shrink(MysqlSession session, GroupMemberState state) throws SQLException {
-    if (state.isOut() || state.group().hasMajority()) {
-      throw changed("it is %s".formatted(state.own()));
+  private void forceMembers(MysqlSession session, GroupMemberState state) throws SQLException {
+    if (state.isOutsideGroup() || state.group().hasMajority()) {
+      throw changed("it is %s".formatted(state.memberState()));
     }
     try {
       session.run(
           "SET GLOBAL group_replication_force_members = ?", step.argument(GroupSteps.MEMBERS));
     } finally {
-      session.within(SESSION);
+      session.within(SESSION_TIMEOUT);
       session.run("SET GLOBAL group_replication_force_members = ''");
     }
   }
 
   /** Returns the replication credential with the password that the group currently accepts. */
-  private Credential login() {
+  private Credential replicationLogin() {
     Credential replication = nodes.credential(MysqlLogins.REPLICATION);
     return nodes.on(
         step.argument(GroupSteps.DONOR),
-        LIMIT,
-        node -> MysqlLogins.taken(node.endpoint(), replication, SESSION));
+        STEP_TIMEOUT,
+        node -> MysqlLogins.withAcceptedPassword(node.endpoint(), replication, SESSION_TIMEOUT));
   }
 
-  private void found(MysqlSession session, GroupMemberState state, Credential login)
+  private void bootstrap(MysqlSession session, GroupMemberState state, Credential login)
       throws SQLException {
     try {
       requireOffline(state);
       if (!state.received().contains(GtidSet.parse(step.argument(GroupSteps.GTIDS)))) {
         throw changed("it has lost transactions");
       }
-      prepare(session, state);
-      start(session, login);
+      applyGroupSettings(session, state);
+      startGroupReplication(session, login);
     } finally {
-      session.within(SESSION);
-      disarm(session);
+      session.within(SESSION_TIMEOUT);
+      disableBootstrapFlag(session);
     }
   }
 
   private void join(MysqlSession session, GroupMemberState state, Credential login)
       throws SQLException {
-    if (!state.isOut()) {
-      throw changed("it is %s".formatted(state.own()));
+    if (!state.isOutsideGroup()) {
+      throw changed("it is %s".formatted(state.memberState()));
     }
-    disarm(session);
-    if (state.own() == State.ERROR) {
+    disableBootstrapFlag(session);
+    if (state.memberState() == State.ERROR) {
       session.run("STOP GROUP_REPLICATION");
     }
-    prepare(session, state);
+    applyGroupSettings(session, state);
     session.run("SET GLOBAL group_replication_group_seeds = ?", step.argument(GroupSteps.SEEDS));
     session.run("SET GLOBAL group_replication_recovery_use_ssl = ?", flag(GroupSteps.TLS) ? 1 : 0);
     session.run("SET GLOBAL group_replication_recovery_get_public_key = ON");
-    session.within(JOINING);
+    session.within(JOIN_TIMEOUT);
     try {
-      start(session, login);
+      startGroupReplication(session, login);
     } catch (SQLException e) {
       if (!MysqlFailure.isTimeout(e)) {
         throw e;
@@ -207,7 +209,8 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
   }
 
   /** Applies the settings that a server configured by UPM already has. */
-  private void prepare(MysqlSession session, GroupMemberState state) throws SQLException {
+  private void applyGroupSettings(MysqlSession session, GroupMemberState state)
+      throws SQLException {
     GroupState.Settings settings = state.group().settings();
     if (!settings.group().equals(step.argument(GroupSteps.GROUP))) {
       session.run("SET GLOBAL group_replication_group_name = ?", step.argument(GroupSteps.GROUP));
@@ -221,34 +224,36 @@ final class GroupAct extends GuardedStep<MysqlSession, GroupMemberState> {
     session.run("SET GLOBAL super_read_only = ON");
   }
 
-  private static void start(MysqlSession session, Credential login) throws SQLException {
+  private static void startGroupReplication(MysqlSession session, Credential login)
+      throws SQLException {
     ReplicationPassword.check(login.user(), login.password());
     session.run(
         "START GROUP_REPLICATION USER = ?, PASSWORD = ?", login.user(), login.password().reveal());
   }
 
   private void leave(MysqlSession session, GroupMemberState state) throws SQLException {
-    if (!state.isOut() && state.group().hasMajority()) {
+    if (!state.isOutsideGroup() && state.group().hasMajority()) {
       throw changed("it is in a group with a majority");
     }
     session.run("STOP GROUP_REPLICATION");
   }
 
   private void setPrimary(MysqlSession session, GroupMemberState state) throws SQLException {
-    if (state.own() != State.ONLINE) {
-      throw changed("it is %s".formatted(state.own()));
+    if (state.memberState() != State.ONLINE) {
+      throw changed("it is %s".formatted(state.memberState()));
     }
     String version = state.server().identity().version().replaceFirst("-.*", "");
-    boolean bounded =
+    boolean supportsTimeout =
         EngineVersion.tryParse(version).filter(known -> known.atLeast("8.0.29")).isPresent();
-    if (bounded) {
-      session.rows("SELECT group_replication_set_as_primary(?, ?)", state.uuid(), HANDOVER_SECONDS);
+    if (supportsTimeout) {
+      session.rows(
+          "SELECT group_replication_set_as_primary(?, ?)", state.uuid(), SWITCHOVER_SECONDS);
     } else {
       session.rows("SELECT group_replication_set_as_primary(?)", state.uuid());
     }
   }
 
-  private static void disarm(MysqlSession session) throws SQLException {
+  private static void disableBootstrapFlag(MysqlSession session) throws SQLException {
     session.run("SET GLOBAL group_replication_bootstrap_group = OFF");
   }
 }

@@ -1,9 +1,9 @@
 package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.kit.Questions;
-import io.upm.plugin.mysql.event.EventSuccession;
-import io.upm.plugin.mysql.group.GroupSituation.Known;
-import io.upm.plugin.mysql.replication.Hindrance;
+import io.upm.plugin.mysql.event.EventFailover;
+import io.upm.plugin.mysql.group.GroupSituation.ReachableMember;
+import io.upm.plugin.mysql.replication.Blocker;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;
@@ -18,7 +18,7 @@ import java.util.Optional;
  *   <li>No server keeps {@code group_replication_bootstrap_group} on.
  *   <li>A group that can commit manages itself. UPM records its view, joins the servers that are
  *       outside ({@link GroupJoining}), and changes the primary if the preference has changed.
- *   <li>If no group can commit, {@link Founding} decides.
+ *   <li>If no group can commit, {@link GroupBootstrap} decides.
  * </ol>
  *
  * <p>Invariants: a member of a group with a majority is never stopped. A group is bootstrapped only
@@ -35,76 +35,78 @@ final class GroupDecide {
   static Decision decide(GroupSituation situation) {
     var decide = new GroupDecide(situation);
     return Questions.<Decision>first(
-            decide::foreignIntent,
+            decide::awaitForeignIntent,
             () ->
                 situation.twins(
-                    GroupSteps.SERVER, Hindrance.TWINS.problem(), Hindrance.TWINS.unblock()),
-            decide::armed)
+                    GroupSteps.SERVER,
+                    Blocker.DUPLICATE_UUID.problem(),
+                    Blocker.DUPLICATE_UUID.unblock()),
+            decide::clearBootstrapFlag)
         .orElseGet(() ->
-            SeenGroup.of(situation)
+            ActiveGroup.of(situation)
                 .map(decide::withGroup)
-                .orElseGet(() -> Founding.decide(situation)));
+                .orElseGet(() -> GroupBootstrap.decide(situation)));
   }
 
-  private Optional<Decision> foreignIntent() {
+  private Optional<Decision> awaitForeignIntent() {
     return situation
         .memory()
         .intent()
         .map(Intent::kind)
-        .filter(kind -> !Founding.KINDS.contains(kind))
+        .filter(kind -> !GroupBootstrap.KINDS.contains(kind))
         .map(situation::awaitForeign);
   }
 
   /** A runtime that was killed during a bootstrap leaves the flag on. */
-  private Optional<Decision> armed() {
+  private Optional<Decision> clearBootstrapFlag() {
     return situation
-        .first(server -> server.state().group().settings().founds())
+        .first(server -> server.state().group().settings().bootstrapFlag())
         .map(server ->
             new Perform(
-                GroupSteps.disarm(
+                GroupSteps.clearBootstrapFlag(
                     server,
                     "%s would bootstrap a separate group at its next start"
                         .formatted(server.name()))));
   }
 
-  private Decision withGroup(SeenGroup group) {
+  private Decision withGroup(ActiveGroup group) {
     return Questions.<Decision>first(
-            () -> GroupRecollection.update(situation, group),
-            () -> rivals(group),
-            () -> strays(group),
-            () -> joining(group),
+            () -> LastKnownView.update(situation, group),
+            () -> awaitSingleGroup(group),
+            () -> stopStaleMembers(group),
+            () -> joinServers(group),
             () -> GroupReport.lagging(situation, Optional.of(group)).note(situation.memory()),
-            () -> handover(group),
-            () -> events(group).flatMap(EventSuccession::next),
-            () -> closed(group),
-            () -> stuck(group),
+            () -> switchover(group),
+            () -> events(group).flatMap(EventFailover::next),
+            () -> awaitWritablePrimary(group),
+            () -> awaitBlockedServer(group),
             situation::awaitUnknown,
-            () -> notOnline(group),
-            () -> idleEvents(group))
+            () -> awaitOnline(group),
+            () -> awaitEvents(group))
         .orElseGet(Decision.Nothing::new);
   }
 
-  private Optional<Decision> rivals(SeenGroup group) {
-    return SeenGroup.rivals(situation, group).stream()
+  private Optional<Decision> awaitSingleGroup(ActiveGroup group) {
+    return ActiveGroup.otherGroupMembers(situation, group).stream()
         .findFirst()
-        .map(rival ->
+        .map(other ->
             situation.waitFor(
                 ("there is only one group. Currently %s and %s are in different groups that"
                         + " both commit")
-                    .formatted(group.witness().name(), rival.name()),
+                    .formatted(group.reporter().name(), other.name()),
                 "decide which group's data to keep, and run STOP GROUP_REPLICATION on each"
                     + " member of the other"));
   }
 
   /** Stops the remaining members of an old group, which can no longer commit. */
-  private Optional<Decision> strays(SeenGroup group) {
-    String origin = SeenGroup.view(group.witness()).origin();
+  private Optional<Decision> stopStaleMembers(ActiveGroup group) {
+    String origin = ActiveGroup.view(group.reporter()).origin();
     return situation
         .first(server ->
-            !server.state().isOut()
+            !server.state().isOutsideGroup()
                 && !server.state().group().hasMajority()
                 && server.state().group().view().isPresent()
-                && !SeenGroup.view(server).origin().equals(origin))
+                && !ActiveGroup.view(server).origin().equals(origin))
         .map(server ->
             new Perform(
                 GroupSteps.leave(
@@ -113,51 +115,52 @@ final class GroupDecide {
                         .formatted(server.name()))));
   }
 
-  private Optional<Decision> joining(SeenGroup group) {
-    return outside(group).stream()
+  private Optional<Decision> joinServers(ActiveGroup group) {
+    return serversOutsideGroup(group).stream()
         .flatMap(server -> new GroupJoining(situation, group, server).next().stream())
         .findFirst();
   }
 
-  private List<Known> outside(SeenGroup group) {
-    return situation.where(server -> server.state().isOut());
+  private List<ReachableMember> serversOutsideGroup(ActiveGroup group) {
+    return situation.where(server -> server.state().isOutsideGroup());
   }
 
   /** Scheduled events run on the primary, once it is writable. */
-  private Optional<EventSuccession> events(SeenGroup group) {
+  private Optional<EventFailover> events(ActiveGroup group) {
     return group
         .primary()
         .flatMap(primary -> situation.withUuid(primary.uuid()))
-        .filter(server -> server.state().server().isOpen())
+        .filter(server -> server.state().server().isWritable())
         .flatMap(server ->
-            Optional.ofNullable(situation.seen().events().get(server.name()))
-                .filter(seen -> seen.server().equals(server.uuid()))
-                .map(seen ->
-                    new EventSuccession(situation.memory(), situation.at(), server.name(), seen)));
+            Optional.ofNullable(situation.observation().events().get(server.name()))
+                .filter(reported -> reported.server().equals(server.uuid()))
+                .map(reported ->
+                    new EventFailover(
+                        situation.memory(), situation.at(), server.name(), reported)));
   }
 
-  private Optional<Decision> idleEvents(SeenGroup group) {
+  private Optional<Decision> awaitEvents(ActiveGroup group) {
     return events(group)
-        .flatMap(EventSuccession::problem)
-        .map(problem -> situation.waitFor(problem, EventSuccession.UNBLOCK));
+        .flatMap(EventFailover::problem)
+        .map(problem -> situation.waitFor(problem, EventFailover.UNBLOCK));
   }
 
-  private Optional<Decision> handover(SeenGroup group) {
+  private Optional<Decision> switchover(ActiveGroup group) {
     Optional<String> primary = group.primary().map(situation::nameOf);
     return primary.isEmpty()
         ? Optional.of(situation.waitShortly("the group elects a primary"))
-        : Handover.next(situation, group, primary.get());
+        : GroupSwitchover.next(situation, group, primary.get());
   }
 
   /**
    * UPM only waits: MySQL makes the primary writable once it has applied its backlog, and read-only
    * while the primary changes.
    */
-  private Optional<Decision> closed(SeenGroup group) {
+  private Optional<Decision> awaitWritablePrimary(ActiveGroup group) {
     return group
         .primary()
         .flatMap(primary -> situation.withUuid(primary.uuid()))
-        .filter(server -> !server.state().server().isOpen())
+        .filter(server -> !server.state().server().isWritable())
         .map(server ->
             situation.waitFor(
                 "the primary %s is writable".formatted(server.name()),
@@ -165,20 +168,20 @@ final class GroupDecide {
                     + " manually, so run SET GLOBAL read_only=OFF on it"));
   }
 
-  private Optional<Decision> stuck(SeenGroup group) {
-    return outside(group).stream()
-        .flatMap(server -> new GroupJoining(situation, group, server).stuck().stream())
+  private Optional<Decision> awaitBlockedServer(ActiveGroup group) {
+    return serversOutsideGroup(group).stream()
+        .flatMap(server -> new GroupJoining(situation, group, server).blocker().stream())
         .findFirst()
-        .map(stuck -> stuck.await("every server can join"));
+        .map(blocker -> blocker.await("every server can join"));
   }
 
-  private Optional<Decision> notOnline(SeenGroup group) {
+  private Optional<Decision> awaitOnline(ActiveGroup group) {
     return situation
         .first(server -> !group.isOnline(server))
         .map(server ->
             situation.waitFor(
                 "%s is online".formatted(server.name()),
-                switch (server.state().own()) {
+                switch (server.state().memberState()) {
                   case RECOVERING -> "nothing needs to be done: it is catching up";
                   case OFFLINE, ERROR ->
                       "see the last events and its log. UPM retries after a delay";

@@ -10,13 +10,13 @@ public record GroupMemberState(MysqlServerState server, GroupState group) {
     return server.identity().uuid();
   }
 
-  State own() {
-    return group.own(uuid());
+  State memberState() {
+    return group.stateOf(uuid());
   }
 
   /** Whether the server itself reports that it is in no group. */
-  boolean isOut() {
-    return own() == State.OFFLINE || own() == State.ERROR;
+  boolean isOutsideGroup() {
+    return memberState() == State.OFFLINE || memberState() == State.ERROR;
   }
 
   /** Returns its executed transactions, plus those received from the group and not yet applied. */

@@ -1,6 +1,6 @@
 package io.upm.plugin.mysql.group;
 
-import io.upm.plugin.mysql.event.SeenEvents;
+import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Map;
@@ -13,7 +13,9 @@ import java.util.Map;
  * @param events the scheduled events that agents report, by server name
  */
 public record GroupObservation(
-    Instant at, Map<String, Reading<GroupMemberState>> members, Map<String, SeenEvents> events) {
+    Instant at,
+    Map<String, Reading<GroupMemberState>> members,
+    Map<String, ReportedEvents> events) {
   public GroupObservation {
     members = Map.copyOf(members);
     events = Map.copyOf(events);

@@ -12,55 +12,56 @@ import java.util.Optional;
 /**
  * The input of a decision: the spec, the observation and the persisted state, with queries on them.
  */
-final class GroupSituation extends Survey<Member, GroupMemberState, GroupSituation.Known> {
+final class GroupSituation
+    extends Survey<Member, GroupMemberState, GroupSituation.ReachableMember> {
   private final MysqlGroupReplicationSpec spec;
-  private final GroupObservation seen;
+  private final GroupObservation observation;
 
   /** A reachable server with its state. */
-  record Known(Member member, GroupMemberState state)
+  record ReachableMember(Member member, GroupMemberState state)
       implements Respondent<Member, GroupMemberState> {
     String uuid() {
       return state.uuid();
     }
 
-    boolean covers(Known other) {
+    boolean hasAllTransactionsOf(ReachableMember other) {
       return state.received().contains(other.state.received());
     }
 
     /** Returns the union of these servers' transactions. */
-    static GtidSet received(List<Known> servers) {
+    static GtidSet received(List<ReachableMember> servers) {
       return servers.stream().map(one -> one.state.received()).reduce(GtidSet.EMPTY, GtidSet::plus);
     }
   }
 
-  GroupSituation(MysqlGroupReplicationSpec spec, GroupObservation seen, Memory memory) {
-    super(spec.member(), seen.members(), seen.at(), memory, Known::new);
+  GroupSituation(MysqlGroupReplicationSpec spec, GroupObservation observation, Memory memory) {
+    super(spec.member(), observation.members(), observation.at(), memory, ReachableMember::new);
     this.spec = spec;
-    this.seen = seen;
+    this.observation = observation;
   }
 
   MysqlGroupReplicationSpec spec() {
     return spec;
   }
 
-  GroupObservation seen() {
-    return seen;
+  GroupObservation observation() {
+    return observation;
   }
 
-  Optional<Known> withUuid(String uuid) {
+  Optional<ReachableMember> withUuid(String uuid) {
     return first(one -> one.uuid().equals(uuid));
   }
 
   /** Returns the name in the spec of a member that another one reports. */
   String nameOf(Peer peer) {
     return withUuid(peer.uuid())
-        .map(Known::name)
+        .map(ReachableMember::name)
         .or(() ->
             spec.member().stream()
                 .filter(member -> member.isAt(peer.host(), peer.port()))
                 .map(Member::name)
                 .findFirst())
-        .or(() -> memory().fact(GroupRecollection.MEMBER + peer.uuid()))
+        .or(() -> memory().fact(LastKnownView.MEMBER + peer.uuid()))
         .orElseGet(() -> peer.host() + ":" + peer.port());
   }
 }

@@ -41,9 +41,9 @@ public record GroupState(
    *
    * @param group the group name, which is a UUID
    * @param address the address at which other members reach this one
-   * @param founds whether {@code group_replication_bootstrap_group} is on
+   * @param bootstrapFlag whether {@code group_replication_bootstrap_group} is on
    */
-  public record Settings(String group, String address, boolean founds) {}
+  public record Settings(String group, String address, boolean bootstrapFlag) {}
 
   /**
    * The id of a view, which is the group's membership at one time.
@@ -72,13 +72,13 @@ public record GroupState(
    * @param primary whether it is the primary
    */
   public record Peer(String uuid, String host, int port, State state, boolean primary) {
-    boolean isReached() {
+    boolean isReachable() {
       return state == State.ONLINE || state == State.RECOVERING;
     }
   }
 
   /** Returns a member's state, which is OFFLINE if it is not listed. */
-  State own(String uuid) {
+  State stateOf(String uuid) {
     return members.stream()
         .filter(peer -> peer.uuid().equals(uuid))
         .map(Peer::state)
@@ -88,6 +88,6 @@ public record GroupState(
 
   /** Whether the server reaches more than half of its group, which a commit requires. */
   boolean hasMajority() {
-    return 2 * members.stream().filter(Peer::isReached).count() > members.size();
+    return 2 * members.stream().filter(Peer::isReachable).count() > members.size();
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.kit.topology.ServerIdentity;
-import io.upm.plugin.mysql.group.GroupSituation.Known;
+import io.upm.plugin.mysql.group.GroupSituation.ReachableMember;
 import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.spi.topology.Step;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** Builds the steps that change one server, as data. {@link GroupAct} runs them. */
 final class GroupSteps {
   /** Bootstraps a group. */
-  static final String FOUND = "found-group";
+  static final String BOOTSTRAP = "found-group";
 
   /** Joins the group, after leaving an old one if necessary. */
   static final String JOIN = "join-group";
@@ -23,13 +23,13 @@ final class GroupSteps {
   /**
    * Forces a smaller membership, after the group lost the majority to expel the members that left.
    */
-  static final String SHRINK = "shrink-group";
+  static final String FORCE_MEMBERS = "shrink-group";
 
   /** Makes the server the primary. */
   static final String SET_PRIMARY = "set-primary";
 
   /** Turns {@code group_replication_bootstrap_group} off. */
-  static final String DISARM = "disarm";
+  static final String CLEAR_BOOTSTRAP_FLAG = "disarm";
 
   /**
    * The server that the step was decided for. Another server at the same address is not touched.
@@ -52,75 +52,79 @@ final class GroupSteps {
   /** Whether the user has decided to ignore unreachable servers. */
   static final String WITHOUT_OTHERS = "withoutOthers";
 
-  private static final int USUAL_PORT = 33061;
+  private static final int DEFAULT_PORT = 33061;
 
   private GroupSteps() {}
 
-  static Step found(Known founder, boolean withoutOthers, String reason) {
+  static Step bootstrap(ReachableMember server, boolean withoutOthers, String reason) {
     return SERVER.step(
-        FOUND,
-        founder,
+        BOOTSTRAP,
+        server,
         Map.of(
-            GROUP, name(founder),
-            ADDRESS, address(founder),
-            GTIDS, founder.state().received().toString(),
+            GROUP, groupName(server),
+            ADDRESS, address(server),
+            GTIDS, server.state().received().toString(),
             WITHOUT_OTHERS, String.valueOf(withoutOthers)),
         reason);
   }
 
-  static Step join(Known server, SeenGroup group, String reason) {
+  static Step join(ReachableMember server, ActiveGroup group, String reason) {
     boolean tls =
-        group.known().stream().allMatch(member -> member.state().server().identity().tls());
+        group.reachable().stream().allMatch(member -> member.state().server().identity().tls());
     return SERVER.step(
         JOIN,
         server,
         Map.of(
-            GROUP, name(group.witness()),
+            GROUP, groupName(group.reporter()),
             ADDRESS, address(server),
-            DONOR, group.witness().name(),
-            SEEDS, group.known().stream().map(GroupSteps::address).collect(Collectors.joining(",")),
+            DONOR, group.reporter().name(),
+            SEEDS,
+                group.reachable().stream()
+                    .map(GroupSteps::address)
+                    .collect(Collectors.joining(",")),
             TLS, String.valueOf(tls)),
         reason);
   }
 
-  static Step shrink(GroupSituation situation, Known server, boolean withoutOthers, String reason) {
+  static Step forceMembers(
+      GroupSituation situation, ReachableMember server, boolean withoutOthers, String reason) {
     String addresses =
         server.state().group().members().stream()
-            .filter(Peer::isReached)
+            .filter(Peer::isReachable)
             .flatMap(peer -> situation.withUuid(peer.uuid()).stream())
             .map(GroupSteps::address)
             .collect(Collectors.joining(","));
     return SERVER.step(
-        SHRINK,
+        FORCE_MEMBERS,
         server,
         Map.of(MEMBERS, addresses, WITHOUT_OTHERS, String.valueOf(withoutOthers)),
         reason);
   }
 
-  static Step leave(Known server, String reason) {
+  static Step leave(ReachableMember server, String reason) {
     return SERVER.step(LEAVE, server, Map.of(), reason);
   }
 
-  static Step setPrimary(Known server, String reason) {
+  static Step setPrimary(ReachableMember server, String reason) {
     return SERVER.step(SET_PRIMARY, server, Map.of(), reason);
   }
 
-  static Step disarm(Known server, String reason) {
-    return SERVER.step(DISARM, server, Map.of(), reason);
+  static Step clearBootstrapFlag(ReachableMember server, String reason) {
+    return SERVER.step(CLEAR_BOOTSTRAP_FLAG, server, Map.of(), reason);
   }
 
   /** Derives a group name if the server has none, for example because UPM didn't configure it. */
-  private static String name(Known server) {
+  private static String groupName(ReachableMember server) {
     String name = server.state().group().settings().group();
     return name.isEmpty()
         ? UUID.nameUUIDFromBytes(server.uuid().getBytes(StandardCharsets.UTF_8)).toString()
         : name;
   }
 
-  private static String address(Known server) {
+  private static String address(ReachableMember server) {
     String address = server.state().group().settings().address();
     String host = server.member().host();
-    String usual = (host.contains(":") ? "[" + host + "]" : host) + ":" + USUAL_PORT;
-    return address.isEmpty() ? usual : address;
+    String defaultAddress = (host.contains(":") ? "[" + host + "]" : host) + ":" + DEFAULT_PORT;
+    return address.isEmpty() ? defaultAddress : address;
   }
 }

@@ -80,7 +80,7 @@ public final class MysqlGroupReplication
                 .map(unit -> new Member(unit.name(), unit.host(), unit.port()))
                 .toList(),
             current
-                .map(MysqlGroupReplicationSpec::preferred)
+                .map(MysqlGroupReplicationSpec::preferredPrimary)
                 .filter(names::contains)
                 .or(() -> Optional.of(names.getFirst())),
             set.restarting().filter(names::contains),
@@ -97,13 +97,16 @@ public final class MysqlGroupReplication
     return specFor(
         set,
         current.map(spec ->
-            new SourceWish(memory).standing(spec.preferred()).map(spec::preferring).orElse(spec)));
+            new SourceWish(memory)
+                .standing(spec.preferredPrimary())
+                .map(spec::withPreferredPrimary)
+                .orElse(spec)));
   }
 
   /** Returns the first candidate. Another one is used if it isn't online. */
   @Override
   public Optional<String> successor(MysqlGroupReplicationSpec spec, String node) {
-    return spec.heirs(node).stream().findFirst();
+    return spec.successors(node).stream().findFirst();
   }
 
   /** The group changes its primary in one step, without an intent. */

@@ -79,19 +79,19 @@ public record MysqlGroupReplicationSpec(
   /**
    * Returns the members that can take over from one: the preferred primary, then the spec's order.
    */
-  List<String> heirs(String from) {
-    return Stream.concat(Stream.of(preferred()), member.stream().map(Member::name))
+  List<String> successors(String from) {
+    return Stream.concat(Stream.of(preferredPrimary()), member.stream().map(Member::name))
         .distinct()
         .filter(name -> !name.equals(from))
         .toList();
   }
 
-  MysqlGroupReplicationSpec preferring(String name) {
+  MysqlGroupReplicationSpec withPreferredPrimary(String name) {
     return new MysqlGroupReplicationSpec(
         secret, aesSecret, member, Optional.of(name), relieve, promotion, service);
   }
 
-  String preferred() {
+  String preferredPrimary() {
     return primary.orElseGet(() -> member.getFirst().name());
   }
 }

@@ -19,9 +19,9 @@ final class BufferPool {
   private static final String STATUS = "innodb_buffer_pool_resize_status";
 
   /** Shrinking waits for pages in use, and growing waits for memory. */
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration RESIZE_TIMEOUT = Duration.ofSeconds(90);
 
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private BufferPool() {}
 
@@ -31,20 +31,20 @@ final class BufferPool {
    * @param bytes the requested size
    * @throws SQLTimeoutException on a timeout, with the progress in its message
    */
-  static void await(MysqlSession session, BigInteger bytes) throws SQLException {
-    BigInteger wanted =
+  static void awaitResize(MysqlSession session, BigInteger bytes) throws SQLException {
+    BigInteger expected =
         rounded(
             bytes,
             number(session, "innodb_buffer_pool_chunk_size")
                 .multiply(number(session, "innodb_buffer_pool_instances")));
-    long began = System.nanoTime();
-    while (!number(session, SIZE).equals(wanted)) {
-      if (System.nanoTime() - began > PATIENCE.toNanos()) {
+    long start = System.nanoTime();
+    while (!number(session, SIZE).equals(expected)) {
+      if (System.nanoTime() - start > RESIZE_TIMEOUT.toNanos()) {
         throw new SQLTimeoutException(
             "the buffer pool is not resized after %d s: %s"
-                .formatted(PATIENCE.toSeconds(), status(session)));
+                .formatted(RESIZE_TIMEOUT.toSeconds(), status(session)));
       }
-      session.pause(PAUSE);
+      session.pause(POLL_INTERVAL);
     }
   }
 
@@ -59,11 +59,11 @@ final class BufferPool {
   }
 
   private static String status(MysqlSession session) throws SQLException {
-    return said(session.pairs("SHOW GLOBAL STATUS LIKE '" + STATUS + "'"));
+    return describeProgress(session.pairs("SHOW GLOBAL STATUS LIKE '" + STATUS + "'"));
   }
 
   /** Returns the server's progress message from status variables with lower-case names. */
-  static String said(Map<String, String> status) {
+  static String describeProgress(Map<String, String> status) {
     return Optional.ofNullable(status.get(STATUS))
         .filter(text -> !text.isEmpty())
         .orElse("the server reports no progress");

@@ -33,12 +33,12 @@ final class Drift {
 
   private final ParameterCatalog catalog;
   private final OptionFile file;
-  private final GivenValues given;
+  private final AppliedValues applied;
 
-  Drift(ParameterCatalog catalog, OptionFile file, GivenValues given) {
+  Drift(ParameterCatalog catalog, OptionFile file, AppliedValues applied) {
     this.catalog = catalog;
     this.file = file;
-    this.given = given;
+    this.applied = applied;
   }
 
   /**
@@ -46,37 +46,37 @@ final class Drift {
    * @param persisted the rows of {@link #PERSISTED}, by name
    * @return messages sorted by name; only for parameters, because UPM manages all other variables
    */
-  List<String> sentences(List<Map<String, String>> changed, Map<String, String> persisted) {
-    var sentences = new TreeMap<String, String>();
+  List<String> describe(List<Map<String, String>> changed, Map<String, String> persisted) {
+    var messages = new TreeMap<String, String>();
     for (Map<String, String> row : changed) {
       String name = VariableValues.parameter(row.getOrDefault("name", "").toLowerCase(Locale.ROOT));
       catalog
           .find(name)
-          .flatMap(known -> changed(known, row))
-          .ifPresent(sentence -> sentences.put(name, sentence));
+          .flatMap(known -> describeChange(known, row))
+          .ifPresent(message -> messages.put(name, message));
     }
     persisted.forEach((name, value) -> {
       if (catalog.find(VariableValues.parameter(name)).isPresent()) {
-        sentences.put(
+        messages.put(
             VariableValues.parameter(name),
             ("%s is set to \"%s\" by SET PERSIST, which overrides spec.parameters: RESET"
                     + " PERSIST %s")
                 .formatted(name, value, name));
       }
     });
-    return new ArrayList<>(sentences.values());
+    return new ArrayList<>(messages.values());
   }
 
-  private Optional<String> changed(Parameter parameter, Map<String, String> row) {
+  private Optional<String> describeChange(Parameter parameter, Map<String, String> row) {
     String name = parameter.name();
     String value = row.getOrDefault("value", "");
     Optional<String> configured = file.find(name);
-    String wanted = configured.map(OptionValue::read).orElse(parameter.defaultValue());
+    String expected = configured.map(OptionValue::read).orElse(parameter.defaultValue());
     // Only the server knows some defaults.
-    boolean known = configured.isPresent() || parameter.check(wanted).isEmpty();
+    boolean known = configured.isPresent() || parameter.check(expected).isEmpty();
     if (!known
-        || VariableValues.same(parameter, wanted, value)
-        || given.explain(name, configured.orElse(""), value)) {
+        || VariableValues.same(parameter, expected, value)
+        || applied.isRoundedFrom(name, configured.orElse(""), value)) {
       return Optional.empty();
     }
     if (name.equals(DefaultTimeZone.PARAMETER) && value.equals(DefaultTimeZone.SYSTEM)) {
@@ -84,11 +84,11 @@ final class Drift {
       return Optional.of(
           ("%s is \"%s\" until the next start, instead of \"%s\"; if the server lacks"
                   + " that zone, run load-time-zones")
-              .formatted(name, value, wanted));
+              .formatted(name, value, expected));
     }
     String by = "%s@%s".formatted(row.getOrDefault("user", ""), row.getOrDefault("host", ""));
     return Optional.of(
         "%s is \"%s\" until the next start, set by %s, instead of \"%s\""
-            .formatted(name, value, by, wanted));
+            .formatted(name, value, by, expected));
   }
 }

@@ -25,9 +25,9 @@ import java.util.Optional;
  */
 public final class LiveVariables implements LiveParameters {
   /** Resizing the buffer pool takes time. */
-  private static final Duration CHANGE = Duration.ofMinutes(3);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(3);
 
-  private static final Duration LOOK = Duration.ofSeconds(3);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
   private final Accounts accounts;
 
@@ -63,15 +63,15 @@ public final class LiveVariables implements LiveParameters {
 
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
-    try (MysqlSession session = open(instance, CHANGE)) {
-      new Delivery(
+    try (MysqlSession session = open(instance, CHANGE_TIMEOUT)) {
+      new LiveConfigUpdate(
               MysqlParameters.of(instance.version()),
               OptionFile.in(instance.layout().config()),
-              GivenValues.of(instance),
+              AppliedValues.of(instance),
               session)
-          .carryOut(changes);
+          .apply(changes);
     } catch (SQLException e) {
-      throw MysqlFailure.unanswered(e);
+      throw MysqlFailure.queryFailed(e);
     }
   }
 
@@ -81,15 +81,15 @@ public final class LiveVariables implements LiveParameters {
         new Drift(
             MysqlParameters.of(instance.version()),
             OptionFile.in(configuration),
-            GivenValues.of(instance));
-    try (MysqlSession session = open(instance, LOOK)) {
-      return drift.sentences(session.rows(Drift.CHANGED), session.pairs(Drift.PERSISTED));
+            AppliedValues.of(instance));
+    try (MysqlSession session = open(instance, READ_TIMEOUT)) {
+      return drift.describe(session.rows(Drift.CHANGED), session.pairs(Drift.PERSISTED));
     } catch (SQLException e) {
-      throw MysqlFailure.unanswered(e);
+      throw MysqlFailure.queryFailed(e);
     }
   }
 
-  private MysqlSession open(Instance instance, Duration limit) throws SQLException {
-    return MysqlSession.open(MysqlLogin.administrator(instance, accounts), limit);
+  private MysqlSession open(Instance instance, Duration timeout) throws SQLException {
+    return MysqlSession.open(MysqlLogin.administrator(instance, accounts), timeout);
   }
 }

@@ -40,12 +40,12 @@ public record VariableChange(Parameter parameter, String before, @Nullable Strin
   }
 
   /** Whether a value from the server equals the new one. */
-  boolean isDone(String now) {
+  boolean isApplied(String now) {
     return after == null || VariableValues.same(parameter, now, after);
   }
 
   /** Whether a value from the server equals the previous one. */
-  boolean isUndone(String now) {
+  boolean isReverted(String now) {
     return VariableValues.same(parameter, now, before);
   }
 
@@ -55,16 +55,16 @@ public record VariableChange(Parameter parameter, String before, @Nullable Strin
     } else {
       session.run(
           "SET GLOBAL %s = ?".formatted(variable()),
-          bound(parameter.type(), NormalValues.normalize(parameter, value)));
+          bindValue(parameter.type(), NormalValues.normalize(parameter, value)));
       if (name().equals(BufferPool.SIZE)) {
-        BufferPool.await(
+        BufferPool.awaitResize(
             session, Parameter.bytes(value).map(BigDecimal::toBigIntegerExact).orElseThrow());
       }
     }
   }
 
   /** The server accepts numbers only as numbers, and keywords only as strings. */
-  private static Object bound(ParameterType type, String value) {
+  private static Object bindValue(ParameterType type, String value) {
     return switch (type) {
       case INTEGER -> number(new BigDecimal(value));
       case DECIMAL -> new BigDecimal(value);

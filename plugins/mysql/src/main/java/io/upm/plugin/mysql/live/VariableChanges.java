@@ -15,7 +15,7 @@ import java.util.Set;
 /** Changes variables of a running server, either all or none. */
 public final class VariableChanges {
   private static final int UNKNOWN_TIME_ZONE = 1298;
-  private static final String ALL_FORMER = "all variables have their previous values";
+  private static final String ALL_REVERTED = "all variables have their previous values";
 
   /** Older data directories have no time zones. Replicas get them from their source. */
   private static final String WITHOUT_TIME_ZONES =
@@ -48,7 +48,7 @@ public final class VariableChanges {
    * @throws PluginException of kind USER if the server rejects one and all were reverted; of kind
    *     TRANSIENT if its values are unknown
    */
-  public Map<String, String> carryOut(List<VariableChange> changes, Progress progress) {
+  public Map<String, String> applyAll(List<VariableChange> changes, Progress progress) {
     changes.forEach(VariableChanges::refuseLockout);
     for (VariableChange change : changes) {
       progress.next(change, done.size());
@@ -57,7 +57,7 @@ public final class VariableChanges {
     }
     var values = new LinkedHashMap<String, String>();
     for (VariableChange change : changes) {
-      values.put(change.name(), settled(change));
+      values.put(change.name(), readBack(change));
     }
     return values;
   }
@@ -85,7 +85,7 @@ public final class VariableChanges {
       throw PluginException.user(
           ("%s could not be set to \"%s\": UPM and replication need at least %d"
                   + " connections; %s")
-              .formatted(change.name(), after, MIN_CONNECTIONS, ALL_FORMER));
+              .formatted(change.name(), after, MIN_CONNECTIONS, ALL_REVERTED));
     }
   }
 
@@ -108,10 +108,10 @@ public final class VariableChanges {
    * Reads the value back, and sets it again if it differs. The server caps some values by another
    * variable, which may come later in the list.
    */
-  private String settled(VariableChange change) {
+  private String readBack(VariableChange change) {
     try {
       String now = change.read(session);
-      if (change.isDone(now)) {
+      if (change.isApplied(now)) {
         return now;
       }
       change.apply(session);
@@ -121,21 +121,22 @@ public final class VariableChanges {
     }
   }
 
-  private PluginException refused(VariableChange change, SQLException why) {
-    List<String> left = revert();
-    String sentence =
+  private PluginException refused(VariableChange change, SQLException cause) {
+    List<String> notReverted = revert();
+    String message =
         "%s could not be set to \"%s\": %s; "
             .formatted(
                 change.name(),
                 change.after() == null ? "the default" : change.after(),
-                MysqlFailure.sentence(why));
-    if (!left.isEmpty()) {
+                MysqlFailure.describe(cause));
+    if (!notReverted.isEmpty()) {
       return PluginException.retryable(
-          sentence + "these may not have their previous values: " + String.join(", ", left), why);
+          message + "these may not have their previous values: " + String.join(", ", notReverted),
+          cause);
     }
-    return why.getErrorCode() == UNKNOWN_TIME_ZONE
-        ? PluginException.retryable(sentence + ALL_FORMER + WITHOUT_TIME_ZONES, why)
-        : PluginException.user(sentence + ALL_FORMER, why);
+    return cause.getErrorCode() == UNKNOWN_TIME_ZONE
+        ? PluginException.retryable(message + ALL_REVERTED + WITHOUT_TIME_ZONES, cause)
+        : PluginException.user(message + ALL_REVERTED, cause);
   }
 
   /**
@@ -152,16 +153,16 @@ public final class VariableChanges {
         // Its current value is checked below.
       }
     }
-    var left = new ArrayList<String>();
+    var notReverted = new ArrayList<String>();
     for (VariableChange change : done) {
       try {
-        if (!change.isUndone(change.read(session))) {
+        if (!change.isReverted(change.read(session))) {
           change.revert(session);
         }
       } catch (SQLException e) {
-        left.add(change.name() + " (" + MysqlFailure.sentence(e) + ")");
+        notReverted.add(change.name() + " (" + MysqlFailure.describe(e) + ")");
       }
     }
-    return left;
+    return notReverted;
   }
 }

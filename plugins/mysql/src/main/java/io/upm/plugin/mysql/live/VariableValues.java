@@ -92,7 +92,7 @@ public final class VariableValues {
   }
 
   /** Returns a parameter's value when it is unset, or null for the server's DEFAULT. */
-  static @Nullable String standard(Parameter parameter) {
+  static @Nullable String defaultValue(Parameter parameter) {
     return AS_STARTED.contains(parameter.name()) ? parameter.defaultValue() : null;
   }
 }

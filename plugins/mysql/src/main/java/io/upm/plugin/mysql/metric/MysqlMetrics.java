@@ -3,8 +3,8 @@ package io.upm.plugin.mysql.metric;
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.MysqlFailure;
-import io.upm.plugin.mysql.client.MysqlKeptSession;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.PersistentSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -49,10 +49,10 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
       "SELECT member_id, member_state, member_role FROM"
           + " performance_schema.replication_group_members";
 
-  private final MysqlKeptSession session;
+  private final PersistentSession session;
 
   public MysqlMetrics(Accounts accounts) {
-    this.session = new MysqlKeptSession(accounts);
+    this.session = new PersistentSession(accounts);
   }
 
   @Override
@@ -61,13 +61,13 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
   }
 
   @Override
-  public List<MetricSample> collect(Instance instance, Duration limit) {
+  public List<MetricSample> collect(Instance instance, Duration timeout) {
     try {
-      List<MetricSample> samples = session.use(instance, limit, MysqlMetrics::read);
+      List<MetricSample> samples = session.use(instance, timeout, MysqlMetrics::read);
       samples.addAll(binaryLogs(MysqlDataLayout.of(instance)));
       return samples;
     } catch (SQLException e) {
-      throw MysqlFailure.unanswered(e);
+      throw MysqlFailure.queryFailed(e);
     } catch (IOException e) {
       throw PluginException.retryable("the binary logs can't be listed: " + e.getMessage(), e);
     }

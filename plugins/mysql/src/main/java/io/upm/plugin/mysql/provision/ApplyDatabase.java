@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a database, or sets the defaults of an existing one. Its content is not changed. */
-public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
+public final class ApplyDatabase implements AgentAction<ApplyDatabase.Parameters> {
   private static final String OPTION = "[a-z0-9_]{1,64}";
   private static final String DEFAULTS =
       """
@@ -38,14 +38,14 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
    * @param name the database
    * @param options its defaults
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("Name of the database.")
           @NotNull
           @Pattern(regexp = Sql.DATABASE, message = Sql.DATABASE_WORDS)
           String name,
       @JsonPropertyDescription("Defaults for its tables: characterSet, collation.")
           @Nullable Options options) {
-    Options wish() {
+    Options optionsOrDefault() {
       return options == null ? new Options(null, null) : options;
     }
   }
@@ -76,8 +76,8 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("apply-database", Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("apply-database", Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -91,42 +91,45 @@ public final class ApplyDatabase implements AgentAction<ApplyDatabase.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    return WritableServer.use(context, session -> apply(wanted, session));
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    return WritableServer.use(context, session -> apply(parameters, session));
   }
 
-  private static ActionResult apply(Wanted wanted, MysqlSession session) throws SQLException {
-    Optional<Map<String, String>> before = defaults(wanted, session);
-    boolean met = before.filter(wanted.wish()::isMetBy).isPresent();
+  private static ActionResult apply(Parameters parameters, MysqlSession session)
+      throws SQLException {
+    Optional<Map<String, String>> before = defaults(parameters, session);
+    boolean met = before.filter(parameters.optionsOrDefault()::isMetBy).isPresent();
     if (!met) {
       run(
-          wanted,
+          parameters,
           before.isPresent() ? "ALTER DATABASE " : "CREATE DATABASE IF NOT EXISTS ",
           session);
     }
-    Map<String, String> now = defaults(wanted, session).orElseThrow();
+    Map<String, String> now = defaults(parameters, session).orElseThrow();
     return new ActionResult(
         "database %s %s"
             .formatted(
-                wanted.name(),
+                parameters.name(),
                 met ? "is up to date" : before.isPresent() ? "has new defaults" : "was created"),
         Map.of(
             "characterSet", now.getOrDefault("charset", ""),
             "collation", now.getOrDefault("collation", "")));
   }
 
-  private static Optional<Map<String, String>> defaults(Wanted wanted, MysqlSession session)
+  private static Optional<Map<String, String>> defaults(Parameters parameters, MysqlSession session)
       throws SQLException {
-    return session.rows(DEFAULTS, wanted.name()).stream().findFirst();
+    return session.rows(DEFAULTS, parameters.name()).stream().findFirst();
   }
 
-  private static void run(Wanted wanted, String verb, MysqlSession session) throws SQLException {
+  private static void run(Parameters parameters, String verb, MysqlSession session)
+      throws SQLException {
     try {
-      session.run(verb + Sql.quoted(wanted.name()) + wanted.wish().clause());
+      session.run(verb + Sql.quoted(parameters.name()) + parameters.optionsOrDefault().clause());
     } catch (SQLException e) {
       if (WRONG_OPTION.contains(e.getErrorCode())) {
         throw PluginException.user(
-            "options: this server has no \"%s\"".formatted(wanted.wish().clause().strip()));
+            "options: this server has no \"%s\""
+                .formatted(parameters.optionsOrDefault().clause().strip()));
       }
       throw e;
     }

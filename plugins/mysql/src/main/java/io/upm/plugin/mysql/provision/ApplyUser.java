@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Creates a user, or sets the declared password and database privileges of an existing one. Global
  * privileges, table privileges and roles are not changed.
  */
-public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
+public final class ApplyUser implements AgentAction<ApplyUser.Parameters> {
   /**
    * The action's parameters.
    *
@@ -42,7 +42,7 @@ public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
    * @param grants all of the user's database privileges
    * @param discardFormer whether to discard the secondary password
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("User name.")
           @NotNull
           @Pattern(regexp = UserRules.USER, message = UserRules.USER_WORDS)
@@ -69,13 +69,13 @@ public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
       for (Grant grant : grants) {
         String name = folded ? grant.database().toLowerCase(Locale.ROOT) : grant.database();
         String where = literal ? name : GrantChange.pattern(name);
-        Set<String> at = all.computeIfAbsent(where, place -> new TreeSet<>());
-        Privilege.each(grant.privileges()).forEach(one -> at.add(one.sql()));
+        Set<String> at = all.computeIfAbsent(where, key -> new TreeSet<>());
+        Privilege.expand(grant.privileges()).forEach(one -> at.add(one.sql()));
       }
       return all;
     }
 
-    boolean discardsFormer() {
+    boolean discardsOldPassword() {
       return Boolean.TRUE.equals(discardFormer);
     }
   }
@@ -95,8 +95,8 @@ public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
           List<Privilege> privileges) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("apply-user", Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("apply-user", Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -110,11 +110,12 @@ public final class ApplyUser implements AgentAction<ApplyUser.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    DeclaredUsers.refuseOwn(wanted.name(), MysqlEngine.DESCRIPTOR, context.instance());
-    Password password = DeclaredUsers.password(wanted.passwordKey(), context);
-    LoginPassword.check(wanted.name(), password);
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    DeclaredUsers.refuseOwn(parameters.name(), MysqlEngine.DESCRIPTOR, context.instance());
+    Password password = DeclaredUsers.password(parameters.passwordKey(), context);
+    LoginPassword.check(parameters.name(), password);
     return WritableServer.use(
-        context, session -> new ServerUser(session, wanted, context::log).apply(password));
+        context,
+        session -> new MysqlUserReconciler(session, parameters, context::log).apply(password));
   }
 }

@@ -13,7 +13,7 @@ import jakarta.validation.constraints.Pattern;
 import java.util.Map;
 
 /** Drops a database with all its content. */
-public final class DropDatabase implements AgentAction<DropDatabase.Wanted> {
+public final class DropDatabase implements AgentAction<DropDatabase.Parameters> {
   static final String NAME = "drop-database";
 
   /**
@@ -21,15 +21,15 @@ public final class DropDatabase implements AgentAction<DropDatabase.Wanted> {
    *
    * @param name the database
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("Name of the database, which is dropped with all its content.")
           @NotNull
           @Pattern(regexp = Sql.DATABASE, message = Sql.DATABASE_WORDS)
           String name) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, true, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.RUNNING, false);
   }
 
   @Override
@@ -38,13 +38,13 @@ public final class DropDatabase implements AgentAction<DropDatabase.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     return WritableServer.use(
         context,
         session -> {
-          session.run("DROP DATABASE IF EXISTS " + Sql.quoted(wanted.name()));
+          session.run("DROP DATABASE IF EXISTS " + Sql.quoted(parameters.name()));
           return new ActionResult(
-              "database %s no longer exists".formatted(wanted.name()), Map.of());
+              "database %s no longer exists".formatted(parameters.name()), Map.of());
         });
   }
 }

@@ -15,7 +15,7 @@ import jakarta.validation.constraints.Pattern;
 import java.util.Map;
 
 /** Drops a user. The objects that they created stay. */
-public final class DropUser implements AgentAction<DropUser.Wanted> {
+public final class DropUser implements AgentAction<DropUser.Parameters> {
   static final String NAME = "drop-user";
 
   /**
@@ -24,7 +24,7 @@ public final class DropUser implements AgentAction<DropUser.Wanted> {
    * @param name the user name
    * @param host the hosts that the user may connect from
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("User name.")
           @NotNull
           @Pattern(regexp = UserRules.USER, message = UserRules.USER_WORDS)
@@ -35,8 +35,8 @@ public final class DropUser implements AgentAction<DropUser.Wanted> {
           String host) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, true, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.RUNNING, false);
   }
 
   @Override
@@ -45,15 +45,16 @@ public final class DropUser implements AgentAction<DropUser.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    DeclaredUsers.refuseOwn(wanted.name(), MysqlEngine.DESCRIPTOR, context.instance());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    DeclaredUsers.refuseOwn(parameters.name(), MysqlEngine.DESCRIPTOR, context.instance());
     return WritableServer.use(
         context,
         session -> {
           WritableServer.awaitReplicas(session);
-          session.run("DROP USER IF EXISTS ?@?", wanted.name(), wanted.host());
+          session.run("DROP USER IF EXISTS ?@?", parameters.name(), parameters.host());
           return new ActionResult(
-              "user %s@%s no longer exists".formatted(wanted.name(), wanted.host()), Map.of());
+              "user %s@%s no longer exists".formatted(parameters.name(), parameters.host()),
+              Map.of());
         });
   }
 }

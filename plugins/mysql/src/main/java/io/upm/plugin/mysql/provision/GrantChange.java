@@ -17,13 +17,13 @@ import java.util.regex.Pattern;
  */
 record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
   /** The privilege to grant one's own privileges to others. */
-  static final String HANDING_ON = "GRANT OPTION";
+  static final String GRANT_OPTION = "GRANT OPTION";
 
   /** MySQL's name for "no privileges". */
   private static final String NONE = "USAGE";
 
   /** Names are validated because they are put into statements. */
-  private static final Pattern WORD = Pattern.compile("[A-Z][A-Z _]*");
+  private static final Pattern PRIVILEGE_NAME = Pattern.compile("[A-Z][A-Z _]*");
 
   GrantChange {
     granted = Set.copyOf(granted);
@@ -33,18 +33,20 @@ record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
   /**
    * Returns the differences.
    *
-   * @param present the current privileges by pattern
-   * @param wanted the desired privileges by pattern
+   * @param current the current privileges by pattern
+   * @param desired the desired privileges by pattern
    */
   static List<GrantChange> between(
-      Map<String, Set<String>> present, Map<String, Set<String>> wanted) {
-    var patterns = new TreeSet<>(present.keySet());
-    patterns.addAll(wanted.keySet());
+      Map<String, Set<String>> current, Map<String, Set<String>> desired) {
+    var patterns = new TreeSet<>(current.keySet());
+    patterns.addAll(desired.keySet());
     var changes = new ArrayList<GrantChange>();
     for (String pattern : patterns) {
-      Set<String> has = present.getOrDefault(pattern, Set.of());
-      Set<String> wish = wanted.getOrDefault(pattern, Set.of());
-      var change = new GrantChange(pattern, without(wish, has), without(has, wish));
+      Set<String> currentHere = current.getOrDefault(pattern, Set.of());
+      Set<String> desiredHere = desired.getOrDefault(pattern, Set.of());
+      var change =
+          new GrantChange(
+              pattern, without(desiredHere, currentHere), without(currentHere, desiredHere));
       if (!change.granted().isEmpty() || !change.revoked().isEmpty()) {
         changes.add(change);
       }
@@ -53,20 +55,20 @@ record GrantChange(String pattern, Set<String> granted, Set<String> revoked) {
   }
 
   /** Parses a user's current privileges from the server's rows. */
-  static Map<String, Set<String>> present(List<Map<String, String>> rows) {
-    var present = new TreeMap<String, Set<String>>();
+  static Map<String, Set<String>> parseCurrent(List<Map<String, String>> rows) {
+    var current = new TreeMap<String, Set<String>>();
     for (Map<String, String> row : rows) {
       Set<String> at =
-          present.computeIfAbsent(row.getOrDefault("place", ""), place -> new TreeSet<>());
+          current.computeIfAbsent(row.getOrDefault("place", ""), key -> new TreeSet<>());
       String privilege = row.getOrDefault("privilege", "");
-      if (!privilege.equals(NONE) && WORD.matcher(privilege).matches()) {
+      if (!privilege.equals(NONE) && PRIVILEGE_NAME.matcher(privilege).matches()) {
         at.add(privilege);
       }
       if (row.getOrDefault("hands_on", "NO").equals("YES")) {
-        at.add(HANDING_ON);
+        at.add(GRANT_OPTION);
       }
     }
-    return present;
+    return current;
   }
 
   /** Returns the pattern that matches only this database. An unescaped {@code _} is a wildcard. */

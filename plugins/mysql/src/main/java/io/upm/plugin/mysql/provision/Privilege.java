@@ -58,7 +58,7 @@ public enum Privilege {
   }
 
   /** Expands {@code ALL} to the individual privileges. */
-  static Set<Privilege> each(Collection<Privilege> given) {
+  static Set<Privilege> expand(Collection<Privilege> given) {
     if (given.contains(ALL)) {
       return EnumSet.complementOf(EnumSet.of(ALL));
     }

@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.replication;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.mysql.client.UnsafeCrash;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Memory;
@@ -39,7 +39,7 @@ final class CrashedServers {
   private CrashedServers() {}
 
   /** Returns why a server's data can't be trusted, as a clause about it, or empty if it can. */
-  static Optional<String> doubt(MysqlSituation situation, Known server) {
+  static Optional<String> distrustReason(MysqlSituation situation, ReachableServer server) {
     Optional<String> accepted = situation.memory().fact(ACCEPTED);
     return server
         .state()
@@ -53,12 +53,12 @@ final class CrashedServers {
                 : Optional.empty());
   }
 
-  static boolean isTrusted(MysqlSituation situation, Known server) {
-    return doubt(situation, server).isEmpty();
+  static boolean isTrusted(MysqlSituation situation, ReachableServer server) {
+    return distrustReason(situation, server).isEmpty();
   }
 
   /** Whether it may hold the only copy of rows that the reference lost. */
-  static boolean mayHaveLostRows(MysqlSituation situation, Known server) {
+  static boolean mayHaveLostRows(MysqlSituation situation, ReachableServer server) {
     Set<String> listed = TO_RECLONE.in(situation.memory());
     return listed.contains(server.uuid()) || listed.contains(server.name());
   }
@@ -68,7 +68,7 @@ final class CrashedServers {
    *
    * @return empty if neither is possible now, or the source is trusted
    */
-  static Optional<Decision> resolveSource(MysqlSituation situation, Known source) {
+  static Optional<Decision> resolveSource(MysqlSituation situation, ReachableServer source) {
     if (isTrusted(situation, source)) {
       return Optional.empty();
     }
@@ -84,17 +84,17 @@ final class CrashedServers {
                 : Optional.empty());
   }
 
-  private static boolean isBestCopy(MysqlSituation situation, Known source) {
+  private static boolean isBestCopy(MysqlSituation situation, ReachableServer source) {
     return situation.unknown().isEmpty()
         && situation.others(source).stream()
-            .filter(Known::belongs)
+            .filter(ReachableServer::belongs)
             .allMatch(other ->
-                other.isWithin(source)
+                other.isSubsetOf(source)
                     && (other.state().received().isEmpty() || !isTrusted(situation, other)));
   }
 
   /** Makes a server's data the reference, unless it is trusted already. */
-  static Memory accept(MysqlSituation situation, Memory memory, Known server) {
+  static Memory accept(MysqlSituation situation, Memory memory, ReachableServer server) {
     if (isTrusted(situation, server)) {
       return memory;
     }
@@ -102,7 +102,7 @@ final class CrashedServers {
         situation.members().stream()
             .map(Member::name)
             .filter(name -> !name.equals(server.name()))
-            .map(name -> situation.known(name).map(Known::uuid).orElse(name))
+            .map(name -> situation.known(name).map(ReachableServer::uuid).orElse(name))
             .toList();
     return TO_RECLONE.into(
         server
@@ -116,11 +116,11 @@ final class CrashedServers {
 
   /** Lists servers by {@code server_uuid} once they answer, and drops those that were re-cloned. */
   static Optional<Decision> updateRecloneList(MysqlSituation situation) {
-    boolean allAnswer = situation.known().size() == situation.members().size();
+    boolean allReachable = situation.known().size() == situation.members().size();
     var listed = new TreeSet<String>();
     for (String entry : TO_RECLONE.in(situation.memory())) {
-      if (!allAnswer || situation.any(server -> mayBeListedAs(server, entry))) {
-        listed.add(situation.known(entry).map(Known::uuid).orElse(entry));
+      if (!allReachable || situation.any(server -> mayBeListedAs(server, entry))) {
+        listed.add(situation.known(entry).map(ReachableServer::uuid).orElse(entry));
       }
     }
     return TO_RECLONE.note(
@@ -130,7 +130,7 @@ final class CrashedServers {
         "these servers are still to be re-cloned after the crash of the source: ");
   }
 
-  private static boolean mayBeListedAs(Known server, String entry) {
+  private static boolean mayBeListedAs(ReachableServer server, String entry) {
     return server.uuid().equals(entry) || server.name().equals(entry);
   }
 
@@ -141,32 +141,35 @@ final class CrashedServers {
    *
    * @param successor has received everything that the other replicas have
    */
-  static boolean hasAllCommits(MysqlSituation situation, Known successor, Known source) {
+  static boolean hasAllCommits(
+      MysqlSituation situation, ReachableServer successor, ReachableServer source) {
     boolean provenByQuorum =
         situation.semiSync()
-            && Acknowledgers.promise(situation.memory()).orElse(0) > 0
-            && Acknowledgers.missingForProof(situation, situation.others(source)).isEmpty();
+            && SemiSyncQuorum.requiredAcks(situation.memory()).orElse(0) > 0
+            && SemiSyncQuorum.missingForProof(situation, situation.others(source)).isEmpty();
     return provenByQuorum
-        || (situation.unknown().isEmpty() && Successor.hasReceivedAllOf(successor, source));
+        || (situation.unknown().isEmpty()
+            && FailoverCandidates.hasReceivedAllOf(successor, source));
   }
 
   /** Says why an untrusted source stays read-only, and what the user can do. */
-  static Decision awaitSuccessor(MysqlSituation situation, Known source) {
+  static Decision awaitSuccessor(MysqlSituation situation, ReachableServer source) {
     return situation.waitFor(
         "a replica with intact data can take over from %s, which stays read-only: %s"
-            .formatted(source.name(), doubt(situation, source).orElseThrow()),
+            .formatted(source.name(), distrustReason(situation, source).orElseThrow()),
         adviceForTakeover(situation, source));
   }
 
-  private static String adviceForTakeover(MysqlSituation situation, Known source) {
-    Optional<Known> best = new Successor(situation, situation.others(source)).best("");
+  private static String adviceForTakeover(MysqlSituation situation, ReachableServer source) {
+    Optional<ReachableServer> best =
+        new FailoverCandidates(situation, situation.others(source)).best("");
     if (best.filter(successor -> hasAllCommits(situation, successor, source)).isPresent()) {
       return ("spec.failover.automatic is false. To fail over without data loss, run: upm"
               + " promote --to %s")
           .formatted(best.get().name());
     }
-    Known fallback =
-        best.or(() -> situation.first(server -> server.belongs() && !server.isWithin(source)))
+    ReachableServer fallback =
+        best.or(() -> situation.first(server -> server.belongs() && !server.isSubsetOf(source)))
             .orElse(source);
     return "%s; or accept that writes may be lost: upm promote --to %s --accept-data-loss"
         .formatted(

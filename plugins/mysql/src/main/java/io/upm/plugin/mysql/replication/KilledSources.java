@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.mysql.action.CutLog;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import java.time.Duration;
@@ -25,21 +25,22 @@ final class KilledSources {
    *
    * @param source the current source, which is writable
    */
-  static Optional<Decision> next(MysqlSituation situation, Known source) {
-    return situation.seen().killed().keySet().stream()
+  static Optional<Decision> next(MysqlSituation situation, ReachableServer source) {
+    return situation.observation().killed().keySet().stream()
         .filter(name -> !name.equals(source.name()) && situation.member(name).isPresent())
         .sorted()
         .findFirst()
         .map(name ->
-            situation.relieved().contains(name) && !isIsolated(situation, name)
-                ? call(
+            situation.demoted().contains(name) && !isIsolated(situation, name)
+                ? callCutLog(
                     situation,
                     name,
                     Map.of(CutLog.KNOWN, source.executed().toString()),
                     ("%s took over from %s, which must discard the transactions that no other"
                             + " server has")
                         .formatted(source.name(), name))
-                : call(situation, name, Map.of(), "no server took over from %s".formatted(name)));
+                : callCutLog(
+                    situation, name, Map.of(), "no server took over from %s".formatted(name)));
   }
 
   /**
@@ -54,9 +55,9 @@ final class KilledSources {
    *
    * @param otherwise the decision if its start is not being held
    */
-  static Decision letStart(MysqlSituation situation, String source, Decision otherwise) {
-    return situation.seen().killed().containsKey(source)
-        ? call(situation, source, Map.of(), "%s is still the source".formatted(source))
+  static Decision allowStartOr(MysqlSituation situation, String source, Decision otherwise) {
+    return situation.observation().killed().containsKey(source)
+        ? callCutLog(situation, source, Map.of(), "%s is still the source".formatted(source))
         : otherwise;
   }
 
@@ -65,34 +66,35 @@ final class KilledSources {
    * connections some time before it answers. There is no wait if it can truncate its binary log
    * later, unless the user asked for a longer grace period.
    *
-   * @param others the number of other reachable servers
+   * @param reachableReplicas the number of other reachable servers
    */
-  static Duration patience(MysqlSituation situation, String source, int others) {
-    MysqlReplicationSpec.Failover wish = situation.spec().failover();
+  static Duration restartGracePeriod(
+      MysqlSituation situation, String source, int reachableReplicas) {
+    MysqlReplicationSpec.Failover settings = situation.spec().failover();
     // The remaining replicas must be enough to acknowledge a commit.
-    boolean forgets =
-        situation.seen().killed().containsKey(source)
-            && !wish.prefersRestart()
-            && others > Acknowledgers.promise(situation.memory()).orElse(1);
-    boolean startsAgain =
-        !forgets
-            && situation.seen().signs().attended().contains(source)
+    boolean canTruncate =
+        situation.observation().killed().containsKey(source)
+            && !settings.prefersRestart()
+            && reachableReplicas > SemiSyncQuorum.requiredAcks(situation.memory()).orElse(1);
+    boolean restarts =
+        !canTruncate
+            && situation.observation().signs().agentConnected().contains(source)
             // If it is reachable here, it has another data directory.
             && situation.known(source).isEmpty();
-    return startsAgain ? wish.patience() : Duration.ZERO;
+    return restarts ? settings.gracePeriod() : Duration.ZERO;
   }
 
   /** The call is named after the run id, so that it runs once for each killed run. */
-  private static Decision call(
-      MysqlSituation situation, String name, Map<String, String> known, String why) {
-    String life = situation.seen().killed().getOrDefault(name, "");
-    var parameters = new HashMap<>(known);
-    parameters.put(CutLog.LIFE, life);
+  private static Decision callCutLog(
+      MysqlSituation situation, String name, Map<String, String> knownGtids, String reason) {
+    String runId = situation.observation().killed().getOrDefault(name, "");
+    var parameters = new HashMap<>(knownGtids);
+    parameters.put(CutLog.RUN_ID, runId);
     return new Call(
         name,
         CutLog.NAME,
         parameters,
-        "%s-%08x".formatted(known.isEmpty() ? "start" : "cut", life.hashCode()),
-        why);
+        "%s-%08x".formatted(knownGtids.isEmpty() ? "start" : "cut", runId.hashCode()),
+        reason);
   }
 }

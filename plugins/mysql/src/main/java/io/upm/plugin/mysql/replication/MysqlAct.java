@@ -1,13 +1,13 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.kit.topology.GuardedStep;
-import io.upm.plugin.mysql.client.Acknowledgement;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.ReplicationPassword;
+import io.upm.plugin.mysql.client.SemiSyncCheck;
 import io.upm.plugin.mysql.client.ServerReader;
 import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
 import io.upm.spi.PluginException;
@@ -23,26 +23,26 @@ import java.util.Optional;
 
 /** Runs one step, after checking that the conditions of the decision still hold. */
 final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
-  static final Duration LIMIT = Duration.ofSeconds(20);
+  static final Duration STEP_TIMEOUT = Duration.ofSeconds(20);
 
   /**
    * How long replicas may take to switch to a new source before it is made writable without them.
    * It is shorter than {@link #FRESH}, so that the last check stays valid.
    */
-  private static final Duration SOON = Duration.ofSeconds(3);
+  private static final Duration REPOINT_TIMEOUT = Duration.ofSeconds(3);
 
   /** Shorter than the step's timeout, so that the cause of a failure can still be reported. */
-  private static final Duration SESSION = Duration.ofSeconds(18);
+  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(18);
 
   /** Shorter than the session's timeout, so that the server gives up first. */
   private static final int LOCK_WAIT_SECONDS = 10;
 
-  private final Flushes flushes;
+  private final ErrantFlushes flushes;
   private final Credential management;
   private final Credential replication;
 
-  MysqlAct(Step step, Nodes nodes, Flushes flushes) {
-    super(nodes, step, MysqlSteps.SERVER, LIMIT);
+  MysqlAct(Step step, Nodes nodes, ErrantFlushes flushes) {
+    super(nodes, step, MysqlSteps.SERVER, STEP_TIMEOUT);
     this.flushes = flushes;
     this.management = nodes.credential(MysqlLogins.MANAGEMENT);
     this.replication = nodes.credential(MysqlLogins.REPLICATION);
@@ -50,20 +50,24 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
 
   void run() {
     switch (step.kind()) {
-      case MysqlSteps.OPEN -> open();
-      case MysqlSteps.FOLLOW -> follow();
-      case MysqlSteps.PREPARE -> prepare();
+      case MysqlSteps.MAKE_WRITABLE -> makeWritable();
+      case MysqlSteps.CHANGE_SOURCE -> changeSource();
+      case MysqlSteps.PREPARE -> prepareSource();
       case MysqlSteps.KILL -> nodes.killEngine(step.node(), step.reason());
       case MysqlSteps.STOP_RECEIVING ->
-          onEach(names(MysqlSteps.REPLICAS), LIMIT, MysqlChanges::stopReceiving);
-      case MysqlSteps.CLOSE -> alter((session, state) -> MysqlChanges.close(session, state, step));
-      case MysqlSteps.ADOPT -> alter((session, state) -> MysqlChanges.adopt(session, state, step));
-      case MysqlSteps.START -> alter((session, state) -> MysqlChanges.start(session, state, step));
-      case MysqlSteps.STOP -> alter(MysqlChanges::stop);
-      case MysqlSteps.FORGET -> alter(MysqlChanges::forget);
+          onEach(names(MysqlSteps.REPLICAS), STEP_TIMEOUT, MysqlChanges::stopReceiving);
+      case MysqlSteps.MAKE_READ_ONLY ->
+          alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step));
+      case MysqlSteps.COMMIT_EMPTY_TRANSACTIONS ->
+          alter((session, state) -> MysqlChanges.commitEmptyTransactions(session, state, step));
+      case MysqlSteps.START ->
+          alter((session, state) -> MysqlChanges.startReplication(session, state, step));
+      case MysqlSteps.STOP -> alter(MysqlChanges::stopReplication);
+      case MysqlSteps.RESET_REPLICA -> alter(MysqlChanges::resetReplica);
       case MysqlSteps.SEMI_SYNC_SOURCE ->
-          alter((session, state) -> MysqlChanges.semiSyncSource(session, flag(MysqlSteps.ENABLED)));
-      case MysqlSteps.SEMI_SYNC_REPLICA -> semiSyncReplica(flag(MysqlSteps.ENABLED));
+          alter((session, state) ->
+              MysqlChanges.setSemiSyncSource(session, flag(MysqlSteps.ENABLED)));
+      case MysqlSteps.SEMI_SYNC_REPLICA -> setSemiSyncReplica(flag(MysqlSteps.ENABLED));
       default -> throw noSuchStep();
     }
   }
@@ -73,32 +77,34 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
    * considered the servers that were unreachable. One that has become unreachable since may have
    * taken over, so it blocks the step.
    */
-  private void open() {
-    LastLook<MysqlServerState> look =
+  private void makeWritable() {
+    LastLook<MysqlServerState> lastCheck =
         lookAtOthers(
-            MysqlObserve.LIMIT, this::look, others -> others.forEach(this::requireHarmless));
-    look.own().ifPresent(this::followFirst);
-    openAfter(look, (session, state) -> MysqlChanges.open(session, state, step));
+            MysqlObserve.READ_TIMEOUT,
+            this::readState,
+            others -> others.forEach(this::requireNoConflict));
+    lastCheck.own().ifPresent(this::repointInitialReplicas);
+    openAfter(lastCheck, (session, state) -> MysqlChanges.makeWritable(session, state, step));
   }
 
-  private void requireHarmless(String name, Reading<MysqlServerState> reading) {
-    if (!reading.known() && names(MysqlSteps.KNOWN).contains(name)) {
+  private void requireNoConflict(String name, Reading<MysqlServerState> reading) {
+    if (!reading.known() && names(MysqlSteps.REACHABLE).contains(name)) {
       throw changed(name + " is unreachable");
     }
-    reading.value().ifPresent(state -> requireHarmless(name, state, names(MysqlSteps.FORMER)));
+    reading.value().ifPresent(state -> requireNoConflict(name, state, names(MysqlSteps.DEMOTED)));
   }
 
-  private void requireHarmless(String name, MysqlServerState state, List<String> former) {
-    boolean stuck = former.contains(name) && state.semiSync().waiting() > 0;
-    if (!state.isClosed() && !stuck) {
+  private void requireNoConflict(String name, MysqlServerState state, List<String> oldSource) {
+    boolean stuck = oldSource.contains(name) && state.semiSync().waiting() > 0;
+    if (!state.isReadOnly() && !stuck) {
       throw changed(name + " is writable");
     }
     Optional<Channel> receiving =
         state.channel().filter(channel -> channel.receiver() != Receiver.NO);
-    for (Node relieved : nodes.all()) {
-      if (former.contains(relieved.name())
-          && receiving.filter(channel -> channel.leadsTo(relieved.endpoint())).isPresent()) {
-        throw changed("%s replicates from %s".formatted(name, relieved.name()));
+    for (Node demoted : nodes.all()) {
+      if (oldSource.contains(demoted.name())
+          && receiving.filter(channel -> channel.pointsTo(demoted.endpoint())).isPresent()) {
+        throw changed("%s replicates from %s".formatted(name, demoted.name()));
       }
     }
   }
@@ -107,10 +113,10 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
    * Points replicas at a source that is about to become writable. Failures and slow replicas are
    * left to later steps, because they must not delay writes.
    */
-  private void followFirst(MysqlServerState source) {
+  private void repointInitialReplicas(MysqlServerState source) {
     List<String> replicas = names(MysqlSteps.REPLICAS);
     boolean same = source.identity().uuid().equals(step.argument(MysqlSteps.UUID));
-    if (replicas.isEmpty() || !same || !source.isClosed()) {
+    if (replicas.isEmpty() || !same || !source.isReadOnly()) {
       return;
     }
     Credential login;
@@ -121,45 +127,46 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     }
     tryEach(
         replicas,
-        SOON,
+        REPOINT_TIMEOUT,
         session -> {
           MysqlServerState replica = ServerReader.read(session);
           if (source.gtids().executed().contains(replica.received())) {
-            MysqlChanges.follow(session, replica, step, login);
+            MysqlChanges.changeSource(session, replica, step, login);
           }
         });
   }
 
-  private void prepare() {
-    String former = step.argument(MysqlSteps.RELIEVES);
-    GtidSet all =
-        former.isEmpty()
+  private void prepareSource() {
+    String oldSource = step.argument(MysqlSteps.OLD_SOURCE);
+    GtidSet finalGtids =
+        oldSource.isEmpty()
             ? GtidSet.EMPTY
             : ask(
-                former,
-                step.argument(MysqlSteps.RELIEVES_UUID),
-                (session, state) -> Relief.lastOf(session, state, step, management.user()));
-    alter((session, state) -> MysqlChanges.prepare(session, state, step, all));
+                oldSource,
+                step.argument(MysqlSteps.OLD_SOURCE_UUID),
+                (session, state) ->
+                    SourceDrain.drainAndReadGtids(session, state, step, management.user()));
+    alter((session, state) -> MysqlChanges.prepareSource(session, state, step, finalGtids));
   }
 
-  private void follow() {
-    MysqlServerState replica = nodes.on(step.node(), MysqlObserve.LIMIT, this::look);
+  private void changeSource() {
+    MysqlServerState replica = nodes.on(step.node(), MysqlObserve.READ_TIMEOUT, this::readState);
     MysqlServerState source =
-        nodes.on(step.argument(MysqlSteps.SOURCE), MysqlObserve.LIMIT, this::look);
+        nodes.on(step.argument(MysqlSteps.SOURCE), MysqlObserve.READ_TIMEOUT, this::readState);
     if (!source.identity().uuid().equals(step.argument(MysqlSteps.SOURCE_UUID))) {
       throw changed("the source was replaced by another server");
     }
-    GtidSet own = replica.received().minus(source.gtids().executed());
-    if (!own.isEmpty()
-        && !own.equals(
+    GtidSet errant = replica.received().minus(source.gtids().executed());
+    if (!errant.isEmpty()
+        && !errant.equals(
             ask(
                 step.node(),
                 step.argument(MysqlSteps.UUID),
-                (session, state) -> flushes.among(own, replica, session)))) {
+                (session, state) -> flushes.findAmong(errant, replica, session)))) {
       throw changed("it has transactions that the source lacks");
     }
     Credential login = replicationLogin(step.argument(MysqlSteps.SOURCE));
-    alter((session, state) -> MysqlChanges.follow(session, state, step, login));
+    alter((session, state) -> MysqlChanges.changeSource(session, state, step, login));
   }
 
   /** Returns the replication credential with the password that the source currently accepts. */
@@ -167,8 +174,10 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     Credential login =
         nodes.on(
             source,
-            MysqlObserve.LIMIT,
-            node -> MysqlLogins.taken(node.endpoint(), replication, MysqlObserve.SESSION));
+            MysqlObserve.READ_TIMEOUT,
+            node ->
+                MysqlLogins.withAcceptedPassword(
+                    node.endpoint(), replication, MysqlObserve.SESSION_TIMEOUT));
     ReplicationPassword.check(login.user(), login.password());
     return login;
   }
@@ -178,23 +187,23 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
    * before, so a pending commit could wait forever if no other client commits. An extra commit on
    * the source releases it, because an ack also covers all earlier commits.
    */
-  private void semiSyncReplica(boolean enabled) {
-    alter((session, state) -> MysqlChanges.semiSyncReplica(session, state, step, enabled));
+  private void setSemiSyncReplica(boolean enabled) {
+    alter((session, state) -> MysqlChanges.setSemiSyncReplica(session, state, step, enabled));
     if (enabled) {
       nodes.on(
           step.argument(MysqlSteps.SOURCE),
-          MysqlObserve.LIMIT,
+          MysqlObserve.READ_TIMEOUT,
           node -> {
             try (MysqlSession session =
-                MysqlLogins.session(nodes, node, management, MysqlObserve.SESSION)) {
-              Acknowledgement.followUp(session);
+                MysqlLogins.session(nodes, node, management, MysqlObserve.SESSION_TIMEOUT)) {
+              SemiSyncCheck.releasePendingCommits(session);
             }
             return true;
           });
     }
   }
 
-  private MysqlServerState look(Node node) throws SQLException, UnsupportedServerException {
+  private MysqlServerState readState(Node node) throws SQLException, UnsupportedServerException {
     try (MysqlSession session = connect(node)) {
       return ServerReader.read(session);
     }
@@ -202,7 +211,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
 
   @Override
   protected MysqlSession connect(Node node) throws SQLException {
-    return MysqlLogins.session(nodes, node, management, SESSION);
+    return MysqlLogins.session(nodes, node, management, SESSION_TIMEOUT);
   }
 
   @Override

@@ -32,20 +32,22 @@ final class MysqlChanges {
   private static final int APPLY_SECONDS = 5;
 
   /** The limit for one step. The next step commits the rest. */
-  private static final int MOST_ADOPTED = 100;
+  private static final int MAX_EMPTY_TRANSACTIONS = 100;
 
   private MysqlChanges() {}
 
-  static void close(MysqlSession session, MysqlServerState state, Step step) throws SQLException {
-    if (state.isOpen() && step.arguments().containsKey(MysqlSteps.RELIEVED_BY)) {
-      Relief.refuseForgottenXa(session, step);
+  static void makeReadOnly(MysqlSession session, MysqlServerState state, Step step)
+      throws SQLException {
+    if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
+      SourceDrain.refuseStaleXa(session, step);
     }
     // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");
   }
 
-  static void open(MysqlSession session, MysqlServerState state, Step step) throws SQLException {
-    if (state.isOpen()) {
+  static void makeWritable(MysqlSession session, MysqlServerState state, Step step)
+      throws SQLException {
+    if (state.isWritable()) {
       return;
     }
     GtidSet decidedOn = GtidSet.parse(step.argument(MysqlSteps.GTIDS));
@@ -57,17 +59,18 @@ final class MysqlChanges {
     }
     if (Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC))
         && !state.semiSync().sourceEnabled()) {
-      semiSyncSource(session, true);
+      setSemiSyncSource(session, true);
     }
     // This also clears super_read_only.
     session.run("SET GLOBAL read_only = OFF");
   }
 
-  static void follow(MysqlSession session, MysqlServerState state, Step step, Credential login)
+  static void changeSource(
+      MysqlSession session, MysqlServerState state, Step step, Credential login)
       throws SQLException {
-    requireClosed(state, step);
-    waitForNobody(session, state);
-    if (state.semiSync().replicaEnabled() && !hasAppliedAll(session)) {
+    requireReadOnly(state, step);
+    disableSemiSyncOnReadOnly(session, state);
+    if (state.semiSync().replicaEnabled() && !drainRelayLog(session)) {
       // Changing the source discards the relay log, so this is no longer an in-sync replica.
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
@@ -82,14 +85,14 @@ final class MysqlChanges {
     session.run("START REPLICA");
     if (state.channel().isEmpty()) {
       // Clients connected while this server was writable, and must reconnect to the new source.
-      MysqlClients.cut(session, login.user());
+      MysqlClients.disconnectAll(session, login.user());
     }
   }
 
   /**
    * Stops the receiver and waits briefly for the applier. Returns whether everything was applied.
    */
-  private static boolean hasAppliedAll(MysqlSession session) throws SQLException {
+  private static boolean drainRelayLog(MysqlSession session) throws SQLException {
     session.run("STOP REPLICA IO_THREAD");
     for (Map<String, String> channel : session.rows("SHOW REPLICA STATUS")) {
       String received = channel.getOrDefault("retrieved_gtid_set", "");
@@ -105,8 +108,9 @@ final class MysqlChanges {
     return true;
   }
 
-  static void start(MysqlSession session, MysqlServerState state, Step step) throws SQLException {
-    requireClosed(state, step);
+  static void startReplication(MysqlSession session, MysqlServerState state, Step step)
+      throws SQLException {
+    requireReadOnly(state, step);
     Channel channel =
         state
             .channel()
@@ -117,18 +121,18 @@ final class MysqlChanges {
     if (!same) {
       throw GuardedStep.changed(step, "it replicates from another source");
     }
-    waitForNobody(session, state);
+    disableSemiSyncOnReadOnly(session, state);
     // This clears the errors of both running and stopped threads.
     session.run("START REPLICA");
   }
 
   static void stopReceiving(MysqlSession session) throws SQLException, UnsupportedServerException {
     session.run("STOP REPLICA IO_THREAD");
-    waitForNobody(session, ServerReader.read(session));
+    disableSemiSyncOnReadOnly(session, ServerReader.read(session));
   }
 
-  static void stop(MysqlSession session, MysqlServerState state) throws SQLException {
-    waitForNobody(session, state);
+  static void stopReplication(MysqlSession session, MysqlServerState state) throws SQLException {
+    disableSemiSyncOnReadOnly(session, state);
     stopReplica(session, state);
   }
 
@@ -145,13 +149,14 @@ final class MysqlChanges {
    * Commits errant GTIDs as empty transactions. Every server then has them, and no replica later
    * requests them from a server that has purged them.
    */
-  static void adopt(MysqlSession session, MysqlServerState state, Step step) throws SQLException {
-    if (!state.isOpen()) {
+  static void commitEmptyTransactions(MysqlSession session, MysqlServerState state, Step step)
+      throws SQLException {
+    if (!state.isWritable()) {
       throw GuardedStep.changed(step, "it is read-only");
     }
-    GtidSet lacking =
+    GtidSet missing =
         GtidSet.parse(step.argument(MysqlSteps.GTIDS)).minus(state.gtids().executed());
-    for (String gtid : lacking.first(MOST_ADOPTED)) {
+    for (String gtid : missing.first(MAX_EMPTY_TRANSACTIONS)) {
       session.run("SET SESSION gtid_next = ?", gtid);
       session.run("COMMIT");
     }
@@ -162,14 +167,15 @@ final class MysqlChanges {
    * Removes the candidate's replication channel. It refuses if anything that the candidate received
    * since the decision is not applied yet.
    *
-   * @param all the final GTID set of the old source
+   * @param finalGtids the final GTID set of the old source
    */
-  static void prepare(MysqlSession session, MysqlServerState state, Step step, GtidSet all)
+  static void prepareSource(
+      MysqlSession session, MysqlServerState state, Step step, GtidSet finalGtids)
       throws SQLException, UnsupportedServerException {
-    requireClosed(state, step);
-    if (!state.gtids().executed().contains(all)) {
+    requireReadOnly(state, step);
+    if (!state.gtids().executed().contains(finalGtids)) {
       throw GuardedStep.changed(
-          step, "%s has more transactions".formatted(step.argument(MysqlSteps.RELIEVES)));
+          step, "%s has more transactions".formatted(step.argument(MysqlSteps.OLD_SOURCE)));
     }
     session.run("STOP REPLICA IO_THREAD");
     MysqlServerState stopped = ServerReader.read(session);
@@ -179,11 +185,11 @@ final class MysqlChanges {
     PartialTransaction.stopReplica(session);
     session.run("RESET REPLICA ALL");
     if (Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC))) {
-      semiSyncSource(session, true);
+      setSemiSyncSource(session, true);
     }
   }
 
-  static void forget(MysqlSession session, MysqlServerState state) throws SQLException {
+  static void resetReplica(MysqlSession session, MysqlServerState state) throws SQLException {
     if (state.channel().filter(channel -> !channel.isActive()).isPresent()) {
       session.run("RESET REPLICA ALL");
     }
@@ -194,17 +200,18 @@ final class MysqlChanges {
    * would wait forever for replicas of its own, and couldn't be stopped. No client is waiting
    * there, because a server becomes read-only only after pending commits have finished.
    */
-  static void waitForNobody(MysqlSession session, MysqlServerState state) throws SQLException {
-    if (state.isClosed() && state.semiSync().sourceEnabled()) {
-      semiSyncSource(session, false);
+  static void disableSemiSyncOnReadOnly(MysqlSession session, MysqlServerState state)
+      throws SQLException {
+    if (state.isReadOnly() && state.semiSync().sourceEnabled()) {
+      setSemiSyncSource(session, false);
     }
   }
 
-  static void semiSyncSource(MysqlSession session, boolean enabled) throws SQLException {
+  static void setSemiSyncSource(MysqlSession session, boolean enabled) throws SQLException {
     session.run("SET GLOBAL rpl_semi_sync_source_enabled = ?", enabled ? 1 : 0);
   }
 
-  static void semiSyncReplica(
+  static void setSemiSyncReplica(
       MysqlSession session, MysqlServerState state, Step step, boolean enabled)
       throws SQLException {
     if (enabled
@@ -223,8 +230,8 @@ final class MysqlChanges {
     }
   }
 
-  static void requireClosed(MysqlServerState state, Step step) {
-    if (!state.isClosed()) {
+  static void requireReadOnly(MysqlServerState state, Step step) {
+    if (!state.isReadOnly()) {
       throw GuardedStep.changed(step, "it is writable");
     }
   }

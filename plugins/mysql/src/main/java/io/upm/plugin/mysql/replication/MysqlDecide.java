@@ -6,7 +6,7 @@ import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Step;
@@ -41,17 +41,18 @@ final class MysqlDecide {
   static Decision decide(MysqlSituation situation) {
     var decide = new MysqlDecide(situation);
     return situation
-        .twins(MysqlSteps.SERVER, Hindrance.TWINS.problem(), Hindrance.TWINS.unblock())
-        .or(decide::intent)
+        .twins(
+            MysqlSteps.SERVER, Blocker.DUPLICATE_UUID.problem(), Blocker.DUPLICATE_UUID.unblock())
+        .or(decide::resumeIntent)
         .orElseGet(() ->
             situation
                 .memory()
                 .source()
-                .map(decide::withSource)
+                .map(decide::withRecordedSource)
                 .orElseGet(() -> MysqlFirstSource.decide(situation)));
   }
 
-  private Optional<Decision> intent() {
+  private Optional<Decision> resumeIntent() {
     return situation
         .memory()
         .intent()
@@ -64,34 +65,34 @@ final class MysqlDecide {
             });
   }
 
-  private Decision withSource(String name) {
+  private Decision withRecordedSource(String name) {
     Optional<Member> member = situation.member(name);
     if (member.isEmpty()) {
       return situation.awaitListed(name);
     }
     return situation
         .known(name)
-        .map(this::withKnownSource)
-        .orElseGet(() -> withUnknownSource(member.get()));
+        .map(this::onSourceReachable)
+        .orElseGet(() -> onSourceUnreachable(member.get()));
   }
 
   /**
    * The source may still be serving clients. Other servers are kept read-only until it is proven
    * that one of them can take over.
    */
-  private Decision withUnknownSource(Member source) {
+  private Decision onSourceUnreachable(Member source) {
     return Questions.<Decision>first(
             () ->
                 situation.known().stream()
-                    .filter(other -> !other.state().isClosed())
-                    .filter(other -> !other.name().equals(situation.wished()))
+                    .filter(other -> !other.state().isReadOnly())
+                    .filter(other -> !other.name().equals(situation.preferredSource()))
                     .findFirst()
-                    .map(other -> new Perform(closing(other, source.name()))),
-            this::isolation)
-        .orElseGet(() -> MysqlFailover.consider(situation, source));
+                    .map(other -> new Perform(fence(other, source.name()))),
+            this::stopIsolatedReplicas)
+        .orElseGet(() -> MysqlFailover.startOrWait(situation, source));
   }
 
-  private Decision withKnownSource(Known source) {
+  private Decision onSourceReachable(ReachableServer source) {
     return protectSource(source)
         .or(() -> repairReplicas(source))
         .or(() -> makePlannedChanges(source))
@@ -103,45 +104,48 @@ final class MysqlDecide {
    * Establishes exactly one writable source with trusted data. This comes first because every later
    * rule relies on it, and because clients can't write until it holds.
    */
-  private Optional<Decision> protectSource(Known source) {
+  private Optional<Decision> protectSource(ReachableServer source) {
     return Questions.first(
-        () -> identity(source),
-        () -> MysqlFailover.outlive(situation, source),
-        () -> succession(source),
-        () -> former(source),
-        () -> rivals(source),
-        () -> Acknowledgers.review(situation, source),
+        () -> checkSourceIdentity(source),
+        () -> MysqlFailover.expirePromotion(situation, source),
+        () -> adoptManualPromotion(source),
+        () -> fenceDemotedSources(source),
+        () -> fenceOtherWriters(source),
+        () -> SemiSyncQuorum.reconcile(situation, source),
         () -> CrashedServers.resolveSource(situation, source),
-        () -> source.state().isOpen() ? Optional.empty() : Optional.of(open(source)),
-        () -> semiSyncOff(source));
+        () ->
+            source.state().isWritable()
+                ? Optional.empty()
+                : Optional.of(makeSourceWritable(source)),
+        () -> disableSemiSync(source));
   }
 
   /**
    * Gets the replicas replicating from the source. This comes second because semi-sync commits wait
    * for replicas, and the next failover needs them.
    */
-  private Optional<Decision> repairReplicas(Known source) {
+  private Optional<Decision> repairReplicas(ReachableServer source) {
     return Questions.first(
-        this::isolation,
-        () -> Filling.of(situation, Optional.of(source)).note(situation.memory()),
-        () -> following(source),
+        this::stopIsolatedReplicas,
+        () -> SeedingReplicas.of(situation, Optional.of(source)).persist(situation.memory()),
+        () -> configureReplicas(source),
         () -> KilledSources.next(situation, source),
-        () -> MysqlFirstSource.noteData(situation, source),
-        () -> Flushes.adoption(situation, source));
+        () -> MysqlFirstSource.recordHasData(situation, source),
+        () -> ErrantFlushes.injectEmptyTransactions(situation, source));
   }
 
   /**
    * Starts a requested switchover, and then does the routine upkeep. These changes need working
    * replicas, so they come third. A re-clone is last, because it stays the decision while it runs.
    */
-  private Optional<Decision> makePlannedChanges(Known source) {
+  private Optional<Decision> makePlannedChanges(ReachableServer source) {
     return Questions.first(
         // A switchover that can't start yet must not block the rules below; reportWaits shows it.
-        () -> otherWish(source).filter(Decision.Remember.class::isInstance),
-        () -> MysqlSwitchover.settle(situation, source),
-        () -> new Readers(situation, Optional.of(source)).lagging().note(situation.memory()),
-        () -> semiSyncOn(source),
-        () -> Acknowledgers.dismiss(situation, source),
+        () -> switchoverRequest(source).filter(Decision.Remember.class::isInstance),
+        () -> MysqlSwitchover.recordPreference(situation, source),
+        () -> new ReadReplicas(situation, Optional.of(source)).lagging().note(situation.memory()),
+        () -> enableSemiSync(source),
+        () -> SemiSyncQuorum.removeInactiveMembers(situation, source),
         () -> SourceEvents.next(situation, source),
         () -> CrashedServers.updateRecloneList(situation),
         () -> MysqlRebuild.next(situation, source));
@@ -151,57 +155,58 @@ final class MysqlDecide {
    * Reports what UPM is waiting for. This comes last because a wait hides all rules after it, and
    * must not keep UPM from doing what it can.
    */
-  private Optional<Decision> reportWaits(Known source) {
+  private Optional<Decision> reportWaits(ReachableServer source) {
     return Questions.first(
-        () -> stuck(source),
-        () -> otherWish(source),
+        () -> awaitBlockedReplica(source),
+        () -> switchoverRequest(source),
         situation::awaitUnknown,
-        () -> trouble(source),
-        () -> SourceEvents.trouble(situation, source));
+        () -> awaitFailingReplica(source),
+        () -> SourceEvents.awaitProblem(situation, source));
   }
 
   /** An untrusted source stays read-only, and replicas fetch the rest of its binary log. */
-  private Decision open(Known source) {
+  private Decision makeSourceWritable(ReachableServer source) {
     if (CrashedServers.isTrusted(situation, source)) {
-      return OpenSource.decide(situation, source);
+      return SourceActivation.decide(situation, source);
     }
-    return source.state().isClosed()
-        ? following(source).orElseGet(() -> CrashedServers.awaitSuccessor(situation, source))
+    return source.state().isReadOnly()
+        ? configureReplicas(source)
+            .orElseGet(() -> CrashedServers.awaitSuccessor(situation, source))
         : new Perform(
-            MysqlSteps.close(
+            MysqlSteps.makeReadOnly(
                 source, "the data of %s isn't trusted after its crash".formatted(source.name())));
   }
 
   /** Handles a changed {@code server_uuid}, which means a new and probably empty data directory. */
-  private Optional<Decision> identity(Known source) {
+  private Optional<Decision> checkSourceIdentity(ReachableServer source) {
     String uuid = source.uuid();
-    Optional<String> remembered = situation.rememberedUuid();
-    if (remembered.filter(uuid::equals).isPresent()) {
+    Optional<String> recordedUuid = situation.recordedSourceUuid();
+    if (recordedUuid.filter(uuid::equals).isPresent()) {
       return Optional.empty();
     }
     boolean holdsEverything =
         situation.unknown().isEmpty()
-            && situation.others(source).stream().allMatch(other -> other.isWithin(source));
+            && situation.others(source).stream().allMatch(other -> other.isSubsetOf(source));
     boolean lostAll =
         source.state().received().isEmpty()
-            && situation.memory().facts().containsKey(MysqlSituation.DATA);
-    if (remembered.isEmpty() || holdsEverything && !lostAll) {
+            && situation.memory().facts().containsKey(MysqlSituation.HAS_DATA);
+    if (recordedUuid.isEmpty() || holdsEverything && !lostAll) {
       return Optional.of(MysqlFirstSource.adopt(situation, source));
     }
-    if (!source.state().isClosed()) {
+    if (!source.state().isReadOnly()) {
       return Optional.of(
           new Perform(
-              MysqlSteps.close(
+              MysqlSteps.makeReadOnly(
                   source, "the data directory of %s was replaced".formatted(source.name()))));
     }
-    Decision succession = MysqlFailover.consider(situation, source.member());
-    return Optional.of(succession instanceof Decision.Remember ? succession : withoutData(source));
+    Decision failover = MysqlFailover.startOrWait(situation, source.member());
+    return Optional.of(failover instanceof Decision.Remember ? failover : awaitSourceData(source));
   }
 
   /** A source that lost its data never serves clients until the user has decided what to do. */
-  private Decision withoutData(Known source) {
-    Optional<Known> other =
-        situation.others(source).stream().filter(one -> !one.isWithin(source)).findFirst();
+  private Decision awaitSourceData(ReachableServer source) {
+    Optional<ReachableServer> other =
+        situation.others(source).stream().filter(one -> !one.isSubsetOf(source)).findFirst();
     if (other.isEmpty() && situation.unknown().isEmpty()) {
       return situation.waitFor(
           "%s has data. Its data directory is new, and no other server has any"
@@ -219,7 +224,7 @@ final class MysqlDecide {
   }
 
   /** Never advises re-cloning the only copy of the data from an empty source. */
-  private static String adviceOnReplacedData(Known source, Known survivor) {
+  private static String adviceOnReplacedData(ReachableServer source, ReachableServer survivor) {
     String promote =
         ("restore its data; or promote %1$s instead: upm promote --to %1$s" + " --accept-data-loss")
             .formatted(survivor.name());
@@ -227,7 +232,7 @@ final class MysqlDecide {
         ? promote
         : MysqlFailure.shortened(
             "%s; or rebuild %s, which discards %s"
-                .formatted(promote, survivor.name(), survivor.beyond(source)));
+                .formatted(promote, survivor.name(), survivor.transactionsMissingOn(source)));
   }
 
   /**
@@ -235,112 +240,115 @@ final class MysqlDecide {
    * last writer with transactions of its own stays writable: fencing it would only add an outage to
    * the conflict that the user has to resolve.
    */
-  private Optional<Decision> rivals(Known source) {
-    List<Known> rivals =
+  private Optional<Decision> fenceOtherWriters(ReachableServer source) {
+    List<ReachableServer> writers =
         situation.others(source).stream()
-            .filter(other -> !other.state().isClosed() && !situation.isStuckFormer(other))
+            .filter(other -> !other.state().isReadOnly() && !situation.isBlockedOldSource(other))
             .toList();
-    Optional<Known> needless =
-        rivals.stream()
-            .filter(rival ->
-                !source.state().isClosed() || rival.member().isolated() || rival.isWithin(source))
+    Optional<ReachableServer> safeToFence =
+        writers.stream()
+            .filter(writer ->
+                !source.state().isReadOnly()
+                    || writer.member().isolated()
+                    || writer.isSubsetOf(source))
             .findFirst();
-    return needless
-        .or(() -> rivals.size() > 1 ? Optional.of(least(rivals)) : Optional.empty())
-        .map(rival -> new Perform(closing(rival, source.name())));
+    return safeToFence
+        .or(() -> writers.size() > 1 ? Optional.of(leastAdvanced(writers)) : Optional.empty())
+        .map(writer -> new Perform(fence(writer, source.name())));
   }
 
   /** Returns a writer whose data another writer also has, or else the last one in the spec. */
-  private static Known least(List<Known> rivals) {
-    return rivals.stream()
-        .filter(one -> rivals.stream().anyMatch(other -> other != one && one.isWithin(other)))
+  private static ReachableServer leastAdvanced(List<ReachableServer> writers) {
+    return writers.stream()
+        .filter(one -> writers.stream().anyMatch(other -> other != one && one.isSubsetOf(other)))
         .reduce((former, latter) -> latter)
-        .orElseGet(rivals::getLast);
+        .orElseGet(writers::getLast);
   }
 
   /**
    * Fences old sources that a failover replaced, and clears the mark once they have no errant data.
    */
-  private Optional<Decision> former(Known source) {
-    List<Known> former =
+  private Optional<Decision> fenceDemotedSources(ReachableServer source) {
+    List<ReachableServer> former =
         situation.others(source).stream()
-            .filter(server -> situation.relieved().contains(server.name()))
+            .filter(server -> situation.demoted().contains(server.name()))
             .toList();
     Optional<Decision> writable =
         former.stream()
-            .filter(server -> !server.state().isClosed())
-            .filter(server -> !situation.isStuckFormer(server) || source.state().isOpen())
+            .filter(server -> !server.state().isReadOnly())
+            .filter(server -> !situation.isBlockedOldSource(server) || source.state().isWritable())
             .findFirst()
             .map(server ->
                 new Perform(
-                    situation.isStuckFormer(server)
+                    situation.isBlockedOldSource(server)
                         ? MysqlSteps.kill(
                             server,
                             "%s took over from %s, whose pending commits no replica will acknowledge"
                                 .formatted(source.name(), server.name()))
-                        : closing(server, source.name())));
+                        : fence(server, source.name())));
     return writable.or(() ->
         former.stream()
-            .filter(server -> server.state().isClosed() && server.isWithin(source))
+            .filter(server -> server.state().isReadOnly() && server.isSubsetOf(source))
             .findFirst()
-            .map(server -> readmitted(server, source)));
+            .map(server -> clearDemotion(server, source)));
   }
 
-  private Decision readmitted(Known server, Known source) {
+  private Decision clearDemotion(ReachableServer server, ReachableServer source) {
     return new Decision.Remember(
-        MysqlSituation.readmitting(situation.memory(), server.name()),
+        MysqlSituation.withoutDemotion(situation.memory(), server.name()),
         "%s has no transactions that %s lacks".formatted(server.name(), source.name()));
   }
 
-  private static Step closing(Known other, String source) {
-    return MysqlSteps.close(
+  private static Step fence(ReachableServer other, String source) {
+    return MysqlSteps.makeReadOnly(
         other, "%s is writable, but %s is the source".formatted(other.name(), source));
   }
 
   /**
    * Adopts a server that was promoted manually, if the spec names it and it has every transaction.
    */
-  private Optional<Decision> succession(Known source) {
-    if (!source.state().isClosed() || !situation.unknown().isEmpty()) {
+  private Optional<Decision> adoptManualPromotion(ReachableServer source) {
+    if (!source.state().isReadOnly() || !situation.unknown().isEmpty()) {
       return Optional.empty();
     }
     return situation
-        .known(situation.wished())
-        .filter(wanted -> !wanted.name().equals(source.name()))
-        .filter(wanted -> wanted.state().isOpen())
+        .known(situation.preferredSource())
+        .filter(preferred -> !preferred.name().equals(source.name()))
+        .filter(preferred -> preferred.state().isWritable())
         // A demoted source that returns from a partition is still writable, but was not promoted.
-        .filter(wanted -> !situation.relieved().contains(wanted.name()))
-        .filter(
-            wanted -> situation.others(wanted).stream().allMatch(other -> other.isWithin(wanted)))
-        .map(wanted -> MysqlFirstSource.adopt(situation, wanted));
+        .filter(preferred -> !situation.demoted().contains(preferred.name()))
+        .filter(preferred ->
+            situation.others(preferred).stream().allMatch(other -> other.isSubsetOf(preferred)))
+        .map(preferred -> MysqlFirstSource.adopt(situation, preferred));
   }
 
-  private Optional<Decision> isolation() {
+  private Optional<Decision> stopIsolatedReplicas() {
     return situation.known().stream()
         .filter(server -> server.member().isolated() && !isSource(server))
         .filter(server -> server.hasChannel(Channel::isActive))
         .findFirst()
         .map(server ->
-            new Perform(MysqlSteps.stop(server, "%s is isolated".formatted(server.name()))));
+            new Perform(
+                MysqlSteps.stopReplication(server, "%s is isolated".formatted(server.name()))));
   }
 
-  private Optional<Decision> following(Known source) {
+  private Optional<Decision> configureReplicas(ReachableServer source) {
     List<Step> steps =
         replicas(source).stream()
-            .sorted(Comparator.comparing(FirstFollowers::isSlowToStop))
-            .flatMap(replica -> MysqlFollowing.of(situation, source, replica).step().stream())
+            .sorted(Comparator.comparing(InitialReplicas::isSlowToStop))
+            .flatMap(replica -> ReplicaHealth.of(situation, source, replica).nextStep().stream())
             .toList();
     return steps.isEmpty()
         ? Optional.empty()
-        : Acknowledgers.admit(situation, source, steps.stream().map(Step::node).toList())
+        : SemiSyncQuorum.addMembers(situation, source, steps.stream().map(Step::node).toList())
             .or(() -> Optional.of(new Perform(steps.getFirst())));
   }
 
-  private List<Known> replicas(Known source) {
-    return situation.others(source).stream().filter(Known::belongs).toList();
+  private List<ReachableServer> replicas(ReachableServer source) {
+    return situation.others(source).stream().filter(ReachableServer::belongs).toList();
   }
 
-  private Optional<Decision> semiSyncOff(Known source) {
+  private Optional<Decision> disableSemiSync(ReachableServer source) {
     return !situation.semiSync() && source.state().semiSync().sourceEnabled()
         ? Optional.of(
             new Perform(
@@ -352,7 +360,7 @@ final class MysqlDecide {
         : Optional.empty();
   }
 
-  private Optional<Decision> semiSyncOn(Known source) {
+  private Optional<Decision> enableSemiSync(ReachableServer source) {
     SemiSync state = source.state().semiSync();
     if (!situation.semiSync() || state.sourceEnabled()) {
       return Optional.empty();
@@ -360,9 +368,9 @@ final class MysqlDecide {
     long acknowledging =
         replicas(source).stream()
             .filter(replica -> replica.state().semiSync().replicaActive())
-            .filter(replica -> MysqlFollowing.of(situation, source, replica).isSetUp())
+            .filter(replica -> ReplicaHealth.of(situation, source, replica).isConfigured())
             .count();
-    if (state.loaded() && acknowledging >= state.needed()) {
+    if (state.loaded() && acknowledging >= state.requiredAcks()) {
       return Optional.of(
           new Perform(
               MysqlSteps.semiSyncSource(
@@ -374,29 +382,30 @@ final class MysqlDecide {
         situation.waitFor(
             state.loaded()
                 ? "%d replicas send acknowledgements, so that semi-sync can be enabled"
-                    .formatted(state.needed())
+                    .formatted(state.requiredAcks())
                 : "%s has the semi-synchronous plugins".formatted(source.name()),
             "check the replicas' problems in status. Until then the effective mode is %s"
                 .formatted(MysqlEngine.ASYNC)));
   }
 
-  private Optional<Decision> stuck(Known source) {
+  private Optional<Decision> awaitBlockedReplica(ReachableServer source) {
     return replicas(source).stream()
-        .map(replica -> MysqlFollowing.of(situation, source, replica))
-        .flatMap(following -> following.stuck().or(following::delayed).stream())
+        .map(replica -> ReplicaHealth.of(situation, source, replica))
+        .flatMap(replication -> replication.blocker().or(replication::delayBlocker).stream())
         .findFirst()
-        .map(stuck -> stuck.await("every replica can replicate"));
+        .map(blocker -> blocker.await("every replica can replicate"));
   }
 
-  private Optional<Decision> otherWish(Known source) {
-    return situation.isContentWith(source)
+  private Optional<Decision> switchoverRequest(ReachableServer source) {
+    return situation.mayStaySource(source)
         ? Optional.empty()
-        : Optional.of(MysqlSwitchover.begin(situation, source));
+        : Optional.of(MysqlSwitchover.startOrWait(situation, source));
   }
 
-  private Optional<Decision> trouble(Known source) {
+  private Optional<Decision> awaitFailingReplica(ReachableServer source) {
     return replicas(source).stream()
-        .filter(replica -> MysqlFollowing.of(situation, source, replica).trouble().isPresent())
+        .filter(
+            replica -> ReplicaHealth.of(situation, source, replica).transientProblem().isPresent())
         .findFirst()
         .map(replica ->
             situation.waitFor(
@@ -405,7 +414,7 @@ final class MysqlDecide {
                     .formatted(replica.name())));
   }
 
-  private boolean isSource(Known server) {
+  private boolean isSource(ReachableServer server) {
     return situation.memory().source().filter(server.name()::equals).isPresent();
   }
 }

@@ -7,7 +7,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Promotion;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
@@ -28,11 +28,11 @@ import java.util.Set;
  *   <li>A failover starts when neither UPM nor any reachable replica is connected to the source, or
  *       when UPM isn't and the source's Pod is deleted. The reachable replicas must form a quorum.
  *       If the source's process has ended and its agent is alive, it gets {@link
- *       MysqlReplicationSpec.Failover#patience} to restart, unless it can truncate its binary log
- *       later ({@link KilledSources}).
+ *       MysqlReplicationSpec.Failover#gracePeriod} to restart, unless it can truncate its binary
+ *       log later ({@link KilledSources}).
  *   <li>The replicas stop their receiver threads. Once enough have stopped, the old source can't
  *       get a commit acknowledged, wherever it is and whoever reaches it, and every acknowledged
- *       commit is on one of them ({@link Acknowledgers}). This is the only fencing, and it is
+ *       commit is on one of them ({@link SemiSyncQuorum}). This is the only fencing, and it is
  *       sufficient.
  *   <li>The replica that received everything applies it, and is recorded as the source at a new
  *       epoch. That is the point of no return. The usual rules for a source do the rest.
@@ -47,10 +47,10 @@ final class MysqlFailover {
   /**
    * How long to wait for a quorum of replicas. It doesn't apply once they have stopped receiving.
    */
-  static final Duration LIMIT = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** A replica notices a dead source slightly later than UPM does. */
-  private static final Duration AGAIN = Duration.ofMillis(500);
+  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(500);
 
   /** An intent note whose presence means that the source's process had ended and was restarting. */
   private static final String RESTARTS = "restarts";
@@ -60,7 +60,7 @@ final class MysqlFailover {
 
   private final MysqlSituation situation;
   private final Member source;
-  private final List<Known> others;
+  private final List<ReachableServer> others;
 
   private MysqlFailover(MysqlSituation situation, Member source) {
     this.situation = situation;
@@ -73,35 +73,40 @@ final class MysqlFailover {
    *
    * @param source the recorded source, which is unreachable or has lost its data
    */
-  static Decision consider(MysqlSituation situation, Member source) {
+  static Decision startOrWait(MysqlSituation situation, Member source) {
     var failover = new MysqlFailover(situation, source);
-    return failover.obstacle().orElseGet(() -> failover.begin(failover.whyLost()));
+    return failover.findBlocker().orElseGet(() -> failover.start(failover.describeSourceFailure()));
   }
 
   /** Starts a failover from a reachable source with untrusted data, if that is allowed and safe. */
-  static Optional<Decision> replaceCrashed(MysqlSituation situation, Known source) {
+  static Optional<Decision> replaceCrashed(MysqlSituation situation, ReachableServer source) {
     var failover = new MysqlFailover(situation, source.member());
-    boolean allowed = situation.spec().failover().automatic() || failover.demanded().isPresent();
-    return CrashedServers.doubt(situation, source)
-        .filter(doubt -> allowed && failover.isCrashedAndReplaceable())
-        .map(doubt ->
-            failover.begin("the source %s is back, but %s".formatted(source.name(), doubt)));
+    boolean allowed =
+        situation.spec().failover().automatic() || failover.requestedPromotion().isPresent();
+    return CrashedServers.distrustReason(situation, source)
+        .filter(distrustReason -> allowed && failover.isCrashedAndReplaceable())
+        .map(distrustReason ->
+            failover.start(
+                "the source %s is back, but %s".formatted(source.name(), distrustReason)));
   }
 
   private boolean isCrashedAndReplaceable() {
     return situation
         .known(source.name())
-        .filter(crashed -> isBack() && crashed.state().isClosed())
+        .filter(crashed -> isSourceBack() && crashed.state().isReadOnly())
         .filter(crashed -> !CrashedServers.isTrusted(situation, crashed))
         .flatMap(crashed ->
-            best()
+            bestCandidate()
                 .filter(next ->
                     lossAccepted() || CrashedServers.hasAllCommits(situation, next, crashed)))
         .isPresent();
   }
 
-  private boolean isBack() {
-    return situation.known(source.name()).map(Known::uuid).equals(situation.rememberedUuid());
+  private boolean isSourceBack() {
+    return situation
+        .known(source.name())
+        .map(ReachableServer::uuid)
+        .equals(situation.recordedSourceUuid());
   }
 
   /** Continues or abandons a failover in progress. */
@@ -118,11 +123,11 @@ final class MysqlFailover {
    *
    * @param source the recorded source
    */
-  static Optional<Decision> outlive(MysqlSituation situation, Known source) {
+  static Optional<Decision> expirePromotion(MysqlSituation situation, ReachableServer source) {
     Memory memory = situation.memory();
     return new MysqlFailover(situation, source.member())
-        .demanded()
-        .filter(promotion -> source.state().isOpen())
+        .requestedPromotion()
+        .filter(promotion -> source.state().isWritable())
         .map(promotion ->
             new Remember(
                 memory.withEpoch(memory.epoch() + 1),
@@ -130,7 +135,7 @@ final class MysqlFailover {
                     .formatted(source.name(), promotion.to())));
   }
 
-  private Optional<Promotion> demanded() {
+  private Optional<Promotion> requestedPromotion() {
     long now = situation.memory().epoch();
     // A failover raises the epoch. A request from just before it stays valid while it runs.
     long before = situation.memory().intent().map(intent -> intent.epoch() - 1).orElse(now);
@@ -138,57 +143,59 @@ final class MysqlFailover {
   }
 
   private boolean lossAccepted() {
-    return demanded().filter(Promotion::acceptDataLoss).isPresent();
+    return requestedPromotion().filter(Promotion::acceptDataLoss).isPresent();
   }
 
   /** Returns why no failover can start, with what the user can do. */
-  private Optional<Decision> obstacle() {
+  private Optional<Decision> findBlocker() {
     if (lossAccepted()) {
       return Optional.empty();
     }
-    return unwanted()
-        .map(this::unlessKilled)
-        .or(this::heard)
-        .or(() -> unproven().map(awaited -> unlessKilled(awaited, missing())));
+    return blockedByPolicy()
+        .map(this::restartKilledSourceOr)
+        .or(this::blockedByConnectedReplica)
+        .or(() ->
+            blockedByMissingReplicas()
+                .map(decision -> restartKilledSourceOr(decision, missingForProof())));
   }
 
   /** Lets a killed source start again when no replica takes over. */
-  private Decision unlessKilled(Decision awaited) {
-    return KilledSources.letStart(situation, source.name(), awaited);
+  private Decision restartKilledSourceOr(Decision decision) {
+    return KilledSources.allowStartOr(situation, source.name(), decision);
   }
 
   /** Doesn't restart the source yet if the missing replicas are only slow to answer. */
-  private Decision unlessKilled(Decision awaited, Set<String> missing) {
-    MysqlObservation.Signs signs = situation.seen().signs();
+  private Decision restartKilledSourceOr(Decision decision, Set<String> missing) {
+    MysqlObservation.Signs signs = situation.observation().signs();
     boolean slow =
         missing.stream()
             .allMatch(name ->
                 situation.known(name).isEmpty()
-                    && signs.attended().contains(name)
-                    && !signs.gone().contains(name));
-    return slow && situation.seen().killed().containsKey(source.name())
+                    && signs.agentConnected().contains(name)
+                    && !signs.processEnded().contains(name));
+    return slow && situation.observation().killed().containsKey(source.name())
         ? new Decision.WaitFor(
             "%s answers and can take over".formatted(String.join(", ", missing)),
-            situation.at().plus(AGAIN),
+            situation.at().plus(RECHECK_INTERVAL),
             "nothing needs to be done")
-        : unlessKilled(awaited);
+        : restartKilledSourceOr(decision);
   }
 
-  private Optional<Decision> unwanted() {
-    if (!situation.spec().failover().automatic() && demanded().isEmpty()) {
+  private Optional<Decision> blockedByPolicy() {
+    if (!situation.spec().failover().automatic() && requestedPromotion().isEmpty()) {
       return Optional.of(
-          unreachable(
+          awaitSource(
               "spec.failover.automatic is false",
               "promote %1$s if that loses no data: upm promote --to %1$s"));
     }
     if (!situation.semiSync()) {
       return Optional.of(
-          unreachable(
+          awaitSource(
               "in mode %s the replicas may lack acknowledged commits"
                   .formatted(MysqlEngine.ASYNC)));
     }
-    return Acknowledgers.promise(situation.memory()).filter(needed -> needed > 0).isEmpty()
-        ? Optional.of(unreachable("the source may have acknowledged commits that no replica has"))
+    return SemiSyncQuorum.requiredAcks(situation.memory()).filter(needed -> needed > 0).isEmpty()
+        ? Optional.of(awaitSource("the source may have acknowledged commits that no replica has"))
         : Optional.empty();
   }
 
@@ -198,70 +205,72 @@ final class MysqlFailover {
    * address, if the replica was pointed at another member, or if the source's Pod is deleted, which
    * cuts off clients too.
    */
-  private Optional<Decision> heard() {
+  private Optional<Decision> blockedByConnectedReplica() {
     return others.stream()
-        .filter(server -> !isWithdrawn())
+        .filter(server -> !isSourcePodDeleted())
         .filter(server -> situation.known(source.name()).isEmpty())
         .filter(server ->
-            server.hasChannel(one -> one.receiver() == Receiver.YES && !leadsElsewhere(one)))
-        .filter(Known::belongs)
+            server.hasChannel(
+                one -> one.receiver() == Receiver.YES && !replicatesFromOtherMember(one)))
+        .filter(ReachableServer::belongs)
         .findFirst()
         .map(server ->
             new Decision.WaitFor(
                 ("the source %s is reachable. Failover is blocked because %s is still"
                         + " connected to it")
                     .formatted(source.name(), server.name()),
-                situation.at().plus(AGAIN),
+                situation.at().plus(RECHECK_INTERVAL),
                 "check the network between the runtime and the source, which probably still"
                     + " serves its clients"));
   }
 
-  private boolean leadsElsewhere(Channel channel) {
+  private boolean replicatesFromOtherMember(Channel channel) {
     return situation.members().stream()
         .filter(member -> !member.name().equals(source.name()))
         .anyMatch(member -> member.isSourceOf(channel));
   }
 
-  private Optional<Decision> unproven() {
-    Set<String> missing = missing();
+  private Optional<Decision> blockedByMissingReplicas() {
+    Set<String> missing = missingForProof();
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            unreachable(
+            awaitSource(
                 "%s may have commits that no other server has"
                     .formatted(String.join(", ", missing))));
   }
 
-  private Decision unreachable(String why) {
-    return unreachable(
-        why,
+  private Decision awaitSource(String reason) {
+    return awaitSource(
+        reason,
         "accept the loss of the commits that only it has: upm promote --to %1$s"
             + " --accept-data-loss");
   }
 
-  private Decision unreachable(String why, String otherwise) {
+  private Decision awaitSource(String reason, String alternative) {
     return situation.waitFor(
-        "the source %s is reachable. Failover is blocked because %s".formatted(source.name(), why),
-        new Successor(situation, others).way(otherwise));
+        "the source %s is reachable. Failover is blocked because %s"
+            .formatted(source.name(), reason),
+        new FailoverCandidates(situation, others).unblockAdvice(alternative));
   }
 
-  private Set<String> missing() {
-    return Acknowledgers.missingForProof(situation, others);
+  private Set<String> missingForProof() {
+    return SemiSyncQuorum.missingForProof(situation, others);
   }
 
-  private static boolean receives(Known server) {
+  private static boolean isReceiving(ReachableServer server) {
     return server.hasChannel(one -> one.receiver() != Receiver.NO);
   }
 
   /**
    * Restarts the stopped receivers before abandoning, because the source may still serve clients.
    */
-  private Decision giveUp(String why) {
+  private Decision resumeReplicationAndAbandon(String reason) {
     return others.stream()
-        .filter(Known::belongs)
+        .filter(ReachableServer::belongs)
         // A replica outside the quorum, such as a fenced one, would acknowledge commits unnoticed.
         .filter(server ->
-            Acknowledgers.names(situation.memory())
+            SemiSyncQuorum.recordedMembers(situation.memory())
                 .map(names -> names.contains(server.name()))
                 .orElse(true))
         .filter(server ->
@@ -272,126 +281,128 @@ final class MysqlFailover {
         .findFirst()
         .<Decision>map(server ->
             new Perform(
-                MysqlSteps.receive(
+                MysqlSteps.resumeReplication(
                     server,
                     source,
                     "%s is still the source, and may be running".formatted(source.name()))))
-        .orElseGet(() -> abandon(situation, why));
+        .orElseGet(() -> abandon(situation, reason));
   }
 
-  private Decision begin(String why) {
-    boolean ended = hasEnded();
-    var notes = new HashMap<>(Map.of(FROM, source.name(), Intent.LOSS, loss()));
+  private Decision start(String reason) {
+    boolean ended = hasSourceProcessEnded();
+    var notes = new HashMap<>(Map.of(FROM, source.name(), Intent.LOSS, describeLoss()));
     if (ended) {
       notes.put(RESTARTS, "");
     }
-    String target = best().map(Known::name).orElse(source.name());
-    Intent intent = situation.intent(KIND, target, patience(ended).plus(LIMIT), notes);
-    return new Remember(situation.memory().withIntent(intent), why);
+    String target = bestCandidate().map(ReachableServer::name).orElse(source.name());
+    Intent intent = situation.intent(KIND, target, restartGracePeriod(ended).plus(TIMEOUT), notes);
+    return new Remember(situation.memory().withIntent(intent), reason);
   }
 
-  private String whyLost() {
-    return (isWithdrawn()
+  private String describeSourceFailure() {
+    return (isSourcePodDeleted()
             ? "the Pod of the source %s was deleted: %s"
             : "the source %s is unreachable from UPM and from its replicas: %s")
         .formatted(source.name(), situation.reading(source.name()).why());
   }
 
-  private String loss() {
+  private String describeLoss() {
     return lossAccepted()
         ? "the acknowledged commits that only %s had; the user accepted this loss"
             .formatted(source.name())
         : "nothing that was acknowledged";
   }
 
-  private boolean isWithdrawn() {
-    return situation.seen().signs().withdrawn().contains(source.name());
+  private boolean isSourcePodDeleted() {
+    return situation.observation().signs().podDeleted().contains(source.name());
   }
 
-  private boolean hasEnded() {
-    return situation.seen().signs().gone().contains(source.name());
+  private boolean hasSourceProcessEnded() {
+    return situation.observation().signs().processEnded().contains(source.name());
   }
 
   /** There is no grace period if the user accepts data loss. */
-  private Duration patience(boolean ended) {
+  private Duration restartGracePeriod(boolean ended) {
     return ended && !lossAccepted()
-        ? KilledSources.patience(situation, source.name(), others.size())
+        ? KilledSources.restartGracePeriod(situation, source.name(), others.size())
         : Duration.ZERO;
   }
 
   private Decision next(Intent intent) {
-    if (isBack() && !isCrashedAndReplaceable()) {
+    if (isSourceBack() && !isCrashedAndReplaceable()) {
       return abandon(situation, "%s is reachable again".formatted(source.name()));
     }
-    boolean restarts = intent.notes().containsKey(RESTARTS) || hasEnded();
-    Instant patient = intent.began().plus(patience(restarts));
-    if (situation.at().isBefore(patient)) {
-      return unlessKilled(
+    boolean restarts = intent.notes().containsKey(RESTARTS) || hasSourceProcessEnded();
+    Instant graceEnd = intent.began().plus(restartGracePeriod(restarts));
+    if (situation.at().isBefore(graceEnd)) {
+      return restartKilledSourceOr(
           new Decision.WaitFor(
               "%s has restarted".formatted(source.name()),
-              patient,
+              graceEnd,
               "nothing needs to be done: a replica takes over if it doesn't restart in time"));
     }
-    Set<String> missing = lossAccepted() || isBack() ? Set.of() : missing();
+    Set<String> missing = lossAccepted() || isSourceBack() ? Set.of() : missingForProof();
     if (!missing.isEmpty()) {
-      String why =
+      String reason =
           "%s may have commits that no other server has".formatted(String.join(", ", missing));
       return situation.at().isBefore(intent.deadline())
-          ? unlessKilled(
+          ? restartKilledSourceOr(
               new Decision.WaitFor(
-                  "one of the missing replicas is reachable. Failover is blocked because " + why,
+                  "one of the missing replicas is reachable. Failover is blocked because " + reason,
                   intent.deadline(),
                   "bring back that replica or the source %s".formatted(source.name())),
               missing)
-          : giveUp(why);
+          : resumeReplicationAndAbandon(reason);
     }
-    List<Known> receiving = others.stream().filter(MysqlFailover::receives).toList();
+    List<ReachableServer> receiving = others.stream().filter(MysqlFailover::isReceiving).toList();
     return receiving.isEmpty()
-        ? best().map(this::promote).orElseGet(this::nobody)
+        ? bestCandidate().map(this::promote).orElseGet(this::awaitCandidate)
         : new Perform(
             MysqlSteps.stopReceiving(
                 receiving,
                 "no replica may acknowledge further commits of %s".formatted(source.name())));
   }
 
-  private Decision nobody() {
-    return unlessKilled(
+  private Decision awaitCandidate() {
+    return restartKilledSourceOr(
         situation.waitFor(
             "a replica of %s can be promoted and has everything that the others received"
                 .formatted(source.name()),
             "bring %s back, or fix the replicas' problems in status".formatted(source.name())
-                + new Successor(situation, others).lastResort()));
+                + new FailoverCandidates(situation, others).dataLossAdvice()));
   }
 
-  private Optional<Known> best() {
-    var successor = new Successor(situation, others);
+  private Optional<ReachableServer> bestCandidate() {
+    var successor = new FailoverCandidates(situation, others);
     return lossAccepted()
-        ? situation.known(demanded().orElseThrow().to()).filter(successor::isFit)
-        : successor.best(demanded().map(Promotion::to).orElseGet(situation::wished));
+        ? situation.known(requestedPromotion().orElseThrow().to()).filter(successor::isPromotable)
+        : successor.best(
+            requestedPromotion().map(Promotion::to).orElseGet(situation::preferredSource));
   }
 
-  private Decision promote(Known candidate) {
-    GtidSet waiting = Successor.unapplied(candidate);
-    if (!waiting.isEmpty()) {
+  private Decision promote(ReachableServer candidate) {
+    GtidSet unapplied = FailoverCandidates.unapplied(candidate);
+    if (!unapplied.isEmpty()) {
       return new Decision.WaitFor(
           MysqlFailure.shortened(
-              "%s has applied its relay log (remaining: %s)".formatted(candidate.name(), waiting)),
-          situation.at().plus(LIMIT),
+              "%s has applied its relay log (remaining: %s)"
+                  .formatted(candidate.name(), unapplied)),
+          situation.at().plus(TIMEOUT),
           "nothing needs to be done: it is promoted afterwards");
     }
     if (candidate.state().channel().isPresent()) {
       return new Perform(
-          MysqlSteps.prepare(
+          MysqlSteps.prepareForFailover(
               candidate,
               situation.semiSync(),
               "%s takes over from %s, and has all of its acknowledged commits"
                   .formatted(candidate.name(), source.name())));
     }
-    return new Successor(situation, others).takeOver(source.name(), candidate);
+    return new FailoverCandidates(situation, others).recordPromotion(source.name(), candidate);
   }
 
-  private static Decision abandon(MysqlSituation situation, String why) {
+  private static Decision abandon(MysqlSituation situation, String reason) {
     return new Remember(
-        situation.memory().withoutIntent(), "the failover is abandoned: %s".formatted(why));
+        situation.memory().withoutIntent(), "the failover is abandoned: %s".formatted(reason));
   }
 }

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.SourceWish;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Memory;
@@ -19,100 +19,105 @@ import java.util.Optional;
  */
 final class MysqlFirstSource {
   private final MysqlSituation situation;
-  private final Known preferred;
+  private final ReachableServer preferred;
 
-  private MysqlFirstSource(MysqlSituation situation, Known preferred) {
+  private MysqlFirstSource(MysqlSituation situation, ReachableServer preferred) {
     this.situation = situation;
     this.preferred = preferred;
   }
 
   static Decision decide(MysqlSituation situation) {
-    String wanted = situation.wished();
-    Optional<Known> preferred = situation.known(wanted);
-    List<Known> open = situation.where(one -> !one.state().isClosed());
+    String preferredName = situation.preferredSource();
+    Optional<ReachableServer> preferred = situation.known(preferredName);
+    List<ReachableServer> writable = situation.where(one -> !one.state().isReadOnly());
     boolean onlyPreferred =
-        preferred.filter(one -> one.state().isOpen()).isPresent() && open.size() == 1;
+        preferred.filter(one -> one.state().isWritable()).isPresent() && writable.size() == 1;
     if (onlyPreferred) {
       return adopt(situation, preferred.orElseThrow());
     }
     if (!situation.unknown().isEmpty() || preferred.isEmpty()) {
       return situation.awaitFirstSight("start it, remove it from the spec, or set isolated on it");
     }
-    return new MysqlFirstSource(situation, preferred.get()).decideKnowingAll(open);
+    return new MysqlFirstSource(situation, preferred.get()).decideWithAllReachable(writable);
   }
 
   /** Records a server as the source, with its semi-sync replicas still unknown. */
-  static Decision adopt(MysqlSituation situation, Known source) {
-    return succeed(situation, Acknowledgers.unknown(situation.memory()), source);
+  static Decision adopt(MysqlSituation situation, ReachableServer source) {
+    return recordSource(situation, SemiSyncQuorum.cleared(situation.memory()), source);
   }
 
   /** Records a server as the source, at a new epoch. */
-  static Remember succeed(MysqlSituation situation, Memory before, Known source) {
+  static Remember recordSource(MysqlSituation situation, Memory before, ReachableServer source) {
     // It may have been demoted earlier, and no replica may replicate from a demoted server.
     Memory memory =
-        new SourceWish(MysqlSituation.readmitting(before, source.name()))
-            .noting(situation.wished())
+        new SourceWish(MysqlSituation.withoutDemotion(before, source.name()))
+            .noting(situation.preferredSource())
             .with(MysqlSituation.SOURCE_UUID, source.uuid())
             .withSource(source.name())
             .withEpoch(before.epoch() + 1);
     return new Remember(
         source.executed().isEmpty()
-            ? memory.without(MysqlSituation.DATA)
-            : memory.with(MysqlSituation.DATA, "true"),
+            ? memory.without(MysqlSituation.HAS_DATA)
+            : memory.with(MysqlSituation.HAS_DATA, "true"),
         "%s is now the source".formatted(source.name()));
   }
 
   /** Records that a source which started empty now has data. */
-  static Optional<Decision> noteData(MysqlSituation situation, Known source) {
+  static Optional<Decision> recordHasData(MysqlSituation situation, ReachableServer source) {
     Memory memory = situation.memory();
-    return source.executed().isEmpty() || memory.fact(MysqlSituation.DATA).isPresent()
+    return source.executed().isEmpty() || memory.fact(MysqlSituation.HAS_DATA).isPresent()
         ? Optional.empty()
         : Optional.of(
             new Remember(
-                memory.with(MysqlSituation.DATA, "true"), "%s has data".formatted(source.name())));
+                memory.with(MysqlSituation.HAS_DATA, "true"),
+                "%s has data".formatted(source.name())));
   }
 
-  private Decision decideKnowingAll(List<Known> open) {
-    List<Known> rivals = open.stream().filter(one -> !one.name().equals(preferred.name())).toList();
-    for (Known rival : rivals) {
-      if (rival.member().isolated()) {
-        return close(rival, "is isolated");
+  private Decision decideWithAllReachable(List<ReachableServer> writable) {
+    List<ReachableServer> otherWriters =
+        writable.stream().filter(one -> !one.name().equals(preferred.name())).toList();
+    for (ReachableServer writer : otherWriters) {
+      if (writer.member().isolated()) {
+        return fence(writer, "is isolated");
       }
     }
-    if (rivals.isEmpty()) {
-      Decision next = OpenSource.decide(situation, preferred);
+    if (otherWriters.isEmpty()) {
+      Decision next = SourceActivation.decide(situation, preferred);
       // Record the source before it becomes writable. If the preference changed in between, it
       // could neither become read-only, because its commits wait for replicas, nor get any
       // replicas.
-      return next instanceof Decision.Perform(Step step) && step.kind().equals(MysqlSteps.OPEN)
+      return next instanceof Decision.Perform(Step step)
+              && step.kind().equals(MysqlSteps.MAKE_WRITABLE)
           ? adopt(situation, preferred)
           : next;
     }
-    if (rivals.size() == 1 && preferred.state().isClosed() && isLive(rivals.getFirst())) {
-      return adopt(situation, rivals.getFirst());
+    if (otherWriters.size() == 1
+        && preferred.state().isReadOnly()
+        && isActualSource(otherWriters.getFirst())) {
+      return adopt(situation, otherWriters.getFirst());
     }
-    for (Known rival : rivals) {
-      if (rival.isWithin(preferred)) {
-        return close(
-            rival,
+    for (ReachableServer writer : otherWriters) {
+      if (writer.isSubsetOf(preferred)) {
+        return fence(
+            writer,
             "is not the source and has no transactions that %s lacks".formatted(preferred.name()));
       }
     }
     return situation.waitFor(
         "only one server is writable. Currently %s are writable, and their data differs"
-            .formatted(Respondent.names(open, ", ")),
+            .formatted(Respondent.names(writable, ", ")),
         "set super_read_only=ON on all but the server whose data you want to keep,"
             + " and name that server in spec.source");
   }
 
   /** Whether a running cluster uses this server as its source, whatever the spec prefers. */
-  private boolean isLive(Known rival) {
-    boolean followed = preferred.hasChannel(channel -> rival.member().isSourceOf(channel));
-    return followed || !rival.isWithin(preferred);
+  private boolean isActualSource(ReachableServer writer) {
+    boolean followed = preferred.hasChannel(channel -> writer.member().isSourceOf(channel));
+    return followed || !writer.isSubsetOf(preferred);
   }
 
-  private static Decision close(Known rival, String why) {
+  private static Decision fence(ReachableServer writer, String reason) {
     return new Decision.Perform(
-        MysqlSteps.close(rival, "%s is writable, but %s".formatted(rival.name(), why)));
+        MysqlSteps.makeReadOnly(writer, "%s is writable, but %s".formatted(writer.name(), reason)));
   }
 }

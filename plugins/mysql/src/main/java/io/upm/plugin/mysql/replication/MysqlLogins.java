@@ -25,8 +25,8 @@ public final class MysqlLogins {
 
   /** Reads something in a session. */
   @FunctionalInterface
-  public interface ServerQuestion<T> {
-    T ask(MysqlSession session) throws SQLException, UnsupportedServerException;
+  public interface ServerQuery<T> {
+    T query(MysqlSession session) throws SQLException, UnsupportedServerException;
   }
 
   /** Says why a server can't be read, without the driver's message, which may contain secrets. */
@@ -37,7 +37,7 @@ public final class MysqlLogins {
     final boolean refused;
 
     private UnreadableException(Exception e) {
-      super(e instanceof SQLException ? MysqlFailure.sentence(e) : String.valueOf(e.getMessage()));
+      super(e instanceof SQLException ? MysqlFailure.describe(e) : String.valueOf(e.getMessage()));
       this.refused = MysqlFailure.isRefused(e);
     }
   }
@@ -45,11 +45,11 @@ public final class MysqlLogins {
   private MysqlLogins() {}
 
   /** Runs a query on a server. */
-  public static <T> T ask(
-      Nodes nodes, Node node, Credential credential, Duration limit, ServerQuestion<T> question)
+  public static <T> T query(
+      Nodes nodes, Node node, Credential credential, Duration timeout, ServerQuery<T> query)
       throws UnreadableException {
-    try (MysqlSession session = session(nodes, node, credential, limit)) {
-      return question.ask(session);
+    try (MysqlSession session = session(nodes, node, credential, timeout)) {
+      return query.query(session);
     } catch (SQLException | UnsupportedServerException e) {
       throw new UnreadableException(e);
     }
@@ -58,46 +58,47 @@ public final class MysqlLogins {
   /** Describes a step's failure for {@link GuardedStep}. */
   public static Optional<String> explain(Exception failure) {
     return failure instanceof SQLException sql
-        ? Optional.of(MysqlFailure.withoutText(sql))
+        ? Optional.of(MysqlFailure.describeWithoutServerText(sql))
         : Optional.empty();
   }
 
   /** Opens a {@linkplain #MANAGEMENT management} session with the first password that works. */
-  public static MysqlSession session(Nodes nodes, Node node, Credential credential, Duration limit)
-      throws SQLException {
+  public static MysqlSession session(
+      Nodes nodes, Node node, Credential credential, Duration timeout) throws SQLException {
     return SqlSession.shared(
         nodes,
         node,
         MysqlSession.class,
-        limit,
-        all ->
-            MysqlLogin.FIRST.open(
+        timeout,
+        total ->
+            MysqlLogin.PASSWORD_FALLBACK.open(
                 credential,
-                all,
-                (password, left) -> open(node.endpoint(), credential.user(), password, left)));
+                total,
+                (password, remaining) ->
+                    open(node.endpoint(), credential.user(), password, remaining)));
   }
 
   /**
    * Returns the credential with the password that the server accepts. Without previous passwords no
    * login is tried, because the account may not be allowed to connect from the runtime.
    */
-  public static Credential taken(Endpoint endpoint, Credential credential, Duration limit)
-      throws SQLException {
+  public static Credential withAcceptedPassword(
+      Endpoint endpoint, Credential credential, Duration timeout) throws SQLException {
     if (credential.former().isEmpty()) {
       return credential;
     }
-    return MysqlLogin.FIRST.open(
+    return MysqlLogin.PASSWORD_FALLBACK.open(
         credential,
-        limit,
-        (password, left) -> {
-          open(endpoint, credential.user(), password, left).close();
+        timeout,
+        (password, remaining) -> {
+          open(endpoint, credential.user(), password, remaining).close();
           return new Credential(credential.user(), password);
         });
   }
 
   private static MysqlSession open(
-      Endpoint endpoint, String user, Password password, Duration limit) throws SQLException {
+      Endpoint endpoint, String user, Password password, Duration timeout) throws SQLException {
     return MysqlSession.open(
-        new MysqlLogin(endpoint.host(), endpoint.port(), user, password), limit);
+        new MysqlLogin(endpoint.host(), endpoint.port(), user, password), timeout);
   }
 }

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
-import io.upm.plugin.mysql.event.SeenEvents;
+import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Map;
@@ -25,28 +25,29 @@ public record MysqlObservation(
    * Evidence from Kubernetes, from agents, or from comparing servers.
    *
    * @param managed servers with a Unit, which always start read-only and with replication stopped
-   * @param gone servers whose host refuses connections, which shows that their process has ended
-   * @param withdrawn servers whose Pod is deleted; they get no traffic but may still be running
-   * @param attended servers whose agent is connected and will restart them
-   * @param current replicas that had received everything that the writable server had executed when
-   *     it was read
-   * @param flushed errant FLUSH transactions of replicas, which are removed from all states
+   * @param processEnded servers whose host refuses connections, which shows that their process has
+   *     ended
+   * @param podDeleted servers whose Pod is deleted; they get no traffic but may still be running
+   * @param agentConnected servers whose agent is connected and will restart them
+   * @param caughtUp replicas that had received everything that the writable server had executed
+   *     when it was read
+   * @param errantFlushes errant FLUSH transactions of replicas, which are removed from all states
    * @param events the scheduled events that agents report, by server name
    */
   public record Signs(
       Set<String> managed,
-      Set<String> gone,
-      Set<String> withdrawn,
-      Set<String> attended,
-      Set<String> current,
-      GtidSet flushed,
-      Map<String, SeenEvents> events) {
+      Set<String> processEnded,
+      Set<String> podDeleted,
+      Set<String> agentConnected,
+      Set<String> caughtUp,
+      GtidSet errantFlushes,
+      Map<String, ReportedEvents> events) {
     public Signs {
       managed = Set.copyOf(managed);
-      gone = Set.copyOf(gone);
-      withdrawn = Set.copyOf(withdrawn);
-      attended = Set.copyOf(attended);
-      current = Set.copyOf(current);
+      processEnded = Set.copyOf(processEnded);
+      podDeleted = Set.copyOf(podDeleted);
+      agentConnected = Set.copyOf(agentConnected);
+      caughtUp = Set.copyOf(caughtUp);
       events = Map.copyOf(events);
     }
   }

@@ -6,8 +6,8 @@ import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.ServerReader;
-import io.upm.plugin.mysql.event.SeenEvents;
-import io.upm.plugin.mysql.replication.MysqlLogins.ServerQuestion;
+import io.upm.plugin.mysql.event.ReportedEvents;
+import io.upm.plugin.mysql.replication.MysqlLogins.ServerQuery;
 import io.upm.plugin.mysql.replication.MysqlLogins.UnreadableException;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -30,89 +30,89 @@ import java.util.stream.Collectors;
 
 /** Reads all servers in parallel. */
 final class MysqlObserve {
-  static final Duration LIMIT = Duration.ofSeconds(5);
+  static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
   /** Shorter than the read timeout, so that the cause of a failure can still be reported. */
-  static final Duration SESSION = Duration.ofSeconds(4);
+  static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
 
   /** The timeout for a server whose agent is disconnected or can't reach it either. */
-  private static final Duration DOUBTFUL = Duration.ofMillis(800);
+  private static final Duration UNHEALTHY_TIMEOUT = Duration.ofMillis(800);
 
   /**
    * The timeout for the source once a replica has had no heartbeat for {@link
    * ServerReader#SILENCE}.
    */
-  private static final Duration LOST_SOURCE = Duration.ofMillis(500);
+  private static final Duration LOST_SOURCE_TIMEOUT = Duration.ofMillis(500);
 
   /** The receiver states that an agent reports for a replica that has lost its source. */
-  private static final Set<String> LOST =
-      Set.of(Channel.Receiver.SILENT.word(), Channel.Receiver.CONNECTING.word());
+  private static final Set<String> DISCONNECTED_STATES =
+      Set.of(Channel.Receiver.SILENT.text(), Channel.Receiver.CONNECTING.text());
 
   private final Nodes nodes;
-  private final Flushes flushes;
+  private final ErrantFlushes flushes;
   private final Credential credential;
   private final String preferred;
 
   /** Whether any replica reports that it can't reach its source. */
-  private final boolean lost;
+  private final boolean replicaLostSource;
 
-  private final Set<String> gone = ConcurrentHashMap.newKeySet();
+  private final Set<String> processEnded = ConcurrentHashMap.newKeySet();
 
-  private MysqlObserve(Nodes nodes, String preferred, Flushes flushes) {
+  private MysqlObserve(Nodes nodes, String preferred, ErrantFlushes flushes) {
     this.nodes = nodes;
     this.flushes = flushes;
     this.credential = nodes.credential(MysqlLogins.MANAGEMENT);
     this.preferred = preferred;
-    this.lost = nodes.all().stream().anyMatch(MysqlObserve::hasLostItsSource);
+    this.replicaLostSource = nodes.all().stream().anyMatch(MysqlObserve::hasLostItsSource);
   }
 
-  static MysqlObservation observe(MysqlReplicationSpec spec, Nodes nodes, Flushes flushes) {
+  static MysqlObservation observe(MysqlReplicationSpec spec, Nodes nodes, ErrantFlushes flushes) {
     return new MysqlObserve(nodes, spec.source().name(), flushes).run();
   }
 
   private MysqlObservation run() {
     Map<String, Reading<MysqlServerState>> first =
-        new LinkedHashMap<>(nodes.readAll(LIMIT, this::read));
-    Set<String> current = current(first);
+        new LinkedHashMap<>(nodes.readAll(READ_TIMEOUT, this::read));
+    Set<String> caughtUp = findCaughtUp(first);
     var readings = new LinkedHashMap<String, Reading<MysqlServerState>>();
     first.forEach((name, reading) ->
         readings.put(
             name,
             reading
                 .value()
-                .filter(state -> mayTakeWrites(name, state) && isBehind(state, first.values()))
-                .map(state -> again(name, state, reading))
+                .filter(state -> mayBeSource(name, state) && isBehind(state, first.values()))
+                .map(state -> rereadExecuted(name, state, reading))
                 .orElse(reading)));
-    GtidSet flushed = takeOutFlushes(readings);
+    GtidSet flushed = removeErrantFlushes(readings);
     return new MysqlObservation(
         nodes.now(),
         readings,
         new MysqlObservation.Signs(
             names(Node::managed),
-            gone,
+            processEnded,
             names(Node::withdrawn),
             names(node -> node.health().isPresent()),
-            current,
+            caughtUp,
             flushed,
-            SeenEvents.of(nodes)),
-        killed());
+            ReportedEvents.of(nodes)),
+        killedSources());
   }
 
-  private Map<String, String> killed() {
+  private Map<String, String> killedSources() {
     var killed = new HashMap<String, String>();
     for (Node node : nodes.all()) {
       node.fact(MysqlHealthFacts.KILLED)
-          .filter(life -> gone.contains(node.name()))
-          .ifPresent(life -> killed.put(node.name(), life));
+          .filter(runId -> processEnded.contains(node.name()))
+          .ifPresent(runId -> killed.put(node.name(), runId));
     }
     return killed;
   }
 
   /** Removes errant FLUSH transactions from the readings, because they change no data. */
-  private GtidSet takeOutFlushes(Map<String, Reading<MysqlServerState>> readings) {
+  private GtidSet removeErrantFlushes(Map<String, Reading<MysqlServerState>> readings) {
     GtidSet flushed = GtidSet.EMPTY;
     for (String name : List.copyOf(readings.keySet())) {
-      Optional<MysqlServerState> state = state(readings, name).filter(MysqlServerState::isClosed);
+      Optional<MysqlServerState> state = state(readings, name).filter(MysqlServerState::isReadOnly);
       GtidSet found = state.map(one -> flushesOf(name, one, readings)).orElse(GtidSet.EMPTY);
       if (!found.isEmpty()) {
         MysqlServerState known = state.orElseThrow();
@@ -132,12 +132,12 @@ final class MysqlObserve {
             .filter(other -> !other.equals(name))
             .flatMap(other -> state(readings, other).stream())
             .toList();
-    GtidSet alone = state.aloneAmong(others);
-    if (others.isEmpty() || !Flushes.mayBeIn(alone, state)) {
+    GtidSet errant = state.errantAmong(others);
+    if (others.isEmpty() || !ErrantFlushes.mayContainFlushes(errant, state)) {
       return GtidSet.EMPTY;
     }
     try {
-      return ask(name, session -> flushes.among(alone, state, session));
+      return query(name, session -> flushes.findAmong(errant, state, session));
     } catch (PluginException e) {
       // They count as data until the binary log can be read.
       return GtidSet.EMPTY;
@@ -152,19 +152,19 @@ final class MysqlObserve {
    * Returns the replicas that have received what the writable server had executed. A replica that
    * seems to lag is read again, because it may have been read before the source.
    */
-  private Set<String> current(Map<String, Reading<MysqlServerState>> readings) {
+  private Set<String> findCaughtUp(Map<String, Reading<MysqlServerState>> readings) {
     List<String> writable =
         readings.keySet().stream()
-            .filter(name -> state(readings, name).filter(state -> !state.isClosed()).isPresent())
+            .filter(name -> state(readings, name).filter(state -> !state.isReadOnly()).isPresent())
             .toList();
     if (writable.size() != 1) {
       return Set.of();
     }
     GtidSet executed = state(readings, writable.getFirst()).orElseThrow().gtids().executed();
-    var current = new TreeSet<String>();
+    var caughtUp = new TreeSet<String>();
     for (String name : List.copyOf(readings.keySet())) {
       Optional<MysqlServerState> replica =
-          state(readings, name).filter(state -> state.isClosed() && state.channel().isPresent());
+          state(readings, name).filter(state -> state.isReadOnly() && state.channel().isPresent());
       if (replica.filter(state -> !state.received().contains(executed)).isPresent()) {
         reread(name).ifPresent(later -> readings.put(name, later));
       }
@@ -172,10 +172,10 @@ final class MysqlObserve {
           && state(readings, name)
               .filter(state -> state.received().contains(executed))
               .isPresent()) {
-        current.add(name);
+        caughtUp.add(name);
       }
     }
-    return current;
+    return caughtUp;
   }
 
   private static Optional<MysqlServerState> state(
@@ -185,7 +185,7 @@ final class MysqlObserve {
 
   private Optional<Reading<MysqlServerState>> reread(String name) {
     try {
-      return Optional.of(Reading.of(nodes.on(name, LIMIT, this::read), nodes.now()));
+      return Optional.of(Reading.of(nodes.on(name, READ_TIMEOUT, this::read), nodes.now()));
     } catch (PluginException e) {
       return Optional.empty();
     }
@@ -193,25 +193,27 @@ final class MysqlObserve {
 
   private MysqlServerState read(Node node) throws UnreadableException {
     try {
-      return MysqlLogins.ask(
+      return MysqlLogins.query(
           nodes,
           node,
           credential,
-          patience(node),
+          timeoutFor(node),
           session -> ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node)));
     } catch (UnreadableException e) {
       // The agent's report may be stale. Only a refused connection shows that the process is down
       // now.
       if (e.refused) {
-        gone.add(node.name());
+        processEnded.add(node.name());
       }
       throw e;
     }
   }
 
-  private <T> T ask(String name, ServerQuestion<T> question) {
+  private <T> T query(String name, ServerQuery<T> query) {
     return nodes.on(
-        name, LIMIT, node -> MysqlLogins.ask(nodes, node, credential, patience(node), question));
+        name,
+        READ_TIMEOUT,
+        node -> MysqlLogins.query(nodes, node, credential, timeoutFor(node), query));
   }
 
   /**
@@ -219,10 +221,10 @@ final class MysqlObserve {
    * reads run in parallel, so a replica that was read slightly later may seem to have errant
    * transactions. What the source lacks after the second read is really missing.
    */
-  private Reading<MysqlServerState> again(
+  private Reading<MysqlServerState> rereadExecuted(
       String name, MysqlServerState state, Reading<MysqlServerState> before) {
     try {
-      GtidSet executed = ask(name, MysqlSession::executed);
+      GtidSet executed = query(name, MysqlSession::executed);
       return Reading.of(state.withExecuted(executed), nodes.now());
     } catch (PluginException e) {
       // Keep the first reading. At worst a replica seems to be ahead, and is left alone until the
@@ -231,8 +233,8 @@ final class MysqlObserve {
     }
   }
 
-  private boolean mayTakeWrites(String name, MysqlServerState state) {
-    return !state.isClosed() || name.equals(preferred);
+  private boolean mayBeSource(String name, MysqlServerState state) {
+    return !state.isReadOnly() || name.equals(preferred);
   }
 
   private static boolean isBehind(
@@ -242,16 +244,16 @@ final class MysqlObserve {
         .anyMatch(other -> !state.gtids().executed().contains(other.received()));
   }
 
-  private Duration patience(Node node) {
-    boolean leads = node.fact(MysqlHealthFacts.READ_ONLY).equals(Optional.of("false"));
-    if (node.managed() && leads && lost) {
-      return LOST_SOURCE;
+  private Duration timeoutFor(Node node) {
+    boolean writable = node.fact(MysqlHealthFacts.READ_ONLY).equals(Optional.of("false"));
+    if (node.managed() && writable && replicaLostSource) {
+      return LOST_SOURCE_TIMEOUT;
     }
-    boolean doubtful = node.managed() && node.health().filter(Health::alive).isEmpty();
-    return doubtful ? DOUBTFUL : SESSION;
+    boolean unhealthy = node.managed() && node.health().filter(Health::alive).isEmpty();
+    return unhealthy ? UNHEALTHY_TIMEOUT : SESSION_TIMEOUT;
   }
 
   private static boolean hasLostItsSource(Node node) {
-    return node.fact(MysqlHealthFacts.REPLICA_IO).filter(LOST::contains).isPresent();
+    return node.fact(MysqlHealthFacts.REPLICA_IO).filter(DISCONNECTED_STATES::contains).isPresent();
   }
 }

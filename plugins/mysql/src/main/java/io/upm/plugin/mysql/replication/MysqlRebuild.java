@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.replication;
 
-import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.clone.CloneUnit;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import java.util.List;
@@ -15,9 +15,9 @@ import java.util.Optional;
  */
 final class MysqlRebuild {
   private final MysqlSituation situation;
-  private final Known source;
+  private final ReachableServer source;
 
-  private MysqlRebuild(MysqlSituation situation, Known source) {
+  private MysqlRebuild(MysqlSituation situation, ReachableServer source) {
     this.situation = situation;
     this.source = source;
   }
@@ -25,17 +25,17 @@ final class MysqlRebuild {
   /**
    * @param source the current source, which is writable
    */
-  static Optional<Decision> next(MysqlSituation situation, Known source) {
+  static Optional<Decision> next(MysqlSituation situation, ReachableServer source) {
     if (!CrashedServers.isTrusted(situation, source)) {
       return Optional.empty();
     }
     var rebuild = new MysqlRebuild(situation, source);
     List<Decision> all =
         situation.others(source).stream()
-            .filter(Known::belongs)
-            .filter(server -> situation.seen().signs().managed().contains(server.name()))
-            .filter(server -> server.state().isClosed())
-            .flatMap(server -> rebuild.call(server).stream())
+            .filter(ReachableServer::belongs)
+            .filter(server -> situation.observation().signs().managed().contains(server.name()))
+            .filter(server -> server.state().isReadOnly())
+            .flatMap(server -> rebuild.reclone(server).stream())
             .toList();
     return all.stream()
         .filter(Call.class::isInstance)
@@ -43,65 +43,65 @@ final class MysqlRebuild {
         .or(() -> all.stream().findFirst());
   }
 
-  private Optional<Decision> call(Known server) {
+  private Optional<Decision> reclone(ReachableServer server) {
     // A commit in progress on the source can reach the replica before it counts as executed there.
-    GtidSet own = server.beyond(source).fromOthersThan(source.uuid());
-    if (!own.isEmpty()) {
-      return situation.relieved().contains(server.name())
+    GtidSet errant = server.transactionsMissingOn(source).withoutOrigin(source.uuid());
+    if (!errant.isEmpty()) {
+      return situation.demoted().contains(server.name())
           ? Optional.of(
-              call(
+              reclone(
                   server,
-                  own,
+                  errant,
                   "%s has transactions that were never acknowledged: %s"
-                      .formatted(server.name(), own)))
+                      .formatted(server.name(), errant)))
           : Optional.empty();
     }
     // The relay log will be applied, unless the replica must be pointed at another source first.
     GtidSet kept =
-        MysqlFollowing.of(situation, source, server).isSetUp()
+        ReplicaHealth.of(situation, source, server).isConfigured()
             ? server.state().received()
             : server.executed();
-    GtidSet gone = source.state().gtids().purged().minus(kept);
-    return gone.isEmpty()
+    GtidSet purged = source.state().gtids().purged().minus(kept);
+    return purged.isEmpty()
         ? recloneAfterCrash(server)
         : Optional.of(
-            call(
+            reclone(
                 server,
-                gone,
+                purged,
                 "%s lacks transactions that %s has purged from its binary logs"
                     .formatted(server.name(), source.name())));
   }
 
-  private Optional<Decision> recloneAfterCrash(Known server) {
-    return CrashedServers.doubt(situation, server)
-        .filter(doubt -> !isNeededForCommits(server))
-        .map(doubt ->
-            call(
+  private Optional<Decision> recloneAfterCrash(ReachableServer server) {
+    return CrashedServers.distrustReason(situation, server)
+        .filter(distrustReason -> !isNeededForCommits(server))
+        .map(distrustReason ->
+            reclone(
                 server,
                 GtidSet.EMPTY,
-                "%s is re-cloned, because %s".formatted(server.name(), doubt)));
+                "%s is re-cloned, because %s".formatted(server.name(), distrustReason)));
   }
 
   /**
    * Whether commits would wait while it is cloned, and needn't if another replica is back first. So
    * replicas that crashed together are cloned one after the other.
    */
-  private boolean isNeededForCommits(Known server) {
-    int needed = source.state().semiSync().needed();
-    List<Known> others =
+  private boolean isNeededForCommits(ReachableServer server) {
+    int needed = source.state().semiSync().requiredAcks();
+    List<ReachableServer> others =
         situation.others(source).stream()
             .filter(other -> other.belongs() && !other.name().equals(server.name()))
             .toList();
     boolean willAcknowledge =
         !situation.unknown().isEmpty()
-            && MysqlFollowing.of(situation, source, server).stuck().isEmpty();
+            && ReplicaHealth.of(situation, source, server).blocker().isEmpty();
     return situation.semiSync()
         && (acknowledges(server) || willAcknowledge)
         && others.stream().filter(MysqlRebuild::acknowledges).count() < needed
         && others.size() + situation.unknown().size() >= needed;
   }
 
-  private static boolean acknowledges(Known replica) {
+  private static boolean acknowledges(ReachableServer replica) {
     return replica.state().semiSync().replicaActive();
   }
 
@@ -109,22 +109,22 @@ final class MysqlRebuild {
    * The call is named after the reason, the data directory and the donor. So it runs once, and
    * again only for another reason, another data directory or another donor.
    */
-  private Decision call(Known server, GtidSet reason, String why) {
+  private Decision reclone(ReachableServer server, GtidSet reason, String description) {
     // The donor must have the replica's valid transactions, in case it has lost its own data since.
-    GtidSet own = server.beyond(source).fromOthersThan(source.uuid());
+    GtidSet errant = server.transactionsMissingOn(source).withoutOrigin(source.uuid());
     // It must also have what the source has purged.
-    GtidSet wanted = server.executed().minus(own).plus(source.state().gtids().purged());
-    Optional<String> found = donor(server, wanted);
+    GtidSet requiredGtids = server.executed().minus(errant).plus(source.state().gtids().purged());
+    Optional<String> found = chooseDonor(server, requiredGtids);
     if (found.isEmpty()) {
       return situation.waitFor(
           "a donor with the version of %s is available. It must be re-cloned: %s"
-              .formatted(server.name(), why),
-          CloneUnit.versions());
+              .formatted(server.name(), description),
+          CloneUnit.versionAdvice());
     }
     String donor = found.get();
-    String occasion = server.uuid() + donor + reason;
+    String callKey = server.uuid() + donor + reason;
     // Its old data is then kept until the user discards it, not only until the next clone.
-    boolean mayBeMissed = CrashedServers.mayHaveLostRows(situation, server);
+    boolean keepOldData = CrashedServers.mayHaveLostRows(situation, server);
     return new Call(
         server.name(),
         CloneUnit.NAME,
@@ -134,33 +134,33 @@ final class MysqlRebuild {
             "overwrite",
             "true",
             "diverged",
-            String.valueOf(!mayBeMissed),
+            String.valueOf(!keepOldData),
             "holds",
-            wanted.toString()),
-        "rebuild-%08x".formatted(occasion.hashCode()),
-        why);
+            requiredGtids.toString()),
+        "rebuild-%08x".formatted(callKey.hashCode()),
+        description);
   }
 
   /**
    * Prefers a caught-up replica, to spare the source. Returns empty if no server has a compatible
    * version.
    */
-  private Optional<String> donor(Known but, GtidSet wanted) {
+  private Optional<String> chooseDonor(ReachableServer recipient, GtidSet requiredGtids) {
     return situation.others(source).stream()
-        .filter(server -> !server.name().equals(but.name()) && server.belongs())
-        .filter(server -> situation.seen().signs().managed().contains(server.name()))
-        .filter(server -> situation.seen().signs().current().contains(server.name()))
+        .filter(server -> !server.name().equals(recipient.name()) && server.belongs())
+        .filter(server -> situation.observation().signs().managed().contains(server.name()))
+        .filter(server -> situation.observation().signs().caughtUp().contains(server.name()))
         .filter(server -> server.hasChannel(channel -> channel.isRunning() && !channel.isDelayed()))
-        .filter(server -> server.executed().contains(wanted))
+        .filter(server -> server.executed().contains(requiredGtids))
         .filter(server -> CrashedServers.isTrusted(situation, server))
-        .filter(server -> fits(server, but))
+        .filter(server -> isCompatibleDonor(server, recipient))
         .findFirst()
-        .or(() -> Optional.of(source).filter(server -> fits(server, but)))
-        .map(Known::name);
+        .or(() -> Optional.of(source).filter(server -> isCompatibleDonor(server, recipient)))
+        .map(ReachableServer::name);
   }
 
-  private static boolean fits(Known donor, Known recipient) {
-    return CloneUnit.fits(
+  private static boolean isCompatibleDonor(ReachableServer donor, ReachableServer recipient) {
+    return CloneUnit.isCompatible(
         donor.state().identity().version(), recipient.state().identity().version());
   }
 }

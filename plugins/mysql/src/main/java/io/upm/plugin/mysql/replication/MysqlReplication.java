@@ -36,7 +36,7 @@ public final class MysqlReplication
           List.of(MysqlReport.SOURCE, MysqlReport.REPLICA, MysqlReport.NONE),
           List.of(new Column("MODE", ".spec.mode"), new Column("SOURCE", ".status.source")));
 
-  private final Flushes flushes = new Flushes();
+  private final ErrantFlushes flushes = new ErrantFlushes();
 
   @Override
   public TopologyDescriptor<MysqlReplicationSpec> descriptor() {
@@ -118,8 +118,8 @@ public final class MysqlReplication
                 // observation.
                 .filter(name ->
                     !spec.mode().equals(MysqlEngine.SEMI_SYNC)
-                        || Acknowledgers.promise(memory).isPresent())
-                .flatMap(spec::preferring)
+                        || SemiSyncQuorum.requiredAcks(memory).isPresent())
+                .flatMap(spec::withPreferredSource)
                 .orElse(spec)));
   }
 

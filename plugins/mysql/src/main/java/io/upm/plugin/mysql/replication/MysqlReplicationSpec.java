@@ -91,7 +91,7 @@ public record MysqlReplicationSpec(
           @JsonPropertyDescription("User that replicas log in with, and its key in the Secret.")
           @NotBlank
           String replication) {
-    private static final int LONGEST_USER = 32;
+    private static final int MAX_USER_LENGTH = 32;
 
     /** Returns the reference for a UnitSet, which uses one account for both purposes. */
     public static SecretRef of(SetView set) {
@@ -110,16 +110,16 @@ public record MysqlReplicationSpec(
 
     /** Checks the rules that a schema can't express. */
     public void check(SpecProblems problems) {
-      user("spec.secret.mysql", mysql, problems);
-      user("spec.secret.replication", replication, problems);
+      checkUser("spec.secret.mysql", mysql, problems);
+      checkUser("spec.secret.replication", replication, problems);
     }
 
-    private static void user(String field, String user, SpecProblems problems) {
+    private static void checkUser(String field, String user, SpecProblems problems) {
       problems.require(
-          user.codePointCount(0, user.length()) <= LONGEST_USER,
+          user.codePointCount(0, user.length()) <= MAX_USER_LENGTH,
           field,
           user,
-          "a user name of at most %d characters".formatted(LONGEST_USER));
+          "a user name of at most %d characters".formatted(MAX_USER_LENGTH));
     }
   }
 
@@ -191,7 +191,7 @@ public record MysqlReplicationSpec(
       return patienceSeconds > DEFAULT.patienceSeconds;
     }
 
-    Duration patience() {
+    Duration gracePeriod() {
       return Duration.ofSeconds(patienceSeconds);
     }
   }
@@ -224,7 +224,7 @@ public record MysqlReplicationSpec(
   /**
    * Returns the spec with another preferred source, or empty if that server is missing or isolated.
    */
-  Optional<MysqlReplicationSpec> preferring(String name) {
+  Optional<MysqlReplicationSpec> withPreferredSource(String name) {
     return members().stream()
         .filter(member -> member.name().equals(name) && !member.isolated())
         .findFirst()

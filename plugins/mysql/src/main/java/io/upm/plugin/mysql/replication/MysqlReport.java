@@ -4,7 +4,7 @@ import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.MysqlServerState;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
@@ -21,74 +21,75 @@ final class MysqlReport {
   static final String NONE = NodeReports.NO_ROLE;
 
   private final MysqlSituation situation;
-  private final Optional<Known> source;
-  private final Readers readers;
+  private final Optional<ReachableServer> source;
+  private final ReadReplicas readers;
 
   private MysqlReport(MysqlSituation situation) {
     this.situation = situation;
-    this.source = situation.memory().source().flatMap(situation::known).filter(this::isSame);
-    this.readers = new Readers(situation, source);
+    this.source =
+        situation.memory().source().flatMap(situation::known).filter(this::hasRecordedUuid);
+    this.readers = new ReadReplicas(situation, source);
   }
 
   static TopologyReport report(MysqlSituation situation) {
-    return new MysqlReport(situation).all();
+    return new MysqlReport(situation).build();
   }
 
   /** A server with another data directory at the source's address is not the source. */
-  private boolean isSame(Known server) {
-    return situation.rememberedUuid().filter(uuid -> !uuid.equals(server.uuid())).isEmpty();
+  private boolean hasRecordedUuid(ReachableServer server) {
+    return situation.recordedSourceUuid().filter(uuid -> !uuid.equals(server.uuid())).isEmpty();
   }
 
-  private TopologyReport all() {
-    List<NodeReport> nodes = situation.reports(this::known);
-    boolean served = NodeReports.anyTakesWrites(nodes);
-    boolean wished = source.filter(situation::isContentWith).isPresent();
-    boolean ready = served && wished && nodes.stream().allMatch(NodeReport::ready);
-    return new TopologyReport(nodes, ready, message(nodes, served, wished));
+  private TopologyReport build() {
+    List<NodeReport> nodes = situation.reports(this::reportServer);
+    boolean writable = NodeReports.anyTakesWrites(nodes);
+    boolean sourceAsDesired = source.filter(situation::mayStaySource).isPresent();
+    boolean ready = writable && sourceAsDesired && nodes.stream().allMatch(NodeReport::ready);
+    return new TopologyReport(nodes, ready, message(nodes, writable, sourceAsDesired));
   }
 
-  private String message(List<NodeReport> nodes, boolean served, boolean wished) {
-    if (!served) {
+  private String message(List<NodeReport> nodes, boolean writable, boolean sourceAsDesired) {
+    if (!writable) {
       return "no server is writable";
     }
-    if (!wished) {
+    if (!sourceAsDesired) {
       return "the source is %s, but the spec prefers %s"
-          .formatted(source.map(Known::name).orElse(""), situation.wished());
+          .formatted(source.map(ReachableServer::name).orElse(""), situation.preferredSource());
     }
-    return NodeReports.firstProblem(nodes).orElseGet(this::allIsWell);
+    return NodeReports.firstProblem(nodes).orElseGet(this::healthyMessage);
   }
 
-  private String allIsWell() {
-    String wish = situation.wished();
+  private String healthyMessage() {
+    String preferred = situation.preferredSource();
     return source
-        .map(Known::name)
-        .filter(name -> !name.equals(wish))
+        .map(ReachableServer::name)
+        .filter(name -> !name.equals(preferred))
         .map(name -> "all servers are healthy; %s stays the source".formatted(name))
         .orElse("all servers are healthy");
   }
 
-  private NodeReport known(Known server) {
+  private NodeReport reportServer(ReachableServer server) {
     if (source.filter(one -> one.name().equals(server.name())).isPresent()) {
-      return source(server);
+      return reportSource(server);
     }
-    return server.member().isolated() ? isolated(server) : replica(server);
+    return server.member().isolated() ? reportIsolated(server) : reportReplica(server);
   }
 
-  private NodeReport source(Known server) {
-    boolean open = server.state().isOpen();
+  private NodeReport reportSource(ReachableServer server) {
+    boolean writable = server.state().isWritable();
     String problem =
-        CrashedServers.doubt(situation, server)
-            .map(doubt ->
-                doubt
-                    + (open
+        CrashedServers.distrustReason(situation, server)
+            .map(distrustReason ->
+                distrustReason
+                    + (writable
                         ? "; switch over to another server, so that this one is re-cloned"
                         : "; it stays read-only"))
-            .orElse(open ? semiSyncProblem(server.state()) : "it is read-only");
+            .orElse(writable ? semiSyncProblem(server.state()) : "it is read-only");
     return node(
         server,
         SOURCE,
         problem,
-        open ? Optional.of(Route.READWRITE) : Optional.empty(),
+        writable ? Optional.of(Route.READWRITE) : Optional.empty(),
         OptionalLong.empty());
   }
 
@@ -102,10 +103,10 @@ final class MysqlReport {
     if (!state.semiSync().sourceActive()) {
       return "it fell back to asynchronous: its commits do not wait for replicas";
     }
-    int needed = state.semiSync().needed();
+    int needed = state.semiSync().requiredAcks();
     boolean tooFew =
         state.semiSync().clients() < needed
-            || state.semiSync().waiting() > 0 && acknowledging() < needed;
+            || state.semiSync().waiting() > 0 && countAcknowledging() < needed;
     return tooFew
         ? ("its commits are blocked: they need acknowledgements from %d replicas, and"
                 + " fewer are connected")
@@ -114,7 +115,7 @@ final class MysqlReport {
   }
 
   /** Counts by the replicas' own state, because the source notices a disconnected replica later. */
-  private int acknowledging() {
+  private int countAcknowledging() {
     return situation
         .where(server ->
             server.state().semiSync().replicaActive()
@@ -122,52 +123,58 @@ final class MysqlReport {
         .size();
   }
 
-  private NodeReport isolated(Known server) {
+  private NodeReport reportIsolated(ReachableServer server) {
     String problem =
-        server.state().isClosed()
+        server.state().isReadOnly()
             ? server.hasChannel(Channel::isActive) ? "it is isolated and still replicates" : ""
             : "it is isolated and still writable";
     return node(server, NONE, problem, Optional.empty(), OptionalLong.empty());
   }
 
-  private NodeReport replica(Known server) {
+  private NodeReport reportReplica(ReachableServer server) {
     if (source.isEmpty()) {
-      return node(server, NONE, "the source is unknown", reading(server), lag(server));
+      return node(server, NONE, "the source is unknown", readRoute(server), lag(server));
     }
-    var following = MysqlFollowing.of(situation, source.get(), server);
+    var replication = ReplicaHealth.of(situation, source.get(), server);
     OptionalLong lag = lag(server);
-    String problem = problem(server, following, lag);
-    return node(server, following.isSetUp() ? REPLICA : NONE, problem, reading(server), lag);
+    String problem = problem(server, replication, lag);
+    return node(
+        server, replication.isConfigured() ? REPLICA : NONE, problem, readRoute(server), lag);
   }
 
-  private String problem(Known server, MysqlFollowing following, OptionalLong lag) {
-    if (!server.state().isClosed()) {
+  private String problem(ReachableServer server, ReplicaHealth replication, OptionalLong lag) {
+    if (!server.state().isReadOnly()) {
       return "it is writable but is not the source";
     }
-    return following
-        .stuck()
-        .map(Hindrance::problem)
+    return replication
+        .blocker()
+        .map(Blocker::problem)
         .or(() ->
-            CrashedServers.doubt(situation, server)
-                .map(doubt ->
-                    doubt + "; it serves no reads and can't take over until it is re-cloned"))
-        .or(following::trouble)
+            CrashedServers.distrustReason(situation, server)
+                .map(distrustReason ->
+                    distrustReason
+                        + "; it serves no reads and can't take over until it is re-cloned"))
+        .or(replication::transientProblem)
         .orElseGet(() ->
-            readers.filling().names().contains(server.name())
-                ? Filling.PROBLEM
+            readers.seeding().names().contains(server.name())
+                ? SeedingReplicas.PROBLEM
                 : readers.lagging().problem(server.name(), lag));
   }
 
-  private Optional<Route> reading(Known server) {
-    return readers.serves(server) ? Optional.of(Route.READONLY) : Optional.empty();
+  private Optional<Route> readRoute(ReachableServer server) {
+    return readers.servesReads(server) ? Optional.of(Route.READONLY) : Optional.empty();
   }
 
-  private static OptionalLong lag(Known server) {
+  private static OptionalLong lag(ReachableServer server) {
     return server.state().channel().map(Channel::lagSeconds).orElse(OptionalLong.empty());
   }
 
   private NodeReport node(
-      Known server, String role, String problem, Optional<Route> route, OptionalLong lag) {
+      ReachableServer server,
+      String role,
+      String problem,
+      Optional<Route> route,
+      OptionalLong lag) {
     return new NodeReport(
         server.name(),
         role,
@@ -196,7 +203,7 @@ final class MysqlReport {
   private static void details(Channel channel, Map<String, Object> details) {
     details.put("sourceHost", channel.source().host());
     details.put("sourcePort", channel.source().port());
-    details.put("replicaIO", channel.receiver().word());
+    details.put("replicaIO", channel.receiver().text());
     details.put("replicaSQL", channel.applier() ? "Yes" : "No");
     channel.lagSeconds().ifPresent(lag -> details.put("secondsBehindSource", lag));
   }

@@ -17,24 +17,25 @@ import java.util.function.Predicate;
 /**
  * The input of a decision: the spec, the observation and the persisted state, with queries on them.
  */
-final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituation.Known> {
+final class MysqlSituation
+    extends Survey<Member, MysqlServerState, MysqlSituation.ReachableServer> {
   /** The key in {@link Memory#facts()} for the {@code server_uuid} of the recorded source. */
   static final String SOURCE_UUID = "sourceUuid";
 
   /** A key whose presence means that the source has had data, so an empty source has lost it. */
-  static final String DATA = "data";
+  static final String HAS_DATA = "data";
 
   /**
    * The old source and the replicas that a failover passed over. Their extra transactions don't
    * count. A server stays listed until it is observed to have none.
    */
-  static final NamesFact RELIEVED = new NamesFact("relieved");
+  static final NamesFact DEMOTED = new NamesFact("relieved");
 
   private final MysqlReplicationSpec spec;
-  private final MysqlObservation seen;
+  private final MysqlObservation observation;
 
   /** A reachable server with its state. */
-  record Known(Member member, MysqlServerState state)
+  record ReachableServer(Member member, MysqlServerState state)
       implements Respondent<Member, MysqlServerState> {
     String uuid() {
       return state.identity().uuid();
@@ -52,31 +53,31 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
     /**
      * Returns the transactions that it has executed or received, and the other has not executed.
      */
-    GtidSet beyond(Known other) {
+    GtidSet transactionsMissingOn(ReachableServer other) {
       return state.received().minus(other.executed());
     }
 
-    boolean isWithin(Known other) {
-      return beyond(other).isEmpty();
+    boolean isSubsetOf(ReachableServer other) {
+      return transactionsMissingOn(other).isEmpty();
     }
   }
 
-  MysqlSituation(MysqlReplicationSpec spec, MysqlObservation seen, Memory memory) {
-    super(spec.members(), seen.servers(), seen.at(), memory, Known::new);
+  MysqlSituation(MysqlReplicationSpec spec, MysqlObservation observation, Memory memory) {
+    super(spec.members(), observation.servers(), observation.at(), memory, ReachableServer::new);
     this.spec = spec;
-    this.seen = seen;
+    this.observation = observation;
   }
 
   MysqlReplicationSpec spec() {
     return spec;
   }
 
-  MysqlObservation seen() {
-    return seen;
+  MysqlObservation observation() {
+    return observation;
   }
 
   /** Returns the name of the source that the spec prefers. */
-  String wished() {
+  String preferredSource() {
     return spec.source().name();
   }
 
@@ -85,32 +86,32 @@ final class MysqlSituation extends Survey<Member, MysqlServerState, MysqlSituati
   }
 
   /** Whether this source may stay, because it is preferred or the preference hasn't changed. */
-  boolean isContentWith(Known source) {
-    return new SourceWish(memory()).isContent(wished(), source.name());
+  boolean mayStaySource(ReachableServer source) {
+    return new SourceWish(memory()).isContent(preferredSource(), source.name());
   }
 
-  Optional<String> rememberedUuid() {
+  Optional<String> recordedSourceUuid() {
     return memory().fact(SOURCE_UUID);
   }
 
-  Set<String> relieved() {
-    return RELIEVED.in(memory());
+  Set<String> demoted() {
+    return DEMOTED.in(memory());
   }
 
   /** Returns the memory with this server no longer listed as demoted. */
-  static Memory readmitting(Memory memory, String name) {
-    Set<String> rest = RELIEVED.in(memory);
+  static Memory withoutDemotion(Memory memory, String name) {
+    Set<String> rest = DEMOTED.in(memory);
     rest.remove(name);
-    return RELIEVED.into(memory, rest);
+    return DEMOTED.into(memory, rest);
   }
 
   /**
    * Whether this is a demoted source with commits that wait for replicas which have left it. It
    * can't be made read-only, because that would wait for those commits.
    */
-  boolean isStuckFormer(Known server) {
-    return relieved().contains(server.name())
-        && !server.state().isClosed()
+  boolean isBlockedOldSource(ReachableServer server) {
+    return demoted().contains(server.name())
+        && !server.state().isReadOnly()
         && server.state().semiSync().waiting() > 0;
   }
 }

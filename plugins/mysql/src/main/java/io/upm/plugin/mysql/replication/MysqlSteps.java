@@ -5,7 +5,7 @@ import io.upm.plugin.kit.topology.ServerIdentity;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Step;
 import java.util.HashMap;
 import java.util.List;
@@ -14,13 +14,13 @@ import java.util.Map;
 /** Builds the steps that change one server, as data. {@link MysqlAct} runs them. */
 final class MysqlSteps {
   /** Makes a server read-only. */
-  static final String CLOSE = "set-read-only";
+  static final String MAKE_READ_ONLY = "set-read-only";
 
   /** Points the replicas that can switch at once at the source, and then makes it writable. */
-  static final String OPEN = "open-for-writes";
+  static final String MAKE_WRITABLE = "open-for-writes";
 
   /** Replicates from the source, with GTID auto-positioning. */
-  static final String FOLLOW = "follow";
+  static final String CHANGE_SOURCE = "follow";
 
   /** Starts replication with its current configuration. */
   static final String START = "start-replication";
@@ -38,7 +38,7 @@ final class MysqlSteps {
   static final String KILL = "kill";
 
   /** Removes the replication channel of a server that will be the source. */
-  static final String FORGET = "forget-source";
+  static final String RESET_REPLICA = "forget-source";
 
   /** Sets whether commits wait for replicas. */
   static final String SEMI_SYNC_SOURCE = "semi-sync-source";
@@ -47,7 +47,7 @@ final class MysqlSteps {
   static final String SEMI_SYNC_REPLICA = "semi-sync-replica";
 
   /** Commits empty transactions with the GTIDs of the replicas' errant FLUSH statements. */
-  static final String ADOPT = "adopt-flushes";
+  static final String COMMIT_EMPTY_TRANSACTIONS = "adopt-flushes";
 
   /**
    * The server that the step was decided for. Another server at the same address is not touched.
@@ -66,30 +66,30 @@ final class MysqlSteps {
   static final String ENABLED = "enabled";
   static final String SEMI_SYNC = "semiSync";
   static final String GTIDS = "gtidExecuted";
-  static final String FORMER = "former";
-  static final String KNOWN = "known";
+  static final String DEMOTED = "former";
+  static final String REACHABLE = "known";
   static final String REPLICAS = "replicas";
 
   /** The old source in a switchover; empty in a failover. The next argument is its UUID. */
-  static final String RELIEVES = "relieves";
+  static final String OLD_SOURCE = "relieves";
 
-  static final String RELIEVES_UUID = "relievesUuid";
+  static final String OLD_SOURCE_UUID = "relievesUuid";
 
   /** The switchover candidate, on the step that makes the old source read-only. */
-  static final String RELIEVED_BY = "relievedBy";
+  static final String SUCCESSOR = "relievedBy";
 
   private MysqlSteps() {}
 
-  static Step close(Known server, String reason) {
-    return SERVER.step(CLOSE, server, Map.of(), reason);
+  static Step makeReadOnly(ReachableServer server, String reason) {
+    return SERVER.step(MAKE_READ_ONLY, server, Map.of(), reason);
   }
 
   /** Makes the source read-only for a switchover. */
-  static Step close(Known source, Known successor) {
+  static Step makeReadOnly(ReachableServer source, ReachableServer successor) {
     return SERVER.step(
-        CLOSE,
+        MAKE_READ_ONLY,
         source,
-        Map.of(RELIEVED_BY, successor.name()),
+        Map.of(SUCCESSOR, successor.name()),
         "a switchover to %s from %s is in progress".formatted(successor.name(), source.name()));
   }
 
@@ -99,82 +99,89 @@ final class MysqlSteps {
    * @param situation provides the other reachable servers, and the demoted ones from which no
    *     server may replicate
    */
-  static Step open(Known server, MysqlSituation situation, List<Known> replicas, String reason) {
-    Map<String, String> arguments = upstream(server);
+  static Step makeWritable(
+      ReachableServer server,
+      MysqlSituation situation,
+      List<ReachableServer> replicas,
+      String reason) {
+    Map<String, String> arguments = sourceArguments(server);
     arguments.put(SEMI_SYNC, String.valueOf(situation.semiSync()));
-    arguments.put(KNOWN, names(situation.others(server)));
-    arguments.put(FORMER, String.join(",", situation.relieved()));
+    arguments.put(REACHABLE, names(situation.others(server)));
+    arguments.put(DEMOTED, String.join(",", situation.demoted()));
     arguments.put(GTIDS, server.executed().toString());
     arguments.put(REPLICAS, names(replicas));
-    return SERVER.step(OPEN, server, arguments, reason);
+    return SERVER.step(MAKE_WRITABLE, server, arguments, reason);
   }
 
-  static Step follow(Known replica, Known source, String reason) {
-    return SERVER.step(FOLLOW, replica, upstream(source), reason);
+  static Step changeSource(ReachableServer replica, ReachableServer source, String reason) {
+    return SERVER.step(CHANGE_SOURCE, replica, sourceArguments(source), reason);
   }
 
-  static Step start(Known replica, Known source, String reason) {
-    return receive(replica, source.member(), reason);
+  static Step startReplication(ReachableServer replica, ReachableServer source, String reason) {
+    return resumeReplication(replica, source.member(), reason);
   }
 
-  static Step stop(Known replica, String reason) {
+  static Step stopReplication(ReachableServer replica, String reason) {
     return SERVER.step(STOP, replica, Map.of(), reason);
   }
 
   /** Stops all receivers in parallel, because one that is connecting takes seconds to stop. */
-  static Step stopReceiving(List<Known> replicas, String reason) {
+  static Step stopReceiving(List<ReachableServer> replicas, String reason) {
     return SERVER.step(
         STOP_RECEIVING, replicas.getFirst(), Map.of(REPLICAS, names(replicas)), reason);
   }
 
   /** Prepares a new source while the old one can't be asked. */
-  static Step prepare(Known server, boolean semiSync, String reason) {
+  static Step prepareForFailover(ReachableServer server, boolean semiSync, String reason) {
     return SERVER.step(
         PREPARE,
         server,
-        Map.of(SEMI_SYNC, String.valueOf(semiSync), RELIEVES, "", RELIEVES_UUID, ""),
+        Map.of(SEMI_SYNC, String.valueOf(semiSync), OLD_SOURCE, "", OLD_SOURCE_UUID, ""),
         reason);
   }
 
   /**
-   * @param former the old source, which is read-only
+   * @param oldSource the old source, which is read-only
    */
-  static Step relieve(Known former, Known server, boolean semiSync, String reason) {
+  static Step prepareForSwitchover(
+      ReachableServer oldSource, ReachableServer server, boolean semiSync, String reason) {
     return SERVER.step(
         PREPARE,
         server,
         Map.of(
             SEMI_SYNC, String.valueOf(semiSync),
-            RELIEVES, former.name(),
-            RELIEVES_UUID, former.uuid()),
+            OLD_SOURCE, oldSource.name(),
+            OLD_SOURCE_UUID, oldSource.uuid()),
         reason);
   }
 
-  static Step kill(Known server, String reason) {
+  static Step kill(ReachableServer server, String reason) {
     return SERVER.step(KILL, server, Map.of(), reason);
   }
 
   /** Starts replication from a source that may be unreachable. */
-  static Step receive(Known replica, Member source, String reason) {
-    return SERVER.step(START, replica, upstream(source), reason);
+  static Step resumeReplication(ReachableServer replica, Member source, String reason) {
+    return SERVER.step(START, replica, sourceArguments(source), reason);
   }
 
-  static Step forget(Known server, String reason) {
-    return SERVER.step(FORGET, server, Map.of(), reason);
+  static Step resetReplica(ReachableServer server, String reason) {
+    return SERVER.step(RESET_REPLICA, server, Map.of(), reason);
   }
 
-  static Step adopt(Known source, GtidSet flushed, String reason) {
-    return SERVER.step(ADOPT, source, Map.of(GTIDS, flushed.toString()), reason);
+  static Step commitEmptyTransactions(ReachableServer source, GtidSet flushed, String reason) {
+    return SERVER.step(
+        COMMIT_EMPTY_TRANSACTIONS, source, Map.of(GTIDS, flushed.toString()), reason);
   }
 
-  static Step semiSyncSource(Known server, boolean enabled, String reason) {
+  static Step semiSyncSource(ReachableServer server, boolean enabled, String reason) {
     return SERVER.step(SEMI_SYNC_SOURCE, server, Map.of(ENABLED, String.valueOf(enabled)), reason);
   }
 
   /**
    * The step enables acknowledgements only if the replica still has what the source had executed.
    */
-  static Step semiSyncReplica(Known replica, Known source, boolean enabled, String reason) {
+  static Step semiSyncReplica(
+      ReachableServer replica, ReachableServer source, boolean enabled, String reason) {
     return SERVER.step(
         SEMI_SYNC_REPLICA,
         replica,
@@ -185,18 +192,18 @@ final class MysqlSteps {
         reason);
   }
 
-  private static String names(List<Known> servers) {
+  private static String names(List<ReachableServer> servers) {
     return Respondent.names(servers, ",");
   }
 
-  private static Map<String, String> upstream(Known source) {
-    Map<String, String> arguments = upstream(source.member());
+  private static Map<String, String> sourceArguments(ReachableServer source) {
+    Map<String, String> arguments = sourceArguments(source.member());
     arguments.put(SOURCE_UUID, source.uuid());
     arguments.put(TLS, String.valueOf(source.state().identity().tls()));
     return arguments;
   }
 
-  private static Map<String, String> upstream(Member member) {
+  private static Map<String, String> sourceArguments(Member member) {
     var arguments = new HashMap<String, String>();
     arguments.put(SOURCE, member.name());
     arguments.put(HOST, member.host());

@@ -5,7 +5,7 @@ import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlServerState;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * Performs a planned change of the source, after {@code spec.source} was changed while the source
  * is healthy. A source that came from a failover or an adopted cluster stays while the preference
- * is unchanged ({@link MysqlSituation#isContentWith}).
+ * is unchanged ({@link MysqlSituation#mayStaySource}).
  *
  * <ol>
  *   <li>The switchover starts only if the candidate has little lag and can be a source.
@@ -26,8 +26,8 @@ import java.util.Optional;
  *       blocks the switchover.
  *   <li>The candidate applies all of that, and its replication channel is removed.
  *   <li>It is recorded as the source at a new epoch, which is the point of no return. The usual
- *       rules do the rest: {@link OpenSource} for it, and {@link MysqlFollowing} for the others.
- *       Clients are routed to it once it is writable.
+ *       rules do the rest: {@link SourceActivation} for it, and {@link ReplicaHealth} for the
+ *       others. Clients are routed to it once it is writable.
  * </ol>
  *
  * <p>At the deadline, or if the candidate fails, the switchover is abandoned and the old source
@@ -37,7 +37,7 @@ final class MysqlSwitchover {
   static final String KIND = "switchover";
 
   /** The maximum time for which writes are refused. */
-  static final Duration LIMIT = Duration.ofSeconds(20);
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** The intent note with the name of the old source. */
   static final String FROM = "from";
@@ -46,7 +46,7 @@ final class MysqlSwitchover {
   static final String FROM_UUID = "fromUuid";
 
   /** Writes are blocked while the candidate catches up, so its lag is limited. */
-  private static final long MOST_LAG_SECONDS = 5;
+  private static final long MAX_LAG_SECONDS = 5;
 
   private final MysqlSituation situation;
   private final Intent intent;
@@ -61,12 +61,12 @@ final class MysqlSwitchover {
    *
    * @param source the current source, which is writable and not the preferred one
    */
-  static Decision begin(MysqlSituation situation, Known source) {
-    String wanted = situation.wished();
+  static Decision startOrWait(MysqlSituation situation, ReachableServer source) {
+    String target = situation.preferredSource();
     return new SourceWish(situation.memory())
-        .pause(wanted, situation.at())
-        .or(() -> obstacle(situation, source, wanted))
-        .orElseGet(() -> remember(situation, source, wanted));
+        .pause(target, situation.at())
+        .or(() -> findBlocker(situation, source, target))
+        .orElseGet(() -> start(situation, source, target));
   }
 
   /** Continues or abandons a switchover in progress. */
@@ -78,41 +78,45 @@ final class MysqlSwitchover {
    * Records the preferred source once it is the source, so that the next change is noticed. It also
    * clears any abandoned attempt.
    */
-  static Optional<Decision> settle(MysqlSituation situation, Known source) {
-    var wish = new SourceWish(situation.memory());
-    String wished = situation.wished();
+  static Optional<Decision> recordPreference(MysqlSituation situation, ReachableServer source) {
+    var preference = new SourceWish(situation.memory());
+    String preferred = situation.preferredSource();
     boolean fulfilled =
-        wished.equals(source.name()) && (wish.hasAttempt() || !wish.isUnchanged(wished));
-    return wish.noted().isEmpty() || fulfilled
+        preferred.equals(source.name())
+            && (preference.hasAttempt() || !preference.isUnchanged(preferred));
+    return preference.noted().isEmpty() || fulfilled
         ? Optional.of(
             new Remember(
-                wish.settled(wished), "the spec prefers %s as the source".formatted(wished)))
+                preference.settled(preferred),
+                "the spec prefers %s as the source".formatted(preferred)))
         : Optional.empty();
   }
 
-  private static Optional<Decision> obstacle(
-      MysqlSituation situation, Known source, String wanted) {
-    Optional<Known> candidate = situation.known(wanted);
-    Optional<String> why =
+  private static Optional<Decision> findBlocker(
+      MysqlSituation situation, ReachableServer source, String target) {
+    Optional<ReachableServer> candidate = situation.known(target);
+    Optional<String> problem =
         candidate.isEmpty()
             ? Optional.of("it is unreachable")
-            : unfit(situation, source, candidate.get()).or(() -> late(candidate.get()));
-    return why.map(reason ->
+            : ineligibleReason(situation, source, candidate.get())
+                .or(() -> lagReason(candidate.get()));
+    return problem.map(reason ->
         situation.waitFor(
             "%s can take over from the source %s. The switchover is blocked: %s"
-                .formatted(wanted, source.name(), reason),
-            "fix %s, or set spec.source back to %s".formatted(wanted, source.name())));
+                .formatted(target, source.name(), reason),
+            "fix %s, or set spec.source back to %s".formatted(target, source.name())));
   }
 
   /** Returns why a server can't be a source, or can't get all data of the current one. */
-  private static Optional<String> unfit(MysqlSituation situation, Known source, Known candidate) {
-    var following = MysqlFollowing.of(situation, source, candidate);
-    Optional<Hindrance> stuck = following.stuck().or(following::delayed);
-    if (stuck.isPresent()) {
-      return stuck.map(Hindrance::problem);
+  private static Optional<String> ineligibleReason(
+      MysqlSituation situation, ReachableServer source, ReachableServer candidate) {
+    var replication = ReplicaHealth.of(situation, source, candidate);
+    Optional<Blocker> blocker = replication.blocker().or(replication::delayBlocker);
+    if (blocker.isPresent()) {
+      return blocker.map(Blocker::problem);
     }
     if (!CrashedServers.isTrusted(situation, candidate)) {
-      return CrashedServers.doubt(situation, candidate);
+      return CrashedServers.distrustReason(situation, candidate);
     }
     MysqlServerState state = candidate.state();
     if (!state.identity().binaryLog()) {
@@ -124,7 +128,7 @@ final class MysqlSwitchover {
     return Optional.empty();
   }
 
-  private static Optional<String> late(Known candidate) {
+  private static Optional<String> lagReason(ReachableServer candidate) {
     Optional<Channel> channel = candidate.state().channel();
     boolean runs =
         channel.filter(one -> one.receiver() == Channel.Receiver.YES && one.applier()).isPresent();
@@ -132,49 +136,49 @@ final class MysqlSwitchover {
       return Optional.of("it does not replicate");
     }
     long lag = channel.orElseThrow().lagSeconds().orElse(Long.MAX_VALUE);
-    return lag > MOST_LAG_SECONDS
-        ? Optional.of("it is more than %d seconds behind".formatted(MOST_LAG_SECONDS))
+    return lag > MAX_LAG_SECONDS
+        ? Optional.of("it is more than %d seconds behind".formatted(MAX_LAG_SECONDS))
         : Optional.empty();
   }
 
-  private static Decision remember(MysqlSituation situation, Known source, String wanted) {
+  private static Decision start(MysqlSituation situation, ReachableServer source, String target) {
     Intent intent =
         situation.intent(
-            KIND, wanted, LIMIT, Map.of(FROM, source.name(), FROM_UUID, source.uuid()));
+            KIND, target, TIMEOUT, Map.of(FROM, source.name(), FROM_UUID, source.uuid()));
     return new Remember(
         new SourceWish(situation.memory()).withoutAttempt().withIntent(intent),
-        "a switchover to %s from %s starts".formatted(wanted, source.name()));
+        "a switchover to %s from %s starts".formatted(target, source.name()));
   }
 
   private Decision next() {
-    Optional<Known> candidate = situation.known(intent.target());
+    Optional<ReachableServer> candidate = situation.known(intent.target());
     return reasonToAbandon(candidate)
         .map(this::abandon)
-        .orElseGet(() -> step(candidate.orElseThrow()));
+        .orElseGet(() -> advance(candidate.orElseThrow()));
   }
 
-  private Optional<String> reasonToAbandon(Optional<Known> candidate) {
-    if (!situation.wished().equals(intent.target())) {
+  private Optional<String> reasonToAbandon(Optional<ReachableServer> candidate) {
+    if (!situation.preferredSource().equals(intent.target())) {
       return Optional.of("the spec now prefers another source");
     }
     if (candidate.isEmpty()) {
       return Optional.of("%s is unreachable".formatted(intent.target()));
     }
-    if (!candidate.get().state().isClosed()) {
+    if (!candidate.get().state().isReadOnly()) {
       return Optional.of("%s was made writable outside UPM".formatted(intent.target()));
     }
     if (!situation.at().isBefore(intent.deadline())) {
       return Optional.of(
           "it did not finish within %d s: %s"
-              .formatted(LIMIT.toSeconds(), lacking(candidate.get())));
+              .formatted(TIMEOUT.toSeconds(), timeoutReason(candidate.get())));
     }
-    return old()
+    return oldSource()
         .flatMap(source -> {
           if (!source.uuid().equals(intent.notes().get(FROM_UUID))) {
             return Optional.of("the data directory of %s was replaced".formatted(source.name()));
           }
-          return replicating(candidate.get()) && !hasWhatIsBeingCommitted(candidate.get(), source)
-              ? unfit(situation, source, candidate.get())
+          return hasChannel(candidate.get()) && !hasInFlightCommit(candidate.get(), source)
+              ? ineligibleReason(situation, source, candidate.get())
               : Optional.empty();
         });
   }
@@ -183,24 +187,24 @@ final class MysqlSwitchover {
    * An XA commit on the read-only source can reach the candidate before it counts as executed
    * there.
    */
-  private static boolean hasWhatIsBeingCommitted(Known candidate, Known source) {
-    GtidSet beyond = candidate.beyond(source);
+  private static boolean hasInFlightCommit(ReachableServer candidate, ReachableServer source) {
+    GtidSet beyond = candidate.transactionsMissingOn(source);
     return !beyond.isEmpty()
-        && beyond.fromOthersThan(source.uuid()).isEmpty()
+        && beyond.withoutOrigin(source.uuid()).isEmpty()
         && candidate.hasChannel(channel -> channel.receiver() == Channel.Receiver.YES);
   }
 
-  private Optional<Known> old() {
+  private Optional<ReachableServer> oldSource() {
     return situation.known(intent.notes().getOrDefault(FROM, ""));
   }
 
-  private static boolean replicating(Known candidate) {
+  private static boolean hasChannel(ReachableServer candidate) {
     return candidate.state().channel().isPresent();
   }
 
-  private String lacking(Known candidate) {
-    return old()
-        .map(Known::executed)
+  private String timeoutReason(ReachableServer candidate) {
+    return oldSource()
+        .map(ReachableServer::executed)
         .map(all -> all.minus(candidate.executed()))
         .filter(missing -> !missing.isEmpty())
         .map(missing -> MysqlFailure.shortened("%s lacks %s".formatted(candidate.name(), missing)))
@@ -209,52 +213,54 @@ final class MysqlSwitchover {
                 + " XA transactions (XA RECOVER)");
   }
 
-  private Decision step(Known candidate) {
-    Optional<Known> source = old();
+  private Decision advance(ReachableServer candidate) {
+    Optional<ReachableServer> source = oldSource();
     if (source.isEmpty()) {
       String from = intent.notes().getOrDefault(FROM, "");
-      return KilledSources.letStart(
+      return KilledSources.allowStartOr(
           situation,
           from,
           await(
               "the old source %s is reachable".formatted(from),
               "bring it back. UPM can't know its acknowledged commits otherwise"));
     }
-    Known old = source.get();
-    if (!old.state().isClosed()) {
-      return new Perform(MysqlSteps.close(old, candidate));
+    ReachableServer oldSource = source.get();
+    if (!oldSource.state().isReadOnly()) {
+      return new Perform(MysqlSteps.makeReadOnly(oldSource, candidate));
     }
-    GtidSet missing = old.executed().minus(candidate.executed());
+    GtidSet missing = oldSource.executed().minus(candidate.executed());
     if (!missing.isEmpty()) {
-      return replicating(candidate)
+      return hasChannel(candidate)
           ? await(
               MysqlFailure.shortened(
                   "%s has every transaction of %s (missing: %s)"
-                      .formatted(candidate.name(), old.name(), missing)),
+                      .formatted(candidate.name(), oldSource.name(), missing)),
               "nothing needs to be done: %s becomes writable again at the deadline"
-                  .formatted(old.name()))
+                  .formatted(oldSource.name()))
           : abandon(
               "%s has stopped replicating and lacks transactions".formatted(candidate.name()));
     }
-    return promote(candidate, old);
+    return promote(candidate, oldSource);
   }
 
   /** The old source is read-only, and the candidate has all of its transactions. */
-  private Decision promote(Known candidate, Known old) {
-    if (replicating(candidate)) {
+  private Decision promote(ReachableServer candidate, ReachableServer oldSource) {
+    if (hasChannel(candidate)) {
       return new Perform(
-          MysqlSteps.relieve(
-              old,
+          MysqlSteps.prepareForSwitchover(
+              oldSource,
               candidate,
               situation.semiSync(),
-              "%s has every transaction of %s".formatted(candidate.name(), old.name())));
+              "%s has every transaction of %s".formatted(candidate.name(), oldSource.name())));
     }
-    return MysqlFirstSource.succeed(
-        situation, Acknowledgers.ofSuccessor(situation, candidate).withoutIntent(), candidate);
+    return MysqlFirstSource.recordSource(
+        situation,
+        SemiSyncQuorum.resetForSuccessor(situation, candidate).withoutIntent(),
+        candidate);
   }
 
-  private Decision abandon(String why) {
-    return new SourceWish(situation.memory()).abandon(intent, why, situation.at());
+  private Decision abandon(String problem) {
+    return new SourceWish(situation.memory()).abandon(intent, problem, situation.at());
   }
 
   private Decision await(String predicate, String unblock) {

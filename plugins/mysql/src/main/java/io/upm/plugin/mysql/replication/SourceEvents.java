@@ -1,11 +1,11 @@
 package io.upm.plugin.mysql.replication;
 
-import io.upm.plugin.mysql.event.EventSuccession;
-import io.upm.plugin.mysql.replication.MysqlSituation.Known;
+import io.upm.plugin.mysql.event.EventFailover;
+import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import java.util.Optional;
 
-/** Keeps scheduled events running on the source, using {@link EventSuccession}. */
+/** Keeps scheduled events running on the source, using {@link EventFailover}. */
 final class SourceEvents {
   private SourceEvents() {}
 
@@ -15,22 +15,23 @@ final class SourceEvents {
    *
    * @param source the current source, which is writable
    */
-  static Optional<Decision> next(MysqlSituation situation, Known source) {
+  static Optional<Decision> next(MysqlSituation situation, ReachableServer source) {
     return source.state().semiSync().lacksReplicas()
         ? Optional.empty()
-        : of(situation, source).flatMap(EventSuccession::next);
+        : of(situation, source).flatMap(EventFailover::next);
   }
 
-  static Optional<Decision> trouble(MysqlSituation situation, Known source) {
+  static Optional<Decision> awaitProblem(MysqlSituation situation, ReachableServer source) {
     return of(situation, source)
-        .flatMap(EventSuccession::problem)
-        .map(problem -> situation.waitFor(problem, EventSuccession.UNBLOCK));
+        .flatMap(EventFailover::problem)
+        .map(problem -> situation.waitFor(problem, EventFailover.UNBLOCK));
   }
 
   /** An agent's report may be about a previous data directory, so the UUID must match. */
-  private static Optional<EventSuccession> of(MysqlSituation situation, Known source) {
-    return Optional.ofNullable(situation.seen().signs().events().get(source.name()))
-        .filter(seen -> seen.server().equals(source.uuid()))
-        .map(seen -> new EventSuccession(situation.memory(), situation.at(), source.name(), seen));
+  private static Optional<EventFailover> of(MysqlSituation situation, ReachableServer source) {
+    return Optional.ofNullable(situation.observation().signs().events().get(source.name()))
+        .filter(reported -> reported.server().equals(source.uuid()))
+        .map(reported ->
+            new EventFailover(situation.memory(), situation.at(), source.name(), reported));
   }
 }

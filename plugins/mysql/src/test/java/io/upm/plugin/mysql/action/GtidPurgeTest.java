@@ -14,14 +14,14 @@ class GtidPurgeTest {
   @ParameterizedTest
   @ValueSource(strings = {"nonsense", ",", SERVER, SERVER + ":5-2", SERVER + ":1; DROP"})
   void transactionsAreNamedAsTheServerNamesThem(String text) {
-    assertThatThrownBy(() -> new GtidPurge.Wanted(text, null).gtids())
+    assertThatThrownBy(() -> new GtidPurge.Parameters(text, null).gtids())
         .hasMessageStartingWith(
             "spec.parameters.gtidSet: \"%s\" is not allowed: a GTID set".formatted(text));
   }
 
   @Test
   void severalServersAndSpacesAreFine() {
-    assertThat(new GtidPurge.Wanted(" %1$s:1-5 , %1$s:7".formatted(SERVER), null).gtids())
+    assertThat(new GtidPurge.Parameters(" %1$s:1-5 , %1$s:7".formatted(SERVER), null).gtids())
         .isEqualTo(GtidSet.parse(SERVER + ":1-5:7"));
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
-import io.upm.plugin.mysql.binlog.Tail;
+import io.upm.plugin.mysql.binlog.UnreplicatedTail;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlSession;
 import java.io.BufferedInputStream;
@@ -24,7 +24,7 @@ interface AboutWhatIsForgotten extends Asked {
   /** Class {@code Query_event}: {@code Q_DDL_LOGGED_WITH_XID}. */
   @Test
   default void whatInnodbDoesAloneIsKnownByItsTransaction() throws SQLException, IOException {
-    Tail tail =
+    UnreplicatedTail tail =
         tail(
             "CREATE TABLE assumed.own (n INT PRIMARY KEY, what TEXT)",
             "BEGIN",
@@ -79,7 +79,7 @@ interface AboutWhatIsForgotten extends Asked {
     }
   }
 
-  private Tail tail(String... statements) throws SQLException, IOException {
+  private UnreplicatedTail tail(String... statements) throws SQLException, IOException {
     try (MysqlSession session = server().admin()) {
       // Others may have left something in the present file.
       session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");
@@ -90,7 +90,7 @@ interface AboutWhatIsForgotten extends Asked {
       String last = session.rows("SHOW BINARY LOGS").getLast().getOrDefault("log_name", "");
       Path file = MysqlDataLayout.of(server().instance()).binaryLogs().resolve(last);
       try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-        return Tail.of(in, known).orElseThrow();
+        return UnreplicatedTail.of(in, known).orElseThrow();
       }
     }
   }

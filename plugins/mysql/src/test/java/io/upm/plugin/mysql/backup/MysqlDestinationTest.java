@@ -13,13 +13,14 @@ import org.junit.jupiter.api.Test;
 class MysqlDestinationTest {
   @Test
   void isRefusedBeforeAnythingIsBegun() {
-    assertThat(problems(LogicalBackup.Wanted.class, "s3://backups/mysql/")).isEmpty();
-    assertThat(problems(LogicalBackup.Wanted.class, "backups/mysql"))
+    assertThat(problems(LogicalBackup.Parameters.class, "s3://backups/mysql/")).isEmpty();
+    assertThat(problems(LogicalBackup.Parameters.class, "backups/mysql"))
         .extracting(Problem::sentence)
         .containsExactly(
             "spec.parameters.destination: \"backups/mysql\" is not allowed: text, a location such as"
                 + " s3://bucket/folder/");
-    assertThat(problems(LogicalBackup.Wanted.class, "https://s3.example.com/backups")).hasSize(1);
+    assertThat(problems(LogicalBackup.Parameters.class, "https://s3.example.com/backups"))
+        .hasSize(1);
     assertThat(problems(BackupParameters.class, "backups/mysql")).hasSize(1);
   }
 

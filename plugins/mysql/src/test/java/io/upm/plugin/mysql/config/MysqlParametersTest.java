@@ -50,15 +50,17 @@ class MysqlParametersTest {
   void saysWhatToDoInsteadOfOptionsThatCanNotBeSet() {
     EngineVersion version = EngineVersion.parse("8.0.33");
 
-    assertThat(OwnOptions.instead("default-authentication-plugin", version).orElseThrow())
+    assertThat(UnsupportedOptions.advice("default-authentication-plugin", version).orElseThrow())
         .contains("ALTER USER", "mysql_native_password");
-    assertThat(OwnOptions.instead("default_authentication_plugin", EngineVersion.parse("9.7.4")))
+    assertThat(
+            UnsupportedOptions.advice(
+                "default_authentication_plugin", EngineVersion.parse("9.7.4")))
         .hasValueSatisfying(advice -> assertThat(advice).doesNotContain("ALTER USER"));
-    assertThat(OwnOptions.instead("server-id", version))
+    assertThat(UnsupportedOptions.advice("server-id", version))
         .hasValue("leave it out, because UPM sets it");
     assertThat(MysqlParameters.of(version).all())
         .extracting(Parameter::name)
-        .allSatisfy(name -> assertThat(OwnOptions.instead(name, version)).isEmpty());
+        .allSatisfy(name -> assertThat(UnsupportedOptions.advice(name, version)).isEmpty());
   }
 
   @ParameterizedTest
@@ -72,7 +74,7 @@ class MysqlParametersTest {
     "innodb_log_file_size, 'innodb_redo_log_capacity, the size of all its files together'"
   })
   void leadsFormerNamesToPresentOnes(String former, String present) {
-    assertThat(OwnOptions.instead(former, EngineVersion.parse("8.0.33")))
+    assertThat(UnsupportedOptions.advice(former, EngineVersion.parse("8.0.33")))
         .hasValue("write " + present);
   }
 
@@ -95,9 +97,9 @@ class MysqlParametersTest {
         .filteredOn(name -> catalog.find(name).isEmpty())
         .hasSizeGreaterThan(20)
         .allSatisfy(name ->
-            assertThat(OwnOptions.instead(name, instance.version()))
+            assertThat(UnsupportedOptions.advice(name, instance.version()))
                 .hasValue("leave it out, because UPM sets it"));
-    assertThat(OwnOptions.instead("log_slave_updates", instance.version())).isPresent();
+    assertThat(UnsupportedOptions.advice("log_slave_updates", instance.version())).isPresent();
   }
 
   @ParameterizedTest

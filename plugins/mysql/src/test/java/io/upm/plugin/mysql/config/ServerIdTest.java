@@ -11,13 +11,13 @@ class ServerIdTest {
   @Test
   void differsWithinASetAndStaysInRange() {
     Set<Long> ids = new HashSet<>();
-    for (int ordinal = 0; ordinal < ServerId.MOST_UNITS; ordinal++) {
+    for (int ordinal = 0; ordinal < ServerId.MAX_UNITS; ordinal++) {
       long id = ServerId.of(identity("apps", "db", ordinal));
       assertThat(id).isBetween(1L, 0xFFFF_FFFFL);
       ids.add(id);
     }
 
-    assertThat(ids).hasSize(ServerId.MOST_UNITS);
+    assertThat(ids).hasSize(ServerId.MAX_UNITS);
   }
 
   @Test

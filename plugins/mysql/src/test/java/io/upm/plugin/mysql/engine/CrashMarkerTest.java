@@ -85,11 +85,11 @@ class CrashMarkerTest {
     watch.record(layout, RELAXED, true);
     now = now.plus(Duration.ofMinutes(59));
     watch.record(layout, DURABLE, true);
-    assertThat(LateWrites.wereSeen(layout)).isTrue();
+    assertThat(RelaxedDurability.wasObserved(layout)).isTrue();
 
     now = now.plus(Duration.ofMinutes(2));
     watch.record(layout, DURABLE, true);
-    assertThat(LateWrites.wereSeen(layout)).isFalse();
+    assertThat(RelaxedDurability.wasObserved(layout)).isFalse();
   }
 
   @Test
@@ -110,7 +110,7 @@ class CrashMarkerTest {
 
   private Optional<Cause> restart() throws IOException {
     CrashMarker.recordLastRun(layout);
-    LateWrites.forget(layout);
+    RelaxedDurability.clear(layout);
     return CrashMarker.read(layout).map(UnsafeCrash::cause);
   }
 

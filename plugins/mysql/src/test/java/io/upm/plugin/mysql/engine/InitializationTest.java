@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlInstances;
-import io.upm.plugin.mysql.event.EventNews;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner.Result;
@@ -28,7 +28,7 @@ class InitializationTest {
   void prepare(@TempDir Path root) throws IOException {
     instance = MysqlInstances.anInstance().root(root).build();
     data = Files.createDirectories(instance.layout().data());
-    lifecycle = new MysqlLifecycle(context, new EventNews(), new HeldStart());
+    lifecycle = new MysqlLifecycle(context, new EventRefresh(), new HeldStart());
   }
 
   private List<String> content() throws IOException {

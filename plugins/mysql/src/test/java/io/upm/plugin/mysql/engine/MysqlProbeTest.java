@@ -16,7 +16,7 @@ class MysqlProbeTest {
   @ParameterizedTest
   @ValueSource(ints = {1040, 1045, 1184, 1203, 1862, 3118, 3159})
   void whoeverSaysNoServesOthers(int error) {
-    Health health = MysqlProbe.unanswered(new SQLException("no", "HY000", error));
+    Health health = MysqlProbe.healthAfterFailure(new SQLException("no", "HY000", error));
 
     assertThat(health.alive()).isTrue();
     assertThat(health.ready()).isTrue();
@@ -25,10 +25,12 @@ class MysqlProbeTest {
 
   @Test
   void whoSaysNothingIsDownAndWhoEndsServesNobody() {
-    assertThat(MysqlProbe.unanswered(new SQLException("the connection broke")).alive()).isFalse();
-    assertThat(MysqlProbe.unanswered(new SQLException("shutdown", "08S01", 1053)))
+    assertThat(MysqlProbe.healthAfterFailure(new SQLException("the connection broke")).alive())
+        .isFalse();
+    assertThat(MysqlProbe.healthAfterFailure(new SQLException("shutdown", "08S01", 1053)))
         .isEqualTo(Health.notReady("it answers with error 1053: shutdown"));
-    assertThat(MysqlProbe.unanswered(new SQLException("offline mode", "HY000", 3032)).ready())
+    assertThat(
+            MysqlProbe.healthAfterFailure(new SQLException("offline mode", "HY000", 3032)).ready())
         .isFalse();
   }
 }

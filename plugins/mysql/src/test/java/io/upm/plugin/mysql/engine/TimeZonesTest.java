@@ -11,7 +11,7 @@ class TimeZonesTest {
   /** A server that is being made ends at a statement of 20,000 characters, or a broken line. */
   @Test
   void statementsAreShortAndOnOneLine() {
-    assertThat(TimeZones.filling())
+    assertThat(TimeZones.insertStatements())
         .hasSizeLessThan(100)
         .allSatisfy(statement -> assertThat(statement.length()).isLessThan(16_000))
         .noneMatch(statement -> statement.contains("\n"));
@@ -21,7 +21,7 @@ class TimeZonesTest {
   @Test
   void noZoneChangesTooOften() {
     var changes =
-        TimeZones.filling().stream()
+        TimeZones.insertStatements().stream()
             .filter(statement -> statement.contains("time_zone_transition "))
             .flatMap(statement -> Arrays.stream(statement.split("\\(", -1)).skip(2))
             .collect(
@@ -33,12 +33,12 @@ class TimeZonesTest {
 
   @Test
   void areTheSameEachTimeAndAfterAccountsInTheSameRun() {
-    String script = new String(TimeZones.after("SELECT 1;\n".getBytes(UTF_8)), UTF_8);
+    String script = new String(TimeZones.appendTo("SELECT 1;\n".getBytes(UTF_8)), UTF_8);
 
     assertThat(script)
         .startsWith("SELECT 1;\nSTART TRANSACTION;\n")
         .endsWith(";\nCOMMIT;\n")
         .isASCII()
-        .isEqualTo("SELECT 1;\n" + TimeZones.script(TimeZones.filling()));
+        .isEqualTo("SELECT 1;\n" + TimeZones.script(TimeZones.insertStatements()));
   }
 }

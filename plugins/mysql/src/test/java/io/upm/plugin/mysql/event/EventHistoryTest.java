@@ -142,7 +142,7 @@ class EventHistoryTest {
     private void look(int most) {
       for (int look = 0; look < most; look++) {
         now = now.plusSeconds(6);
-        Decision decision = new EventSuccession(memory, now, source, seen()).next().orElse(null);
+        Decision decision = new EventFailover(memory, now, source, seen()).next().orElse(null);
         if (decision instanceof Remember remember) {
           memory = remember.memory();
         } else if (decision instanceof Call call) {
@@ -153,8 +153,8 @@ class EventHistoryTest {
       }
     }
 
-    private SeenEvents seen() {
-      return new SeenEvents(
+    private ReportedEvents seen() {
+      return new ReportedEvents(
           source, events().containsValue(Status.LEFT), EventNames.joined(disabled(events())));
     }
 
@@ -181,7 +181,7 @@ class EventHistoryTest {
           .forEach(name -> write(name, !disabled.contains(name)));
     }
 
-    /** As {@link FormerSource} does. */
+    /** As {@link PreviousSourceEvents} does. */
     private Optional<Set<String>> asked(String server) {
       Map<String, Status> events = servers.getOrDefault(server, Map.of());
       return away.contains(server) || events.containsValue(Status.LEFT)

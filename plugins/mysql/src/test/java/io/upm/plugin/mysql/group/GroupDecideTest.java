@@ -74,7 +74,7 @@ class GroupDecideTest {
               assertThat(remember.memory().intent().orElseThrow().target()).isEqualTo("a");
             });
     model.apply(first);
-    decides(GroupSteps.FOUND, "a");
+    decides(GroupSteps.BOOTSTRAP, "a");
   }
 
   @Test
@@ -104,7 +104,7 @@ class GroupDecideTest {
 
     model.apply(model.decide());
 
-    decides(GroupSteps.FOUND, "b");
+    decides(GroupSteps.BOOTSTRAP, "b");
   }
 
   @Test
@@ -123,7 +123,7 @@ class GroupDecideTest {
     start("b");
     model.server("b").armed = true;
 
-    decides(GroupSteps.DISARM, "b");
+    decides(GroupSteps.CLEAR_BOOTSTRAP_FLAG, "b");
   }
 
   @Test
@@ -147,7 +147,7 @@ class GroupDecideTest {
     assertThat(wait.unblock()).contains("{to: a, epoch: 1, acceptDataLoss: true}");
     start("b", "c");
 
-    decides(GroupSteps.SHRINK, "a");
+    decides(GroupSteps.FORCE_MEMBERS, "a");
     assertThat(model.settle()).isInstanceOf(Nothing.class);
   }
 
@@ -162,7 +162,7 @@ class GroupDecideTest {
     model.apply(model.decide());
     model.apply(model.decide());
 
-    decides(GroupSteps.FOUND, "b");
+    decides(GroupSteps.BOOTSTRAP, "b");
   }
 
   @Test
@@ -197,7 +197,7 @@ class GroupDecideTest {
     waitsFor("every member is available");
     model.promote("b", model.memory.epoch());
     model.apply(model.decide());
-    decides(GroupSteps.FOUND, "b");
+    decides(GroupSteps.BOOTSTRAP, "b");
     model.apply(model.decide());
     model.apply(model.decide());
     assertThat(model.write()).isTrue();

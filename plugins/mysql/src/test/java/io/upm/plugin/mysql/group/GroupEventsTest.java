@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.mysql.event.SeenEvents;
+import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Nothing;
@@ -30,11 +30,11 @@ class GroupEventsTest {
   @Test
   void runOnTheNewPrimary() {
     model.settle();
-    model.events = Map.of("a", new SeenEvents(GroupModel.uuid("a"), false, "shop.purge"));
+    model.events = Map.of("a", new ReportedEvents(GroupModel.uuid("a"), false, "shop.purge"));
     assertThat(model.settle()).isInstanceOf(Nothing.class);
     model.server("a").stop();
     model.events =
-        Map.of("b", new SeenEvents(GroupModel.uuid("b"), true, "shop.purge,shop.report"));
+        Map.of("b", new ReportedEvents(GroupModel.uuid("b"), true, "shop.purge,shop.report"));
 
     assertThat(untilCall())
         .isInstanceOfSatisfying(

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
-import io.upm.plugin.mysql.event.SeenEvents;
+import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.plugin.mysql.group.GroupState.Settings;
 import io.upm.plugin.mysql.group.GroupState.State;
@@ -40,7 +40,7 @@ final class GroupModel {
   Memory memory = Memory.EMPTY;
 
   /** What agents tell of scheduled events. */
-  Map<String, SeenEvents> events = Map.of();
+  Map<String, ReportedEvents> events = Map.of();
 
   long written;
 
@@ -173,9 +173,9 @@ final class GroupModel {
       return;
     }
     switch (step.kind()) {
-      case GroupSteps.FOUND -> found(server);
+      case GroupSteps.BOOTSTRAP -> found(server);
       case GroupSteps.JOIN -> join(server);
-      case GroupSteps.SHRINK -> {
+      case GroupSteps.FORCE_MEMBERS -> {
         Team team = server.team;
         if (team != null) {
           team.members.removeIf(one -> one.team != team);
@@ -195,7 +195,7 @@ final class GroupModel {
           server.team.primary = server;
         }
       }
-      case GroupSteps.DISARM -> server.armed = false;
+      case GroupSteps.CLEAR_BOOTSTRAP_FLAG -> server.armed = false;
       default -> throw new AssertionError(step);
     }
   }

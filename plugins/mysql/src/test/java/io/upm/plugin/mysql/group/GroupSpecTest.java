@@ -46,10 +46,10 @@ class GroupSpecTest {
             Optional.of(new Promotion("db-2", 7, true)),
             three.service());
 
-    assertThat(three.preferred()).isEqualTo("db-0");
-    assertThat(spec(set(5), chosen).preferred()).isEqualTo("db-2");
+    assertThat(three.preferredPrimary()).isEqualTo("db-0");
+    assertThat(spec(set(5), chosen).preferredPrimary()).isEqualTo("db-2");
     assertThat(spec(set(5), chosen).promotion()).contains(new Promotion("db-2", 7, true));
-    assertThat(spec(set(2), chosen).preferred()).isEqualTo("db-0");
+    assertThat(spec(set(2), chosen).preferredPrimary()).isEqualTo("db-0");
     assertThat(spec(set(2), chosen).promotion()).isEmpty();
   }
 
@@ -71,13 +71,14 @@ class GroupSpecTest {
     MysqlGroupReplicationSpec three = spec(set(3), null);
     var tookOver = new Memory(2, Optional.of("db-1"), Optional.empty(), Map.of("wish", "db-0"));
 
-    assertThat(manager.specFor(set(3), Optional.of(three), tookOver).orElseThrow().preferred())
+    assertThat(
+            manager.specFor(set(3), Optional.of(three), tookOver).orElseThrow().preferredPrimary())
         .isEqualTo("db-1");
     assertThat(
             manager
-                .specFor(set(3), Optional.of(three.preferring("db-2")), tookOver)
+                .specFor(set(3), Optional.of(three.withPreferredPrimary("db-2")), tookOver)
                 .orElseThrow()
-                .preferred())
+                .preferredPrimary())
         .isEqualTo("db-2");
   }
 

@@ -77,7 +77,7 @@ class CheckDataIT {
               }
             };
 
-        assertThatThrownBy(() -> new CheckData().run(new CheckData.Wanted(null), context))
+        assertThatThrownBy(() -> new CheckData().run(new CheckData.Parameters(null), context))
             .hasMessage("the check was cancelled while it read shop.orders");
 
         assertThat(waiting(unit)).isFalse();
@@ -125,6 +125,6 @@ class CheckDataIT {
             told.add("%d/%d %s".formatted(progress.done(), progress.total(), progress.message()));
           }
         };
-    return new CheckData().run(new CheckData.Wanted(gtids), context);
+    return new CheckData().run(new CheckData.Parameters(gtids), context);
   }
 }

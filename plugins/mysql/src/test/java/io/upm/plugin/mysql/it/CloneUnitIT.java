@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.clone.CloneUnit;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.engine.EngineVersion;
@@ -87,7 +87,7 @@ class CloneUnitIT {
     assertThatThrownBy(() ->
             new CloneUnit(InstantSource.system())
                 .run(
-                    new CloneUnit.Wanted("db-0", "true", null, null),
+                    new CloneUnit.Parameters("db-0", "true", null, null),
                     context(donor, unit, EngineVersion.parse("8.0.26"))))
         .hasMessageContaining(
             "and this one 8.0.26, so its data can't be cloned: run the same version on both");
@@ -129,7 +129,7 @@ class CloneUnitIT {
       String name, @Nullable String overwrite, MysqlUnit donor, MysqlUnit unit) {
     return new CloneUnit(InstantSource.system())
         .run(
-            new CloneUnit.Wanted(name, overwrite, null, null),
+            new CloneUnit.Parameters(name, overwrite, null, null),
             context(donor, unit, unit.instance().version()));
   }
 

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.action.CutLog;
-import io.upm.plugin.mysql.binlog.Tail;
+import io.upm.plugin.mysql.binlog.UnreplicatedTail;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -183,7 +183,7 @@ class CutLogIT {
     try (Stream<Path> files = Files.list(logs)) {
       Path last = files.filter(file -> !file.endsWith("binlog.index")).max(naturalOrder()).get();
       try (InputStream in = new BufferedInputStream(Files.newInputStream(last))) {
-        return Tail.of(in, known).map(tail -> tail.transactions().count()).orElse(0L);
+        return UnreplicatedTail.of(in, known).map(tail -> tail.transactions().count()).orElse(0L);
       }
     }
   }
@@ -199,7 +199,7 @@ class CutLogIT {
 
   private static String cut(MysqlUnit source, MysqlUnit other, String life) {
     return new CutLog(new HeldStart(), InstantSource.system())
-        .run(new CutLog.Wanted(life, other.value(EXECUTED)), new MysqlUnitContext(source))
+        .run(new CutLog.Parameters(life, other.value(EXECUTED)), new MysqlUnitContext(source))
         .message();
   }
 

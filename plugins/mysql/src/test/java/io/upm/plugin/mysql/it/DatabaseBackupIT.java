@@ -69,7 +69,9 @@ class DatabaseBackupIT {
           .hasMessageContaining("a logical-backup with the parameter database of MySQL");
       assertThatThrownBy(() ->
               new MysqlRestore(InstantSource.system())
-                  .run(new MysqlRestore.Wanted(place(whole), null, null, "true", null), context()))
+                  .run(
+                      new MysqlRestore.Parameters(place(whole), null, null, "true", null),
+                      context()))
           .hasMessageContaining("a full logical-backup or physical-backup of MySQL");
 
       ActionResult copied = restore(place(whole), "shop_copy");
@@ -189,7 +191,7 @@ class DatabaseBackupIT {
     now = now.plusSeconds(1);
     return new LogicalBackup(InstantSource.fixed(now))
         .run(
-            new LogicalBackup.Wanted(
+            new LogicalBackup.Parameters(
                 "s3://backups/", null, null, "none", null, type, database, tables),
             context());
   }
@@ -200,7 +202,7 @@ class DatabaseBackupIT {
 
   private ActionResult restore(String place, @Nullable String target) {
     return new RestoreDatabase()
-        .run(new RestoreDatabase.Wanted(place, null, null, target), context());
+        .run(new RestoreDatabase.Parameters(place, null, null, target), context());
   }
 
   private ActionContext context() {

@@ -42,7 +42,7 @@ class EmptyRestoreIT {
       String place =
           new LogicalBackup(InstantSource.system())
               .run(
-                  new LogicalBackup.Wanted(
+                  new LogicalBackup.Parameters(
                       "s3://backups/", null, null, "none", null, null, null, null),
                   new MysqlUnitContext(unit).withStore(store))
               .values()
@@ -117,7 +117,7 @@ class EmptyRestoreIT {
       String place, MysqlUnit unit, FolderStore store, InstantSource clock) {
     return new MysqlRestore(clock)
         .run(
-            new MysqlRestore.Wanted(place, null, null, null, null),
+            new MysqlRestore.Parameters(place, null, null, null, null),
             new MysqlUnitContext(unit).withStore(store));
   }
 }

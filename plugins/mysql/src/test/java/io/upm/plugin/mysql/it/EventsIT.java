@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.event.FormerSource;
+import io.upm.plugin.mysql.event.PreviousSourceEvents;
 import io.upm.spi.Password;
 import java.sql.SQLException;
 import java.util.List;
@@ -113,6 +113,6 @@ final class EventsIT {
     var login =
         new MysqlLogin(
             trio.a().box().address(), trio.a().box().port(), "root", Password.of("root secret"));
-    return new FormerSource(login, uuid).disabled().map(List::copyOf).orElse(List.of());
+    return new PreviousSourceEvents(login, uuid).disabled().map(List::copyOf).orElse(List.of());
   }
 }

@@ -81,6 +81,6 @@ class GtidPurgeIT {
   }
 
   private static ActionResult run(MysqlUnit unit, String gtids) {
-    return new GtidPurge().run(new GtidPurge.Wanted(gtids, null), new MysqlUnitContext(unit));
+    return new GtidPurge().run(new GtidPurge.Parameters(gtids, null), new MysqlUnitContext(unit));
   }
 }

@@ -125,7 +125,7 @@ class InterruptedBackupIT {
   private ActionResult backUp() {
     return new LogicalBackup(InstantSource.fixed(now))
         .run(
-            new LogicalBackup.Wanted(
+            new LogicalBackup.Parameters(
                 "s3://backups/", way.endpoint(unit.box()), null, "none", null, null, null, null),
             context());
   }
@@ -133,7 +133,7 @@ class InterruptedBackupIT {
   private ActionResult restore(String place) {
     return new MysqlRestore(InstantSource.fixed(now))
         .run(
-            new MysqlRestore.Wanted(place, way.endpoint(unit.box()), null, "true", null),
+            new MysqlRestore.Parameters(place, way.endpoint(unit.box()), null, "true", null),
             context());
   }
 

@@ -1,10 +1,10 @@
 package io.upm.plugin.mysql.it;
 
 import io.upm.plugin.mysql.action.CutLog;
-import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.clone.CloneUnit;
 import io.upm.plugin.mysql.engine.HeldStart;
 import io.upm.plugin.mysql.event.EnableEvents;
-import io.upm.plugin.mysql.event.EventNews;
+import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
@@ -46,7 +46,7 @@ record MysqlAgents(List<MysqlUnit> units) {
         unit.box().isRunning()
             ? Optional.empty()
             // For however long it takes until it is told.
-            : new HeldStart().awaited(unit.instance());
+            : new HeldStart().holdStatus(unit.instance());
     return awaited.orElseGet(unit::probe);
   }
 
@@ -55,14 +55,14 @@ record MysqlAgents(List<MysqlUnit> units) {
     Map<String, String> given = call.parameters();
     if (beside.isPresent() && call.action().equals("enable-events")) {
       var wanted =
-          new EnableEvents.Wanted(
+          new EnableEvents.Parameters(
               given.get("disabled"), given.get("former"), given.get("formerUuid"));
-      new EnableEvents(new EventNews()).run(wanted, new MysqlUnitContext(beside.get()));
+      new EnableEvents(new EventRefresh()).run(wanted, new MysqlUnitContext(beside.get()));
     }
     if (beside.isPresent() && call.action().equals(CutLog.NAME)) {
       new CutLog(new HeldStart(), InstantSource.system())
           .run(
-              new CutLog.Wanted(given.getOrDefault(CutLog.LIFE, ""), given.get(CutLog.KNOWN)),
+              new CutLog.Parameters(given.getOrDefault(CutLog.RUN_ID, ""), given.get(CutLog.KNOWN)),
               new MysqlUnitContext(beside.get()));
       beside.get().start();
     }
@@ -75,7 +75,7 @@ record MysqlAgents(List<MysqlUnit> units) {
     unit.stop();
     new CloneUnit(InstantSource.system())
         .run(
-            new CloneUnit.Wanted(
+            new CloneUnit.Parameters(
                 donor.endpoint().name(),
                 given.get("overwrite"),
                 given.get("diverged"),

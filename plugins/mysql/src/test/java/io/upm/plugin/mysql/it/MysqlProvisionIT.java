@@ -72,8 +72,8 @@ final class MysqlProvisionIT {
 
     assertRefused(() -> database("klingon", null), "options: this server has no");
 
-    new DropDatabase().run(new DropDatabase.Wanted("shop_eu"), new Context());
-    new DropDatabase().run(new DropDatabase.Wanted("shop_eu"), new Context());
+    new DropDatabase().run(new DropDatabase.Parameters("shop_eu"), new Context());
+    new DropDatabase().run(new DropDatabase.Parameters("shop_eu"), new Context());
     assertThat(unit.rows("SHOW DATABASES LIKE 'shop\\_eu'")).isEmpty();
   }
 
@@ -159,8 +159,8 @@ final class MysqlProvisionIT {
     secret.put("app", "second");
     assertThat(userFrom("10.%").message()).isEqualTo("user app@10.%: has a new password");
 
-    new DropUser().run(new DropUser.Wanted("app", "10.%"), new Context());
-    new DropUser().run(new DropUser.Wanted("app", "10.%"), new Context());
+    new DropUser().run(new DropUser.Parameters("app", "10.%"), new Context());
+    new DropUser().run(new DropUser.Parameters("app", "10.%"), new Context());
     assertThat(unit.rows("SELECT 1 FROM mysql.user WHERE user = 'app'")).isEmpty();
   }
 
@@ -180,11 +180,11 @@ final class MysqlProvisionIT {
         () ->
             new ApplyUser()
                 .run(
-                    new ApplyUser.Wanted("replication", "%", "app", List.of(), null),
+                    new ApplyUser.Parameters("replication", "%", "app", List.of(), null),
                     new Context()),
         "user \"replication\" is a system account of the UnitSet");
     assertRefused(
-        () -> new DropUser().run(new DropUser.Wanted("root", "%"), new Context()),
+        () -> new DropUser().run(new DropUser.Parameters("root", "%"), new Context()),
         "user \"root\" is a system account of the UnitSet");
     secret.put("app", "");
     assertRefused(() -> user(false), "the Secret has no password under the key \"app\"");
@@ -227,14 +227,15 @@ final class MysqlProvisionIT {
   private ActionResult database(@Nullable String characterSet, @Nullable String collation) {
     return new ApplyDatabase()
         .run(
-            new ApplyDatabase.Wanted("shop_eu", new ApplyDatabase.Options(characterSet, collation)),
+            new ApplyDatabase.Parameters(
+                "shop_eu", new ApplyDatabase.Options(characterSet, collation)),
             new Context());
   }
 
   private ActionResult user(boolean discardFormer, Privilege... privileges) {
     return new ApplyUser()
         .run(
-            new ApplyUser.Wanted(
+            new ApplyUser.Parameters(
                 "app",
                 "%",
                 "app",
@@ -247,7 +248,7 @@ final class MysqlProvisionIT {
 
   private ActionResult userFrom(String host) {
     return new ApplyUser()
-        .run(new ApplyUser.Wanted("app", host, "app", List.of(), null), new Context());
+        .run(new ApplyUser.Parameters("app", host, "app", List.of(), null), new Context());
   }
 
   /** What the server has written so far. */

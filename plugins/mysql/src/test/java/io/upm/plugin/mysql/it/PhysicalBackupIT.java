@@ -9,11 +9,11 @@ import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.Archive;
-import io.upm.plugin.mysql.backup.BinlogBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.backup.pitr.BackupArchive;
+import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.Password;
@@ -102,7 +102,8 @@ class PhysicalBackupIT {
       assertThatThrownBy(() ->
               new RestoreDatabase()
                   .run(
-                      new RestoreDatabase.Wanted(place, endpoint(unit), null, null), context(unit)))
+                      new RestoreDatabase.Parameters(place, endpoint(unit), null, null),
+                      context(unit)))
           .hasMessageContaining("that is a physical-backup of mysql");
 
       unit.stop();
@@ -126,7 +127,8 @@ class PhysicalBackupIT {
           .isEqualTo("0");
       unit.run("INSERT INTO shop.t (what) VALUES ('and it goes on')");
 
-      Archive.discarding().run(new SourceParameters(place, endpoint(unit), null), context(unit));
+      BackupArchive.discardAction()
+          .run(new SourceParameters(place, endpoint(unit), null), context(unit));
       assertThat(server.file(place, "data.tar")).doesNotExist();
     }
   }
@@ -185,7 +187,7 @@ class PhysicalBackupIT {
                   context(unit));
       assertThat(archived.values()).containsEntry("base", place);
       assertThatThrownBy(() ->
-              Archive.discarding()
+              BackupArchive.discardAction()
                   .run(new SourceParameters(place, endpoint(unit), null), context(unit)))
           .hasMessageContaining("depends on this backup");
 
@@ -414,7 +416,7 @@ class PhysicalBackupIT {
   private ActionResult restore(
       MysqlUnit unit, String place, @Nullable String until, ActionContext context) {
     return new MysqlRestore(InstantSource.system())
-        .run(new MysqlRestore.Wanted(place, endpoint(unit), null, "true", until), context);
+        .run(new MysqlRestore.Parameters(place, endpoint(unit), null, "true", until), context);
   }
 
   private String endpoint(MysqlUnit unit) {

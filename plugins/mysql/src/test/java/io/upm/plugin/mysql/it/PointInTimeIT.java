@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.backup.Archive;
-import io.upm.plugin.mysql.backup.BinlogBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
+import io.upm.plugin.mysql.backup.pitr.BackupArchive;
+import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.testkit.DataSafety;
@@ -156,7 +156,8 @@ class PointInTimeIT {
   private String backUp() {
     return new LogicalBackup(InstantSource.system())
         .run(
-            new LogicalBackup.Wanted("s3://backups/", null, null, "none", null, null, null, null),
+            new LogicalBackup.Parameters(
+                "s3://backups/", null, null, "none", null, null, null, null),
             context())
         .values()
         .get("backup");
@@ -174,7 +175,7 @@ class PointInTimeIT {
   }
 
   private void discard(String place) {
-    Archive.discarding().run(new SourceParameters(place, null, null), context());
+    BackupArchive.discardAction().run(new SourceParameters(place, null, null), context());
   }
 
   private void restore(String full, String until) throws IOException {
@@ -186,7 +187,7 @@ class PointInTimeIT {
 
   private ActionResult restoreOnly(String full, String until) {
     return new MysqlRestore(InstantSource.system())
-        .run(new MysqlRestore.Wanted(full, null, null, "true", until), context());
+        .run(new MysqlRestore.Parameters(full, null, null, "true", until), context());
   }
 
   private ActionContext context() {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.backup.BackupParameters;
-import io.upm.plugin.mysql.backup.BinlogBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import io.upm.testkit.DataSafety;
@@ -83,14 +83,14 @@ final class ReplicaBackups {
     replica.stop();
     var context = new MysqlUnitContext(replica).withStore(ofReplica);
     new MysqlRestore(InstantSource.system())
-        .run(new MysqlRestore.Wanted(all, null, null, "true", null), context);
+        .run(new MysqlRestore.Parameters(all, null, null, "true", null), context);
     replica.start();
     assertThat(replica.value(EVENT)).isEqualTo("ENABLED owner@%");
     assertThat(replica.value(IDLE)).as("as its user wants").isEqualTo("DISABLED");
     replica.run("SET GLOBAL super_read_only = OFF");
     replica.run("SET GLOBAL read_only = OFF");
     replica.run("DROP DATABASE shop");
-    new RestoreDatabase().run(new RestoreDatabase.Wanted(shop, null, null, null), context);
+    new RestoreDatabase().run(new RestoreDatabase.Parameters(shop, null, null, null), context);
     assertThat(replica.value(EVENT)).isEqualTo("ENABLED owner@%");
     assertThat(replica.value(IDLE)).as("as its user wants").isEqualTo("DISABLED");
   }
@@ -98,7 +98,7 @@ final class ReplicaBackups {
   static String backUp(MysqlUnit unit, FolderStore store, @Nullable String database) {
     return new LogicalBackup(InstantSource.system())
         .run(
-            new LogicalBackup.Wanted(
+            new LogicalBackup.Parameters(
                 "s3://backups/", null, null, "none", null, null, database, null),
             new MysqlUnitContext(unit) {
               @Override

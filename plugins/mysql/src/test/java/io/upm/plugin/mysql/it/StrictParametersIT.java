@@ -67,14 +67,14 @@ class StrictParametersIT {
       unit.run("SET GLOBAL wait_timeout = DEFAULT");
       unit.run("DROP DATABASE shop");
 
-      new RestoreDatabase().run(new RestoreDatabase.Wanted(shop, null, null, null), context());
+      new RestoreDatabase().run(new RestoreDatabase.Parameters(shop, null, null, null), context());
       assertThat(unit.value(LARGE)).isEqualTo("700000");
       assertThat(unit.value("SELECT @@GLOBAL.max_allowed_packet")).isEqualTo("1048576");
       assertThat(unit.value("SELECT @@GLOBAL.max_execution_time")).isEqualTo("1");
 
       unit.stop();
       new MysqlRestore(InstantSource.system())
-          .run(new MysqlRestore.Wanted(place(all), null, null, "true", null), context());
+          .run(new MysqlRestore.Parameters(place(all), null, null, "true", null), context());
       unit.start();
       assertThat(unit.value(LARGE)).isEqualTo("700000");
       accountsWork();
@@ -119,13 +119,13 @@ class StrictParametersIT {
   }
 
   private String check() {
-    return new CheckData().run(new CheckData.Wanted(null), context()).message();
+    return new CheckData().run(new CheckData.Parameters(null), context()).message();
   }
 
   private ActionResult backUp(@Nullable String database) {
     return new LogicalBackup(InstantSource.system())
         .run(
-            new LogicalBackup.Wanted(
+            new LogicalBackup.Parameters(
                 "s3://backups/", null, null, "none", null, null, database, null),
             context());
   }

@@ -82,8 +82,8 @@ record TimeZonesIT(String image) {
           .contains("load-time-zones");
 
       var context = new MysqlUnitContext(unit);
-      new LoadTimeZones().run(new LoadTimeZones.Wanted(), context);
-      assertThat(new LoadTimeZones().run(new LoadTimeZones.Wanted(), context).message())
+      new LoadTimeZones().run(new LoadTimeZones.Parameters(), context);
+      assertThat(new LoadTimeZones().run(new LoadTimeZones.Parameters(), context).message())
           .matches("the server has \\d{3} named time zones; .*");
       live.apply(unit.instance(), changes);
       assertThat(unit.value(PRESENT)).isEqualTo("Asia/Tokyo");

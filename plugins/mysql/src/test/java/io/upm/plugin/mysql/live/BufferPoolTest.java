@@ -26,8 +26,10 @@ final class BufferPoolTest {
    */
   @Test
   void saysWhatItWaitsFor() {
-    assertThat(BufferPool.said(Map.of("innodb_buffer_pool_resize_status", "Withdrawing blocks.")))
+    assertThat(
+            BufferPool.describeProgress(
+                Map.of("innodb_buffer_pool_resize_status", "Withdrawing blocks.")))
         .isEqualTo("Withdrawing blocks.");
-    assertThat(BufferPool.said(Map.of())).isEqualTo("the server reports no progress");
+    assertThat(BufferPool.describeProgress(Map.of())).isEqualTo("the server reports no progress");
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.provision.ApplyUser.Grant;
-import io.upm.plugin.mysql.provision.ApplyUser.Wanted;
+import io.upm.plugin.mysql.provision.ApplyUser.Parameters;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ class GrantChangeTest {
   @Test
   void readsWhatTheServerTells() {
     assertThat(
-            GrantChange.present(
+            GrantChange.parseCurrent(
                 List.of(
                     row("app", "SELECT", "NO"),
                     row("app", "INSERT", "NO"),
@@ -61,8 +61,8 @@ class GrantChangeTest {
 
   @Test
   void anUnderscoreIsNoWildcardAndAllIsEachByItself() {
-    Wanted wanted =
-        new Wanted(
+    Parameters wanted =
+        new Parameters(
             "app",
             "%",
             "app",
@@ -83,8 +83,9 @@ class GrantChangeTest {
 
   @Test
   void databasesAreInLowerCaseWhereTheServerKeepsThemSo() {
-    Wanted wanted =
-        new Wanted("app", "%", "app", List.of(new Grant("Shop", List.of(Privilege.SELECT))), null);
+    Parameters wanted =
+        new Parameters(
+            "app", "%", "app", List.of(new Grant("Shop", List.of(Privilege.SELECT))), null);
 
     assertThat(wanted.privileges(false, true)).containsOnlyKeys("shop");
     assertThat(wanted.privileges(false, false)).containsOnlyKeys("Shop");
@@ -145,7 +146,7 @@ class GrantChangeTest {
   Arbitrary<Map<String, Set<String>>> privileges() {
     return Arbitraries.maps(
             Arbitraries.of("app", "shop\\_eu", "shop_eu", "a%"),
-            Arbitraries.of("SELECT", "INSERT", "CREATE VIEW", GrantChange.HANDING_ON)
+            Arbitraries.of("SELECT", "INSERT", "CREATE VIEW", GrantChange.GRANT_OPTION)
                 .set()
                 .ofMaxSize(4))
         .ofMaxSize(4);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.client.Sha256Crypt;
 import io.upm.plugin.kit.client.StoredPassword;
-import io.upm.plugin.mysql.provision.ServerUser.PasswordStep;
+import io.upm.plugin.mysql.provision.MysqlUserReconciler.PasswordStep;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import java.io.ByteArrayOutputStream;
@@ -68,19 +68,23 @@ class StoredPasswordTest {
 
   @Test
   void aPasswordIsChangedOnlyWhenItIsAnother() {
-    assertThat(ServerUser.step(Optional.empty(), Password.of("wanted")))
+    assertThat(MysqlUserReconciler.passwordStep(Optional.empty(), Password.of("wanted")))
         .isEqualTo(PasswordStep.CREATE);
-    assertThat(ServerUser.step(Optional.of(caching("005", DIGEST)), Password.of("wanted")))
-        .isEqualTo(PasswordStep.KEEP);
-    assertThat(ServerUser.step(Optional.of(caching("005", DIGEST)), Password.of("next")))
-        .isEqualTo(PasswordStep.SET_BESIDE);
     assertThat(
-            ServerUser.step(
+            MysqlUserReconciler.passwordStep(
+                Optional.of(caching("005", DIGEST)), Password.of("wanted")))
+        .isEqualTo(PasswordStep.KEEP);
+    assertThat(
+            MysqlUserReconciler.passwordStep(
+                Optional.of(caching("005", DIGEST)), Password.of("next")))
+        .isEqualTo(PasswordStep.SET_RETAINING_OLD);
+    assertThat(
+            MysqlUserReconciler.passwordStep(
                 Optional.of(new StoredPassword("caching_sha2_password", new byte[0])),
                 Password.of("next")))
-        .isEqualTo(PasswordStep.SET_ALONE);
+        .isEqualTo(PasswordStep.SET);
     assertThatThrownBy(() ->
-            ServerUser.step(
+            MysqlUserReconciler.passwordStep(
                 Optional.of(new StoredPassword("auth_socket", new byte[0])), Password.of("next")))
         .isInstanceOf(PluginException.class)
         .hasMessage(

@@ -114,12 +114,12 @@ class DecideExhaustiveTest {
     boolean fine =
         server.reachable
             && switch (step.kind()) {
-              case MysqlSteps.OPEN -> mayOpen(server, step, model);
-              case MysqlSteps.CLOSE ->
+              case MysqlSteps.MAKE_WRITABLE -> mayOpen(server, step, model);
+              case MysqlSteps.MAKE_READ_ONLY ->
                   !source.filter(server.name::equals).isPresent()
                       || !Optional.of(server.uuid)
                           .equals(Optional.ofNullable(model.memory.facts().get("sourceUuid")));
-              case MysqlSteps.FOLLOW, MysqlSteps.START ->
+              case MysqlSteps.CHANGE_SOURCE, MysqlSteps.START ->
                   server.superReadOnly
                       && !source.filter(server.name::equals).isPresent()
                       && model.server(source.orElseThrow()).reachable

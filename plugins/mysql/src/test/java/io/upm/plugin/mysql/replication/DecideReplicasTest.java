@@ -45,7 +45,7 @@ class DecideReplicasTest extends DecideScene {
     running("rpl_semi_sync").server("a").reachable = false;
     model.server("b").opened();
 
-    decides(MysqlSteps.CLOSE, "b");
+    decides(MysqlSteps.MAKE_READ_ONLY, "b");
   }
 
   @Test
@@ -57,7 +57,7 @@ class DecideReplicasTest extends DecideScene {
   @Test
   void pointsAReplicaBackToTheSource() {
     running("rpl_semi_sync").server("b").follow("c");
-    decides(MysqlSteps.FOLLOW, "b");
+    decides(MysqlSteps.CHANGE_SOURCE, "b");
   }
 
   /** Replicas of replicas: each server of the spec follows the source. */

@@ -35,7 +35,7 @@ abstract class DecideScene {
   }
 
   private boolean isNote(Memory next) {
-    return Acknowledgers.unknown(next).facts().equals(Acknowledgers.unknown(model.memory).facts())
+    return SemiSyncQuorum.cleared(next).facts().equals(SemiSyncQuorum.cleared(model.memory).facts())
         && next.intent().equals(model.memory.intent())
         && next.source().equals(model.memory.source());
   }

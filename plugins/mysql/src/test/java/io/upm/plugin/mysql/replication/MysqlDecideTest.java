@@ -92,7 +92,7 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void closesAFreshServerThatIsWritable() {
     model.server("b").opened();
-    decides(MysqlSteps.CLOSE, "b");
+    decides(MysqlSteps.MAKE_READ_ONLY, "b");
   }
 
   @Test
@@ -105,17 +105,17 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void closesASecondWritableServerAtOnce() {
     running("rpl_semi_sync").server("c").opened();
-    decides(MysqlSteps.CLOSE, "c");
+    decides(MysqlSteps.MAKE_READ_ONLY, "c");
 
     model.server("c").has(gtids("c", 1, 1));
-    decides(MysqlSteps.CLOSE, "c");
+    decides(MysqlSteps.MAKE_READ_ONLY, "c");
   }
 
   @Test
   void reopensTheSourceAfterARestart() {
     running("rpl_semi_sync").server("a").restart(true);
 
-    decides(MysqlSteps.OPEN, "a");
+    decides(MysqlSteps.MAKE_WRITABLE, "a");
     model.apply(model.decide());
     assertThat(model.decide()).isInstanceOf(Nothing.class);
   }
@@ -164,7 +164,7 @@ class MysqlDecideTest extends DecideScene {
     model.server("b").opened().has(gtids("a", 1, 12));
     model.server("c").opened().has(gtids("a", 1, 11));
 
-    decides(MysqlSteps.CLOSE, "c");
+    decides(MysqlSteps.MAKE_READ_ONLY, "c");
   }
 
   @Test
@@ -179,7 +179,7 @@ class MysqlDecideTest extends DecideScene {
     waitsFor("a has the data that it had as the source");
 
     model.server("a").opened();
-    decides(MysqlSteps.CLOSE, "a");
+    decides(MysqlSteps.MAKE_READ_ONLY, "a");
   }
 
   @Test
@@ -243,7 +243,7 @@ class MysqlDecideTest extends DecideScene {
   void forgetsWhomASourceUsedToFollow() {
     model.server("a").source = "c";
     model.server("a").running = false;
-    decides(MysqlSteps.FORGET, "a");
+    decides(MysqlSteps.RESET_REPLICA, "a");
   }
 
   @Test

@@ -161,7 +161,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("c");
     model.server("c").gone = true;
     settled();
-    assertThat(model.memory.facts()).containsEntry(Acknowledgers.NAMES, "b");
+    assertThat(model.memory.facts()).containsEntry(SemiSyncQuorum.MEMBERS, "b");
 
     lose("a");
     settles();
@@ -199,7 +199,7 @@ class MysqlFailoverTest extends DecideScene {
   void aSourceThatNeedsFewerReplicasSinceItsRestartPromisesLess() {
     model.server("a").needed = 2;
     settles();
-    assertThat(model.memory.facts()).containsEntry(Acknowledgers.PROMISE, "2");
+    assertThat(model.memory.facts()).containsEntry(SemiSyncQuorum.REQUIRED_ACKS, "2");
     model.server("a").restart(true);
     model.server("a").needed = 1;
     while (model.server("a").superReadOnly) {
@@ -217,13 +217,13 @@ class MysqlFailoverTest extends DecideScene {
     MysqlReplicationSpec all = model.spec;
     model.spec = spec("rpl_semi_sync", "c");
     settles();
-    assertThat(model.memory.facts()).containsEntry(Acknowledgers.NAMES, "b");
+    assertThat(model.memory.facts()).containsEntry(SemiSyncQuorum.MEMBERS, "b");
 
     lose("a");
     begins();
     lose("b");
     model.spec = all;
-    model.now = model.now.plus(MysqlFailover.LIMIT);
+    model.now = model.now.plus(MysqlFailover.TIMEOUT);
     settles();
     assertThat(model.server("c").running).isFalse();
   }
@@ -274,7 +274,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("a");
     model.server("a").gone = true;
     begins();
-    model.now = model.now.plus(model.spec.failover().patience());
+    model.now = model.now.plus(model.spec.failover().gracePeriod());
     settles();
     assertThat(model.memory.source()).contains("b");
   }

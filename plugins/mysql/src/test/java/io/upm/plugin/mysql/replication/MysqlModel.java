@@ -6,7 +6,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
 import io.upm.plugin.mysql.client.UnsafeCrash;
-import io.upm.plugin.mysql.event.SeenEvents;
+import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
@@ -42,7 +42,7 @@ final class MysqlModel {
   GtidSet flushed = GtidSet.EMPTY;
 
   /** What agents tell of scheduled events. */
-  Map<String, SeenEvents> events = Map.of();
+  Map<String, ReportedEvents> events = Map.of();
 
   MysqlModel(MysqlReplicationSpec spec) {
     this.spec = spec;
@@ -141,7 +141,7 @@ final class MysqlModel {
     List<MysqlServerState> writable =
         readings.values().stream()
             .flatMap(reading -> reading.value().stream())
-            .filter(state -> !state.isClosed())
+            .filter(state -> !state.isReadOnly())
             .toList();
     return readings.entrySet().stream()
         .filter(entry -> writable.size() == 1)
@@ -149,7 +149,7 @@ final class MysqlModel {
             entry
                 .getValue()
                 .value()
-                .filter(state -> state.isClosed() && state.channel().isPresent())
+                .filter(state -> state.isReadOnly() && state.channel().isPresent())
                 .filter(state -> state.received().contains(writable.getFirst().gtids().executed()))
                 .isPresent())
         .map(Map.Entry::getKey)
@@ -190,8 +190,8 @@ final class MysqlModel {
   private void apply(Step step) {
     Server server = server(step.node());
     switch (step.kind()) {
-      case MysqlSteps.CLOSE -> server.flags(true, true);
-      case MysqlSteps.OPEN -> {
+      case MysqlSteps.MAKE_READ_ONLY -> server.flags(true, true);
+      case MysqlSteps.MAKE_WRITABLE -> {
         for (String replica : step.argument(MysqlSteps.REPLICAS).split(",", -1)) {
           if (!replica.isEmpty()) {
             follow(server(replica), step);
@@ -200,7 +200,7 @@ final class MysqlModel {
         server.waits |= Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC));
         server.flags(false, false);
       }
-      case MysqlSteps.FOLLOW -> follow(server, step);
+      case MysqlSteps.CHANGE_SOURCE -> follow(server, step);
       case MysqlSteps.START -> {
         server.running = true;
         server.deaf = false;
@@ -215,10 +215,10 @@ final class MysqlModel {
         server.running = false;
         server.waits = Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC));
       }
-      case MysqlSteps.ADOPT ->
+      case MysqlSteps.COMMIT_EMPTY_TRANSACTIONS ->
           server.has(server.executed.plus(GtidSet.parse(step.argument(MysqlSteps.GTIDS))));
       case MysqlSteps.KILL -> server.restart(true);
-      case MysqlSteps.FORGET -> server.source = null;
+      case MysqlSteps.RESET_REPLICA -> server.source = null;
       case MysqlSteps.SEMI_SYNC_SOURCE ->
           server.waits = Boolean.parseBoolean(step.argument(MysqlSteps.ENABLED));
       case MysqlSteps.SEMI_SYNC_REPLICA -> {
@@ -246,7 +246,7 @@ final class MysqlModel {
 
   private static boolean isAhead(Server replica, Server source) {
     GtidSet beyond = replica.executed.minus(source.executed);
-    return !beyond.equals(beyond.fromOthersThan(source.uuid));
+    return !beyond.equals(beyond.withoutOrigin(source.uuid));
   }
 
   /** Running replicas catch up with servers that are up. */

@@ -111,7 +111,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(MysqlSteps.PREPARE);
     model.apply(model.decide());
     assertThat(model.memory.source()).contains("b");
-    assertThat(model.memory.facts()).containsEntry(Acknowledgers.NAMES, "a,c");
+    assertThat(model.memory.facts()).containsEntry(SemiSyncQuorum.MEMBERS, "a,c");
 
     opensWith("c");
     model.apply(model.decide());
@@ -135,7 +135,7 @@ class MysqlSwitchoverTest extends DecideScene {
         .isInstanceOfSatisfying(
             Perform.class,
             perform -> {
-              assertThat(perform.step().kind()).isEqualTo(MysqlSteps.OPEN);
+              assertThat(perform.step().kind()).isEqualTo(MysqlSteps.MAKE_WRITABLE);
               assertThat(perform.step().argument(MysqlSteps.REPLICAS)).isEqualTo(replicas);
             });
   }
@@ -180,20 +180,20 @@ class MysqlSwitchoverTest extends DecideScene {
 
   @Test
   void waitsForEveryTransactionOfTheClosedSource() {
-    until(MysqlSteps.CLOSE);
+    until(MysqlSteps.MAKE_READ_ONLY);
     model.server("a").has(gtids("a", 1, 14));
 
     waitsFor("b has every transaction of a (missing: " + MysqlModel.uuid("a") + ":10-14)");
 
     model.replicate();
-    assertThat(until(MysqlSteps.OPEN)).isInstanceOf(Perform.class);
+    assertThat(until(MysqlSteps.MAKE_WRITABLE)).isInstanceOf(Perform.class);
   }
 
   @Test
   void isAbandonedAtTheDeadlineAndNotTriedAgainAtOnce() {
-    until(MysqlSteps.CLOSE);
+    until(MysqlSteps.MAKE_READ_ONLY);
     model.server("a").has(gtids("a", 1, 14));
-    model.now = model.now.plus(MysqlSwitchover.LIMIT);
+    model.now = model.now.plus(MysqlSwitchover.TIMEOUT);
 
     abandons("it did not finish within 20 s: b lacks " + MysqlModel.uuid("a") + ":10-14");
     writesAreBackOnA();
@@ -207,20 +207,20 @@ class MysqlSwitchoverTest extends DecideScene {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {MysqlSteps.CLOSE, MysqlSteps.PREPARE})
+  @ValueSource(strings = {MysqlSteps.MAKE_READ_ONLY, MysqlSteps.PREPARE})
   void isAbandonedWhenTheCandidateIsLost(String after) {
     until(after);
     model.server("b").reachable = false;
 
     abandons("b is unreachable");
-    assertThat(until(MysqlSteps.OPEN)).isInstanceOf(Perform.class);
+    assertThat(until(MysqlSteps.MAKE_WRITABLE)).isInstanceOf(Perform.class);
     assertThat(model.open()).extracting(server -> server.name).containsExactly("a");
     model.server("b").reachable = true;
     writesAreBackOnA();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {MysqlSteps.CLOSE, MysqlSteps.PREPARE})
+  @ValueSource(strings = {MysqlSteps.MAKE_READ_ONLY, MysqlSteps.PREPARE})
   void isAbandonedWhenTheWishIsWithdrawn(String after) {
     until(after);
     model.spec = spec("rpl_semi_sync");
@@ -234,7 +234,7 @@ class MysqlSwitchoverTest extends DecideScene {
 
   @Test
   void isAbandonedWhenTheCandidateCanNotApply() {
-    until(MysqlSteps.CLOSE);
+    until(MysqlSteps.MAKE_READ_ONLY);
     model.server("b").applierError = new Channel.Error(1062, "duplicate", 1);
 
     abandons("b can't apply what it received (error 1062)");
@@ -242,7 +242,7 @@ class MysqlSwitchoverTest extends DecideScene {
 
   @Test
   void isAbandonedWhenSomebodyElseOpensTheCandidate() {
-    until(MysqlSteps.CLOSE);
+    until(MysqlSteps.MAKE_READ_ONLY);
     model.server("b").opened();
 
     abandons("b was made writable outside UPM");
@@ -250,7 +250,7 @@ class MysqlSwitchoverTest extends DecideScene {
 
   @Test
   void promotesNobodyWhileTheOldSourceIsSilent() {
-    until(MysqlSteps.CLOSE);
+    until(MysqlSteps.MAKE_READ_ONLY);
     model.server("a").reachable = false;
 
     waitsFor("the old source a is reachable");
@@ -282,14 +282,14 @@ class MysqlSwitchoverTest extends DecideScene {
 
   @Test
   void closesAnOldSourceThatSomebodyOpensAfterThePromotion() {
-    until(MysqlSteps.OPEN);
+    until(MysqlSteps.MAKE_WRITABLE);
     model.server("a").opened();
 
     assertThat(model.decide())
         .isInstanceOfSatisfying(
             Perform.class,
             perform -> {
-              assertThat(perform.step().kind()).isEqualTo(MysqlSteps.CLOSE);
+              assertThat(perform.step().kind()).isEqualTo(MysqlSteps.MAKE_READ_ONLY);
               assertThat(perform.step().node()).isEqualTo("a");
             });
   }
@@ -331,7 +331,7 @@ class MysqlSwitchoverTest extends DecideScene {
 
     Intent intent = model.memory.intent().orElseThrow();
     assertThat(intent.kind()).isEqualTo("switchover");
-    assertThat(intent.deadline()).isEqualTo(intent.began().plus(MysqlSwitchover.LIMIT));
+    assertThat(intent.deadline()).isEqualTo(intent.began().plus(MysqlSwitchover.TIMEOUT));
     assertThat(List.of(intent.target(), intent.notes().get("from"))).containsExactly("b", "a");
   }
 }

@@ -4,7 +4,7 @@ import static io.upm.plugin.mysql.replication.MysqlModel.preferring;
 import static io.upm.plugin.mysql.replication.MysqlModel.uuid;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.mysql.event.SeenEvents;
+import io.upm.plugin.mysql.event.ReportedEvents;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Nothing;
@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SourceEventsTest extends DecideScene {
   private static final int STEPS = 60;
 
-  private static SeenEvents left(String server) {
-    return new SeenEvents(uuid(server), true, "shop.purge,shop.report");
+  private static ReportedEvents left(String server) {
+    return new ReportedEvents(uuid(server), true, "shop.purge,shop.report");
   }
 
   private void known() {
-    model.events = Map.of("a", new SeenEvents(uuid("a"), false, "shop.purge"));
+    model.events = Map.of("a", new ReportedEvents(uuid("a"), false, "shop.purge"));
     assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
   }
 
@@ -71,7 +71,7 @@ final class SourceEventsTest extends DecideScene {
     running("rpl_semi_sync");
     known();
     Map<String, String> facts = model.memory.facts();
-    model.events = Map.of("a", new SeenEvents(uuid("z"), false, ""));
+    model.events = Map.of("a", new ReportedEvents(uuid("z"), false, ""));
 
     assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
     assertThat(model.memory.facts()).isEqualTo(facts);

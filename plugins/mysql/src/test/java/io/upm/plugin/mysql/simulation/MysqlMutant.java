@@ -64,7 +64,7 @@ enum MysqlMutant {
       Optional<MysqlServerState> greatest =
           observed.servers().values().stream()
               .flatMap(reading -> reading.value().stream())
-              .filter(MysqlServerState::isClosed)
+              .filter(MysqlServerState::isReadOnly)
               .max(Comparator.comparing(state -> state.received().toString()));
       GtidSet all =
           observed.servers().values().stream()

@@ -23,7 +23,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
     Set<String> current = current(readings);
     for (String name : servers.keySet()) {
       state(readings, name)
-          .filter(state -> !state.isClosed() || name.equals(preferred))
+          .filter(state -> !state.isReadOnly() || name.equals(preferred))
           .filter(state -> isBehind(state, readings))
           .filter(state -> answers(name))
           .ifPresent(state ->
@@ -46,7 +46,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
   private GtidSet takeOutFlushes(Map<String, Reading<MysqlServerState>> readings) {
     GtidSet flushed = GtidSet.EMPTY;
     for (String name : servers.keySet()) {
-      Optional<MysqlServerState> state = state(readings, name).filter(MysqlServerState::isClosed);
+      Optional<MysqlServerState> state = state(readings, name).filter(MysqlServerState::isReadOnly);
       if (state.isPresent() && answers(name)) {
         GtidSet own = server(name).flushes.set();
         GtidSet found = own.minus(own.minus(alone(name, state.get(), readings)));
@@ -65,7 +65,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
             .filter(other -> !other.equals(name))
             .flatMap(other -> state(readings, other).stream())
             .toList();
-    return state.aloneAmong(others);
+    return state.errantAmong(others);
   }
 
   /** Every other end of a server is that of its Pod, which is known before a replica misses it. */
@@ -88,7 +88,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
   private Set<String> current(Map<String, Reading<MysqlServerState>> readings) {
     List<String> writable =
         servers.keySet().stream()
-            .filter(name -> state(readings, name).filter(state -> !state.isClosed()).isPresent())
+            .filter(name -> state(readings, name).filter(state -> !state.isReadOnly()).isPresent())
             .toList();
     if (writable.size() != 1) {
       return Set.of();
@@ -97,7 +97,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
     var current = new HashSet<String>();
     for (String name : servers.keySet()) {
       Optional<MysqlServerState> replica =
-          state(readings, name).filter(state -> state.isClosed() && state.channel().isPresent());
+          state(readings, name).filter(state -> state.isReadOnly() && state.channel().isPresent());
       if (replica.isPresent() && !replica.get().received().contains(executed) && answers(name)) {
         readings.put(name, reading(statements.read(server(name))));
       }

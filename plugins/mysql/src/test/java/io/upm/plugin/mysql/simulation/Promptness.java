@@ -67,7 +67,7 @@ final class Promptness {
 
   /** It receives, has applied that, and has nothing of its own. */
   private static boolean couldFollow(MysqlServerState replica, MysqlServerState source) {
-    return replica.isClosed()
+    return replica.isReadOnly()
         && replica.semiSync().replicaEnabled()
         && replica.channel().map(Channel::receiver).filter(Receiver.YES::equals).isPresent()
         && replica.gtids().executed().contains(replica.received())

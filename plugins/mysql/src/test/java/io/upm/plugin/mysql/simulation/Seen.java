@@ -34,10 +34,10 @@ final class Seen {
             observed.servers(),
             new MysqlObservation.Signs(
                 signs.managed(),
-                signs.gone(),
-                signs.withdrawn(),
-                signs.attended(),
-                signs.current(),
+                signs.processEnded(),
+                signs.podDeleted(),
+                signs.agentConnected(),
+                signs.caughtUp(),
                 GtidSet.EMPTY,
                 signs.events())),
         (name, state) ->
@@ -47,8 +47,8 @@ final class Seen {
                     .executed()
                     .plus(
                         signs
-                            .flushed()
-                            .minus(signs.flushed().fromOthersThan(state.identity().uuid())))));
+                            .errantFlushes()
+                            .minus(signs.errantFlushes().withoutOrigin(state.identity().uuid())))));
   }
 
   /** As if the Pods of all were gone. */
@@ -59,11 +59,11 @@ final class Seen {
         observed.servers(),
         new MysqlObservation.Signs(
             signs.managed(),
-            signs.gone(),
+            signs.processEnded(),
             signs.managed(),
-            signs.attended(),
-            signs.current(),
-            signs.flushed(),
+            signs.agentConnected(),
+            signs.caughtUp(),
+            signs.errantFlushes(),
             signs.events()),
         observed.killed());
   }
@@ -117,8 +117,8 @@ final class Seen {
             semiSync.sourceActive(),
             semiSync.clients(),
             semiSync.waiting(),
-            semiSync.needed(),
-            semiSync.endless(),
+            semiSync.requiredAcks(),
+            semiSync.waitsForever(),
             true,
             semiSync.replicaActive()));
   }

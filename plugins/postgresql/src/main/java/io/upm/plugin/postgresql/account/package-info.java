@@ -1,5 +1,3 @@
-/** Provisioning of declared databases and users. */
-@NullMarked
+/** UPM's own roles, and the rotation of their passwords. */
+@org.jspecify.annotations.NullMarked
 package io.upm.plugin.postgresql.account;
-
-import org.jspecify.annotations.NullMarked;

@@ -20,27 +20,28 @@ record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
   /** Returns what is wrong and what to do, or an empty string. */
   String run(ReadyWal ready) {
     ReleasedWal released = ReleasedWal.of(ready);
-    String life = DatabaseLife.of(ready.data());
+    String generation = ArchiveGeneration.of(ready.data());
     ObjectStore store = settings.store(agent);
-    Place set = settings.set(store);
-    Optional<BaseBackups.Listed> newest = BaseBackups.of(set, life, store).findFirst();
+    Place setLocation = settings.backupLocation(store);
+    Optional<BaseBackups.Entry> newest = BaseBackups.of(setLocation, generation, store).findFirst();
     if (newest.isEmpty()) {
-      return NOT_RESTORABLE.formatted(set + " has no base backup of this data", BACK_UP);
+      return NOT_RESTORABLE.formatted(setLocation + " has no base backup of this data", BACK_UP);
     }
-    var shelf = new WalShelf(set, life, store);
-    WalRoute route = shelf.route(newest.get().point());
-    return route
+    var archive = new WalArchive(setLocation, generation, store);
+    WalReplayPath replayPath = archive.replayPath(newest.get().point());
+    return replayPath
         .gap()
         .map(ArchiveAudit::adviceForGap)
-        .or(() -> released.missingAfter(route).map(ArchiveAudit::adviceForEarlyEnd))
-        .or(() -> missingKey(newest.get(), shelf.keyIds(route)).map(ArchiveAudit::adviceForKey))
+        .or(() -> released.missingAfter(replayPath).map(ArchiveAudit::adviceForEarlyEnd))
+        .or(() ->
+            missingKey(newest.get(), archive.keyIds(replayPath)).map(ArchiveAudit::adviceForKey))
         .orElse("");
   }
 
   /**
    * If no WAL is encrypted, only the backup's Secret needs a key, and that Secret isn't mounted.
    */
-  private Optional<String> missingKey(BaseBackups.Listed base, Set<String> walKeys) {
+  private Optional<String> missingKey(BaseBackups.Entry base, Set<String> walKeys) {
     if (walKeys.isEmpty() && settings.encoding(agent).keyId().isEmpty()) {
       return Optional.empty();
     }
@@ -55,7 +56,7 @@ record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
   private static String adviceForGap(String gap) {
     return NOT_RESTORABLE.formatted(
         gap,
-        gap.endsWith(WalShelf.STRAY)
+        gap.endsWith(WalArchive.UNKNOWN_TIMELINE)
             ? "do a switchover, and then take a physical-backup"
             : BACK_UP);
   }

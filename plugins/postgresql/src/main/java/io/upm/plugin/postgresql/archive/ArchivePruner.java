@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * @param inUse whether a server or a running backup may still use the archive of a generation
  */
 public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUse) {
-  private static final String LIFE = "\\d+(-\\p{XDigit}+)?";
+  private static final String GENERATION_PATTERN = "\\d+(-\\p{XDigit}+)?";
 
   /**
    * Prunes the archive that a removed backup belonged to.
@@ -22,45 +22,45 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
    * @return whether the archive was kept although it has no base backup left
    */
   public boolean afterRemoving(BackupManifest backup) {
-    String life = BasePoint.of(backup.position()).life();
-    boolean kept = !prune(life) && !new WalShelf(set, life, store).isEmpty();
+    String generation = BasePoint.of(backup.position()).generation();
+    boolean kept = !prune(generation) && !new WalArchive(set, generation, store).isEmpty();
     if (kept) {
-      store.publish(withoutBackup().below(life).prefix(), backup);
+      store.publish(withoutBackup().below(generation).prefix(), backup);
     }
     return kept;
   }
 
   /** Removes the archives that were kept earlier and are no longer in use. */
   public void pruneKept() {
-    for (String life :
-        BaseBackups.published(withoutBackup(), store.list(withoutBackup().prefix()))) {
-      if (life.matches(LIFE) && prune(life)) {
-        store.remove(withoutBackup().below(life).prefix());
+    for (String generation :
+        BaseBackups.foldersWithManifest(withoutBackup(), store.list(withoutBackup().prefix()))) {
+      if (generation.matches(GENERATION_PATTERN) && prune(generation)) {
+        store.remove(withoutBackup().below(generation).prefix());
       }
     }
   }
 
   /** Returns false if the archive has no base backup, but is in use. */
-  private boolean prune(String life) {
-    var shelf = new WalShelf(set, life, store);
-    OptionalLong oldest = oldestBackup(life);
+  private boolean prune(String generation) {
+    var archive = new WalArchive(set, generation, store);
+    OptionalLong oldest = oldestBackup(generation);
     if (oldest.isPresent()) {
-      shelf.removeBefore(oldest.getAsLong());
+      archive.removeBefore(oldest.getAsLong());
       return true;
     }
     // A running backup may have been published since the first listing.
-    if (inUse.test(life) || oldestBackup(life).isPresent()) {
+    if (inUse.test(generation) || oldestBackup(generation).isPresent()) {
       return false;
     }
-    store.remove(shelf.place().prefix());
+    store.remove(archive.place().prefix());
     return true;
   }
 
-  private OptionalLong oldestBackup(String life) {
-    return BaseBackups.of(set, life, store).mapToLong(one -> one.point().lsn()).min();
+  private OptionalLong oldestBackup(String generation) {
+    return BaseBackups.of(set, generation, store).mapToLong(base -> base.point().lsn()).min();
   }
 
   private Place withoutBackup() {
-    return WalShelf.archives(set).below("without-backup");
+    return WalArchive.archives(set).below("without-backup");
   }
 }

@@ -30,18 +30,18 @@ public record ArchiveSettings(Instance instance) {
   private static final String ENCRYPTION = "WAL_ENCRYPTION";
   private static final String SECRET = "WAL_SECRET_MOUNT";
 
-  public boolean isOn() {
+  public boolean isEnabled() {
     return !value(DESTINATION).isEmpty();
   }
 
   /** Validates the settings. Pure. */
   public List<Problem> problems() {
-    boolean others =
+    boolean hasOtherSettings =
         Stream.of(ENDPOINT, REGION, COMPRESSION, ENCRYPTION, SECRET)
             .anyMatch(name -> !value(name).isEmpty());
     boolean encrypted = value(ENCRYPTION).equalsIgnoreCase("AES256");
     return Stream.of(
-            check(DESTINATION, Place.FORM + (others ? "" : "|"), Place.WORDS),
+            check(DESTINATION, Place.FORM + (hasOtherSettings ? "" : "|"), Place.WORDS),
             check(ENDPOINT, Place.URL, Place.URL_WORDS),
             check(COMPRESSION, WantedEncoding.COMPRESSION, WantedEncoding.COMPRESSION_WORDS),
             check(ENCRYPTION, WantedEncoding.ENCRYPTION, WantedEncoding.ENCRYPTION_WORDS),
@@ -53,14 +53,14 @@ public record ArchiveSettings(Instance instance) {
         .toList();
   }
 
-  private Optional<Problem> check(String name, String form, String allowed) {
-    return value(name).matches(form)
+  private Optional<Problem> check(String name, String pattern, String allowed) {
+    return value(name).matches(pattern)
         ? Optional.empty()
         : Optional.of(new Problem("spec.env." + name, value(name), allowed));
   }
 
   /** Returns the location of the base backups that the WAL continues. */
-  public Place set() {
+  public Place backupLocation() {
     return Place.of("destination", value(DESTINATION)).of(instance.identity());
   }
 
@@ -68,28 +68,31 @@ public record ArchiveSettings(Instance instance) {
    * Returns the same location, or its variant with doubled slashes if the set already has backups
    * there.
    */
-  public Place set(ObjectStore store) {
+  public Place backupLocation(ObjectStore store) {
     return Place.ofSet("destination", value(DESTINATION), instance.identity(), store);
   }
 
   ObjectStore store(AgentContext agent) {
     try {
-      return agent.store(set().location(value(ENDPOINT), value(REGION), new Mounted(this, agent)));
-    } catch (NoSuchMethodError older) {
+      return agent.store(
+          backupLocation()
+              .location(value(ENDPOINT), value(REGION), new MountedSecretContext(this, agent)));
+    } catch (NoSuchMethodError agentTooOld) {
       throw PluginException.user("this unit's agent is too old; see its condition AgentCurrent");
     }
   }
 
   WantedEncoding encoding(AgentContext agent) {
-    return WantedEncoding.of(value(COMPRESSION), value(ENCRYPTION), new Mounted(this, agent));
+    return WantedEncoding.of(
+        value(COMPRESSION), value(ENCRYPTION), new MountedSecretContext(this, agent));
   }
 
   ActionContext mountedSecret(AgentContext agent) {
-    return new Mounted(this, agent);
+    return new MountedSecretContext(this, agent);
   }
 
   /** The kit's messages name the Secret by a GrpcCall's field, so that name is replaced. */
-  static String reworded(String message) {
+  static String withEnvFieldName(String message) {
     return message.replace("spec.secretRef", "spec.env." + SECRET);
   }
 
@@ -113,7 +116,8 @@ public record ArchiveSettings(Instance instance) {
   }
 
   /** Presents the mounted Secret as an action's Secret, which is what the kit expects. */
-  private record Mounted(ArchiveSettings settings, AgentContext agent) implements ActionContext {
+  private record MountedSecretContext(ArchiveSettings settings, AgentContext agent)
+      implements ActionContext {
     @Override
     public Optional<Password> secret(String key) {
       return settings.secret(key);

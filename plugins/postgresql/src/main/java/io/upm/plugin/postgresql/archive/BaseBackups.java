@@ -18,28 +18,29 @@ public final class BaseBackups {
   private BaseBackups() {}
 
   /** One base backup. */
-  public record Listed(Place place, BackupManifest manifest) {
+  public record Entry(Place place, BackupManifest manifest) {
     public BasePoint point() {
       return BasePoint.of(manifest.position());
     }
   }
 
   /** Returns the backups of an archive generation, newest first. Manifests are read lazily. */
-  public static Stream<Listed> of(Place set, String life, ObjectStore store) {
-    return published(set, store.list(set.prefix())).reversed().stream()
+  public static Stream<Entry> of(Place set, String generation, ObjectStore store) {
+    return foldersWithManifest(set, store.list(set.prefix())).reversed().stream()
         .map(set::below)
-        .flatMap(at -> store.manifest(at.prefix()).map(found -> new Listed(at, found)).stream())
-        .filter(one -> one.manifest().method().equals(METHOD))
-        .filter(one -> life.equals(one.manifest().position().get("life")));
+        .flatMap(location ->
+            store.manifest(location.prefix()).map(found -> new Entry(location, found)).stream())
+        .filter(entry -> entry.manifest().method().equals(METHOD))
+        .filter(entry -> generation.equals(entry.manifest().position().get("life")));
   }
 
   /**
    * Returns the names of the folders directly below a location that have a manifest, in key order.
    */
-  static List<String> published(Place below, List<String> keys) {
+  static List<String> foldersWithManifest(Place parent, List<String> keys) {
     return keys.stream()
         .filter(key -> key.endsWith(MANIFEST))
-        .map(key -> key.substring(below.prefix().length()))
+        .map(key -> key.substring(parent.prefix().length()))
         .filter(key -> key.indexOf('/') == key.length() - MANIFEST.length())
         .map(key -> key.substring(0, key.indexOf('/')))
         .toList();

@@ -13,7 +13,8 @@ import java.util.Objects;
  * @param time a time that is not before its last commit
  * @param segmentBytes the size of the server's WAL segments
  */
-public record BasePoint(String life, long timeline, long lsn, Instant time, long segmentBytes) {
+public record BasePoint(
+    String generation, long timeline, long lsn, Instant time, long segmentBytes) {
   /** Parses the position in a manifest. */
   public static BasePoint of(Map<String, String> position) {
     return new BasePoint(
@@ -26,9 +27,9 @@ public record BasePoint(String life, long timeline, long lsn, Instant time, long
 
   public Map<String, String> position() {
     return Map.of(
-        "life", life,
+        "life", generation,
         "timeline", String.valueOf(timeline),
-        "lsn", text(lsn),
+        "lsn", formatLsn(lsn),
         "recoverableFrom", time.toString(),
         "segmentBytes", String.valueOf(segmentBytes));
   }
@@ -40,7 +41,7 @@ public record BasePoint(String life, long timeline, long lsn, Instant time, long
         | Long.parseLong(text, slash + 1, text.length(), 16);
   }
 
-  public static String text(long lsn) {
+  public static String formatLsn(long lsn) {
     return String.format(Locale.ROOT, "%X/%X", lsn >>> 32, lsn & 0xFFFFFFFFL);
   }
 }

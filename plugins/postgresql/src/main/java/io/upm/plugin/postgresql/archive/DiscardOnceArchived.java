@@ -22,14 +22,15 @@ public record DiscardOnceArchived(DiscardReplaced discard) implements AgentActio
   }
 
   @Override
-  public ActionResult run(NoParameters wanted, ActionContext context) {
-    List<ReadyWal> owed = ReadyWal.aside(context.instance());
-    if (!owed.isEmpty()) {
+  public ActionResult run(NoParameters parameters, ActionContext context) {
+    List<ReadyWal> unarchived = ReadyWal.pendingInReplacedData(context.instance());
+    if (!unarchived.isEmpty()) {
       throw PluginException.user(
           ("%s has WAL that is not archived yet. Run this action again when it is"
                   + " archived; upm status shows whether archiving fails")
-              .formatted(context.instance().layout().data().relativize(owed.getFirst().data())));
+              .formatted(
+                  context.instance().layout().data().relativize(unarchived.getFirst().data())));
     }
-    return discard.run(wanted, context);
+    return discard.run(parameters, context);
   }
 }

@@ -72,15 +72,16 @@ record LocalWal(Path data) {
 
   /** Returns the newest segment that is marked as archived, or an empty string. */
   String newestDone() {
-    List<String> marks = list(file("archive_status"), SEGMENT + "\\" + DONE);
-    return marks.isEmpty() ? "" : marks.getLast().replace(DONE, "");
+    List<String> statusFiles = list(file("archive_status"), SEGMENT + "\\" + DONE);
+    return statusFiles.isEmpty() ? "" : statusFiles.getLast().replace(DONE, "");
   }
 
   /**
    * Returns the {@link ArchiveGeneration} of a segment. It is known even if pg_control is damaged.
    */
-  Optional<String> life(String name) {
-    return header(name).map(header -> DatabaseLife.of(data, header.getLong(SYSTEM_IDENTIFIER)));
+  Optional<String> generation(String name) {
+    return header(name)
+        .map(header -> ArchiveGeneration.of(data, header.getLong(SYSTEM_IDENTIFIER)));
   }
 
   /** Returns empty for the first timeline, which has no history file. */

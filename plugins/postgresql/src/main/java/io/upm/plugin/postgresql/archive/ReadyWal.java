@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record ReadyWal(Path data) {
   private static final String READY = ".ready";
-  private static final String STANDBY = "standby.signal";
+  private static final String STANDBY_SIGNAL = "standby.signal";
 
   public static ReadyWal of(Instance instance) {
     return new ReadyWal(PostgresLayout.of(instance).data());
@@ -35,22 +35,23 @@ public record ReadyWal(Path data) {
    * Returns the data directories that were moved aside with unarchived WAL. It is archived from
    * there, so neither a rewind nor a re-clone has to wait for the object store.
    */
-  public static List<ReadyWal> aside(Instance instance) {
-    return new ArchiveSettings(instance).isOn()
-        ? replaced(instance).stream().filter(one -> !one.names().isEmpty()).toList()
+  public static List<ReadyWal> pendingInReplacedData(Instance instance) {
+    return new ArchiveSettings(instance).isEnabled()
+        ? inReplacedData(instance).stream().filter(entry -> !entry.names().isEmpty()).toList()
         : List.of();
   }
 
   /** Returns all data directories that were moved aside, oldest first. */
-  static List<ReadyWal> replaced(Instance instance) {
+  static List<ReadyWal> inReplacedData(Instance instance) {
     return FileWork.get(
         "the volume can't be read",
         () -> {
           try (Stream<Path> all = Files.list(instance.layout().data())) {
-            return all.filter(one -> one.getFileName().toString().startsWith(DataExchange.REPLACED))
+            return all.filter(
+                    entry -> entry.getFileName().toString().startsWith(DataExchange.REPLACED))
                 .filter(Files::isDirectory)
                 .sorted()
-                .map(one -> of(instance).within(one))
+                .map(entry -> of(instance).movedInto(entry))
                 .toList();
           }
         });
@@ -58,11 +59,12 @@ public record ReadyWal(Path data) {
 
   /** Returns the unit's data directory first, then {@link #pendingInReplacedData}. */
   public static List<ReadyWal> all(Instance instance) {
-    return Stream.concat(Stream.of(of(instance)), aside(instance).stream()).toList();
+    return Stream.concat(Stream.of(of(instance)), pendingInReplacedData(instance).stream())
+        .toList();
   }
 
   /** Returns the same WAL files after their data directory was moved into a folder. */
-  public ReadyWal within(Path folder) {
+  public ReadyWal movedInto(Path folder) {
     return new ReadyWal(folder.resolve(data.getFileName()));
   }
 
@@ -75,11 +77,13 @@ public record ReadyWal(Path data) {
     if (names.isEmpty()) {
       return;
     }
-    ReadyWal copy = within(folder);
+    ReadyWal copy = movedInto(folder);
     new DataExchange(data).checkRoom(names.size() * Files.size(file(names.getLast())));
     Files.createDirectories(copy.file("archive_status"));
     Files.createDirectories(copy.data.resolve("global"));
-    for (String name : List.of(DatabaseLife.CONTROL, DatabaseLife.NOTE, STANDBY)) {
+    for (String name :
+        List.of(
+            ArchiveGeneration.CONTROL_FILE, ArchiveGeneration.RESTORE_ID_FILE, STANDBY_SIGNAL)) {
       if (Files.exists(data.resolve(name))) {
         Files.copy(data.resolve(name), copy.data.resolve(name));
       }
@@ -93,15 +97,15 @@ public record ReadyWal(Path data) {
     // Flush first, because a ready mark promises that its file is complete.
     Directories.flushFiles(folder);
     for (String name : names) {
-      Files.createFile(copy.mark(name, READY));
+      Files.createFile(copy.statusFile(name, READY));
     }
     Directories.flushAll(folder);
   }
 
   /** Gives up files that an interrupted rewind may have left half written. */
-  public void forget() throws IOException {
+  public void clearReadyMarks() throws IOException {
     for (String name : names()) {
-      Files.deleteIfExists(mark(name, READY));
+      Files.deleteIfExists(statusFile(name, READY));
     }
   }
 
@@ -127,9 +131,9 @@ public record ReadyWal(Path data) {
     return data.resolve("pg_wal").resolve(name);
   }
 
-  Duration waited(String name, Instant now) {
+  Duration waitingTime(String name, Instant now) {
     try {
-      return Duration.between(Files.getLastModifiedTime(mark(name, READY)).toInstant(), now);
+      return Duration.between(Files.getLastModifiedTime(statusFile(name, READY)).toInstant(), now);
     } catch (IOException released) {
       return Duration.ZERO;
     }
@@ -141,28 +145,29 @@ public record ReadyWal(Path data) {
    */
   void release(String name) throws IOException {
     if (Files.exists(file(name))) {
-      Files.move(mark(name, READY), mark(name, ".done"), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(
+          statusFile(name, READY), statusFile(name, ".done"), StandardCopyOption.ATOMIC_MOVE);
     } else {
-      Files.deleteIfExists(mark(name, READY));
+      Files.deleteIfExists(statusFile(name, READY));
     }
   }
 
   boolean isStandby() {
-    return Files.exists(data.resolve(STANDBY));
+    return Files.exists(data.resolve(STANDBY_SIGNAL));
   }
 
   /**
    * UPM clears the setting before it promotes a server, so a primary that has it was promoted
    * manually.
    */
-  boolean hasUpstream() throws IOException {
+  boolean hasPrimaryConninfo() throws IOException {
     Path settings = data.resolve("postgresql.auto.conf");
     return Files.exists(settings)
         && Files.readAllLines(settings, StandardCharsets.ISO_8859_1).stream()
             .anyMatch(line -> line.matches("(?s)primary_conninfo = '.+'"));
   }
 
-  private Path mark(String name, String state) {
+  private Path statusFile(String name, String state) {
     return file("archive_status").resolve(name + state);
   }
 }

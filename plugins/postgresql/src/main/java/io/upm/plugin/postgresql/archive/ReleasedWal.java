@@ -30,8 +30,8 @@ public record ReleasedWal(String newestWritten, String newestDone) {
    * Describes what is missing at the end of the archive, if the replay path ends before the
    * released WAL does.
    */
-  public Optional<String> missingAfter(WalRoute route) {
-    String next = route.nameAfterEnd(0);
+  public Optional<String> missingAfter(WalReplayPath replayPath) {
+    String next = replayPath.nameAfterEnd(0);
     return next.compareTo(newestWritten) < 0 || next.compareTo(newestDone) <= 0
         ? Optional.of(
             "the server has released the WAL file %s without archiving it".formatted(next))

@@ -49,7 +49,7 @@ public final class SummarizerWatch implements AutoCloseable {
           + " switchover if it is the primary, or take a physical-backup and restore it";
 
   private final AgentContext agent;
-  private @Nullable Thread checking;
+  private @Nullable Thread checkThread;
   private Instant nextCheck = Instant.MIN;
   private volatile int failures;
 
@@ -64,11 +64,11 @@ public final class SummarizerWatch implements AutoCloseable {
   public synchronized Health report(Instance instance, Health health) {
     Instant now = agent.clock().instant();
     if (health.ready()
-        && PostgresEngine.major(instance) >= 17
-        && (checking == null || !checking.isAlive())
+        && PostgresEngine.majorVersion(instance) >= 17
+        && (checkThread == null || !checkThread.isAlive())
         && !now.isBefore(nextCheck)) {
       nextCheck = now.plus(INTERVAL);
-      checking = Thread.ofVirtual().name("wal-summarizer").start(() -> check(instance));
+      checkThread = Thread.ofVirtual().name("wal-summarizer").start(() -> check(instance));
     }
     return health.ready() && failures >= FAILURES_TO_REPORT
         ? health.withFact(FACT, ADVICE)
@@ -76,7 +76,7 @@ public final class SummarizerWatch implements AutoCloseable {
   }
 
   private void check(Instance instance) {
-    try (var session = PostgresSession.beside(instance, agent.accounts(), QUERY_TIMEOUT)) {
+    try (var session = PostgresSession.openLocal(instance, agent.accounts(), QUERY_TIMEOUT)) {
       String timeline = session.value(TIMELINE_IF_FAILING);
       // After a backend crashes, the summarizer restarts without the agent's preparation.
       renamePartialSegments(instance);
@@ -98,19 +98,19 @@ public final class SummarizerWatch implements AutoCloseable {
    * it fails at a renamed segment. A promotion waits for the summarizer, so it would never finish.
    */
   public static void renamePartialSegments(Instance instance) throws IOException {
-    if (PostgresEngine.major(instance) < 17) {
+    if (PostgresEngine.majorVersion(instance) < 17) {
       return;
     }
     var local = new LocalWal(ReadyWal.of(instance).data());
-    Path marks = local.file("archive_status");
+    Path statusFolder = local.file("archive_status");
     for (String name : local.partialSegments()) {
       if (Files.notExists(local.file(name))) {
         // Mark it as done first, because an incomplete segment must not be archived as a complete
         // one.
-        Files.write(marks.resolve(name + ".done"), new byte[0]);
-        Directories.flush(marks);
+        Files.write(statusFolder.resolve(name + ".done"), new byte[0]);
+        Directories.flush(statusFolder);
         Files.move(local.file(name + LocalWal.PARTIAL), local.file(name));
-        Directories.deleteAll(marks, name + LocalWal.PARTIAL);
+        Directories.deleteAll(statusFolder, name + LocalWal.PARTIAL);
       }
     }
   }
@@ -143,8 +143,8 @@ public final class SummarizerWatch implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (checking != null) {
-      checking.interrupt();
+    if (checkThread != null) {
+      checkThread.interrupt();
     }
   }
 }

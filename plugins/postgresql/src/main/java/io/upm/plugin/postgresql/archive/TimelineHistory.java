@@ -46,7 +46,7 @@ public record TimelineHistory(long timeline, String text) {
    * recovery stopped before that timeline began. The WAL summarizer and pg_rewind then look for WAL
    * that never existed.
    */
-  public TimelineHistory afterRestore(String life) {
+  public TimelineHistory afterRestore(String generation) {
     var entries = new ArrayList<>(entries());
     Entry last = entries.removeLast();
     long parent = last.fork().parent();
@@ -54,13 +54,14 @@ public record TimelineHistory(long timeline, String text) {
       parent = entries.removeLast().fork().parent();
     }
     entries.add(
-        new Entry(new Fork(parent, last.fork().lsn()), RESTORED_AS + life + " " + last.reason()));
+        new Entry(
+            new Fork(parent, last.fork().lsn()), RESTORED_AS + generation + " " + last.reason()));
     return new TimelineHistory(
         timeline, entries.stream().map(Entry::line).collect(Collectors.joining()));
   }
 
   /** Returns the {@link ArchiveGeneration} that the last restore among its ancestors recorded. */
-  Optional<String> restoredLife() {
+  Optional<String> restoredGeneration() {
     return entries().reversed().stream()
         .map(Entry::reason)
         .filter(reason -> reason.startsWith(RESTORED_AS))
@@ -79,7 +80,7 @@ public record TimelineHistory(long timeline, String text) {
 
   private record Entry(Fork fork, String reason) {
     String line() {
-      return fork.parent() + "\t" + BasePoint.text(fork.lsn()) + "\t" + reason + "\n";
+      return fork.parent() + "\t" + BasePoint.formatLsn(fork.lsn()) + "\t" + reason + "\n";
     }
   }
 

@@ -17,30 +17,33 @@ public record UnarchivedWal(List<Path> files, Optional<String> gap) {
   public static final UnarchivedWal NONE = new UnarchivedWal(List.of(), Optional.empty());
 
   /** Searches the unit's data directory, then the replaced ones, starting with the newest. */
-  public static UnarchivedWal after(WalRoute route, Instance instance) {
-    if (route.gap().isPresent() || !new ArchiveSettings(instance).isOn()) {
+  public static UnarchivedWal after(WalReplayPath replayPath, Instance instance) {
+    if (replayPath.gap().isPresent() || !new ArchiveSettings(instance).isEnabled()) {
       return NONE;
     }
     var directories = new ArrayList<>(List.of(ReadyWal.of(instance)));
-    directories.addAll(ReadyWal.replaced(instance).reversed());
+    directories.addAll(ReadyWal.inReplacedData(instance).reversed());
     for (ReadyWal directory : directories) {
       var local = new LocalWal(directory.data());
       List<String> newer =
           local.writtenSegments().stream()
-              .filter(name -> name.compareTo(route.nameAfterEnd(0)) >= 0)
+              .filter(name -> name.compareTo(replayPath.nameAfterEnd(0)) >= 0)
               .toList();
       if (!newer.isEmpty()
-          && local.life(newer.getLast()).equals(Optional.of(route.base().life()))) {
-        return continuing(route, local, newer);
+          && local
+              .generation(newer.getLast())
+              .equals(Optional.of(replayPath.base().generation()))) {
+        return continuing(replayPath, local, newer);
       }
     }
     return NONE;
   }
 
-  private static UnarchivedWal continuing(WalRoute route, LocalWal local, List<String> newer) {
+  private static UnarchivedWal continuing(
+      WalReplayPath replayPath, LocalWal local, List<String> newer) {
     var files = new ArrayList<Path>();
     for (String name : newer) {
-      String expected = route.nameAfterEnd(files.size());
+      String expected = replayPath.nameAfterEnd(files.size());
       if (!name.equals(expected)) {
         String gap = "this unit has WAL up to %s, but neither it nor the archive has %s";
         return new UnarchivedWal(files, Optional.of(gap.formatted(newer.getLast(), expected)));

@@ -32,13 +32,13 @@ public final class WalArchiver implements AutoCloseable {
   public static final String FACT = Health.ADVICE + "walArchive";
 
   private static final Logger LOG = LoggerFactory.getLogger(WalArchiver.class);
-  private static final Duration PAUSE = Duration.ofMillis(250);
-  private static final Duration RETRY = Duration.ofSeconds(5);
-  private static final Duration AUDIT = Duration.ofMinutes(10);
-  private static final Duration AUDIT_AGAIN = Duration.ofMinutes(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(10);
+  private static final Duration AUDIT_RETRY_INTERVAL = Duration.ofMinutes(1);
 
   /** Half of the time that a Pod's grace period leaves after the server has stopped. */
-  private static final Duration FINAL_SHIPMENT = Duration.ofSeconds(10);
+  private static final Duration FINAL_UPLOAD_TIMEOUT = Duration.ofSeconds(10);
 
   private final AgentContext agent;
   private final AtomicLong failures = new AtomicLong();
@@ -48,7 +48,7 @@ public final class WalArchiver implements AutoCloseable {
   private volatile String failure = "";
 
   /** The result of the last audit; null before the first one, and on a standby. */
-  private volatile @Nullable String finding;
+  private volatile @Nullable String auditResult;
 
   private Instant nextAttempt = Instant.MIN;
   private Instant nextAudit = Instant.MIN;
@@ -63,50 +63,53 @@ public final class WalArchiver implements AutoCloseable {
   }
 
   /** Records the current instance, and starts archiving if it is enabled. */
-  public synchronized void follow(Instance current) {
+  public synchronized void update(Instance current) {
     instance = current;
-    if (thread == null && !closed && new ArchiveSettings(current).isOn()) {
+    if (thread == null && !closed && new ArchiveSettings(current).isEnabled()) {
       thread = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("wal").factory());
-      var _ = thread.scheduleWithFixedDelay(this::work, 0, PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+      var _ =
+          thread.scheduleWithFixedDelay(
+              this::archiveAndAudit, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
-  private void work() {
+  private void archiveAndAudit() {
     var settings = new ArchiveSettings(Objects.requireNonNull(instance));
-    if (!settings.isOn() || agent.clock().instant().isBefore(nextAttempt)) {
+    if (!settings.isEnabled() || agent.clock().instant().isBefore(nextAttempt)) {
       return;
     }
     try {
       ReadyWal ready = ReadyWal.of(settings.instance());
       for (ReadyWal each : ReadyWal.all(settings.instance())) {
-        if (!ship(settings, each)) {
-          nextAttempt = agent.clock().instant().plus(RETRY);
+        if (!uploadAll(settings, each)) {
+          nextAttempt = agent.clock().instant().plus(RETRY_INTERVAL);
         }
       }
       if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
-        finding = null;
+        auditResult = null;
         nextAudit = Instant.MIN;
-      } else if (agent.clock().instant().isAfter(nextAudit) || hasChanged(settings, ready)) {
+      } else if (agent.clock().instant().isAfter(nextAudit) || needsEarlyAudit(settings, ready)) {
         audit(settings, ready);
       }
       failure = "";
     } catch (RuntimeException e) {
       failures.incrementAndGet();
-      String why = e instanceof PluginException ? String.valueOf(e.getMessage()) : e.toString();
+      String reason = e instanceof PluginException ? String.valueOf(e.getMessage()) : e.toString();
       failure =
-          "WAL can't be archived, and is filling the volume: " + ArchiveSettings.reworded(why);
-      nextAttempt = agent.clock().instant().plus(RETRY);
+          "WAL can't be archived, and is filling the volume: "
+              + ArchiveSettings.withEnvFieldName(reason);
+      nextAttempt = agent.clock().instant().plus(RETRY_INTERVAL);
     }
   }
 
-  private boolean ship(ArchiveSettings settings, ReadyWal ready) {
+  private boolean uploadAll(ArchiveSettings settings, ReadyWal ready) {
     List<String> names = ready.names();
     if (names.isEmpty()) {
       return true;
     }
-    var shipment = new WalShipment(settings, ready, agent);
+    var uploader = new WalUploader(settings, ready, agent);
     for (String name : names) {
-      if (!FileWork.get("a file in pg_wal can't be read", () -> shipment.ship(name))) {
+      if (!FileWork.get("a file in pg_wal can't be read", () -> uploader.archiveFile(name))) {
         return false;
       }
       failure = "";
@@ -118,12 +121,12 @@ public final class WalArchiver implements AutoCloseable {
   }
 
   /** A changed key, or a segment that something else has released, requires an immediate audit. */
-  private boolean hasChanged(ArchiveSettings settings, ReadyWal ready) {
+  private boolean needsEarlyAudit(ArchiveSettings settings, ReadyWal ready) {
     Instant now = agent.clock().instant();
-    if (!"".equals(finding) || now.isBefore(nextChangeCheck)) {
+    if (!"".equals(auditResult) || now.isBefore(nextChangeCheck)) {
       return false;
     }
-    nextChangeCheck = now.plus(RETRY);
+    nextChangeCheck = now.plus(RETRY_INTERVAL);
     return !settings.encoding(agent).keyId().equals(auditedKey)
         || new LocalWal(ready.data()).newestDone().compareTo(knownRelease) > 0;
   }
@@ -134,22 +137,23 @@ public final class WalArchiver implements AutoCloseable {
     String found = new ArchiveAudit(settings, agent).run(ready);
     auditedKey = key;
     knownRelease = released;
-    nextAudit = agent.clock().instant().plus(found.isEmpty() ? AUDIT : AUDIT_AGAIN);
-    finding = found;
+    nextAudit =
+        agent.clock().instant().plus(found.isEmpty() ? AUDIT_INTERVAL : AUDIT_RETRY_INTERVAL);
+    auditResult = found;
   }
 
   /** Adds {@link #FACT} if something is wrong. */
-  public Health tell(Health health) {
-    String wrong = failure.isEmpty() ? Objects.requireNonNullElse(finding, "") : failure;
-    return wrong.isEmpty() ? health : health.withFact(FACT, wrong);
+  public Health report(Health health) {
+    String problem = failure.isEmpty() ? Objects.requireNonNullElse(auditResult, "") : failure;
+    return problem.isEmpty() ? health : health.withFact(FACT, problem);
   }
 
   /**
    * Returns the values for metrics, or none if archiving is off. They keep changing while the
    * object store hangs.
    */
-  public Map<String, String> figures(Instance current) {
-    if (!new ArchiveSettings(current).isOn()) {
+  public Map<String, String> metricValues(Instance current) {
+    if (!new ArchiveSettings(current).isEnabled()) {
       return Map.of();
     }
     int pending = 0;
@@ -159,18 +163,19 @@ public final class WalArchiver implements AutoCloseable {
       pending += names.size();
       if (!names.isEmpty()) {
         waited =
-            Math.max(waited, ready.waited(names.getFirst(), agent.clock().instant()).toSeconds());
+            Math.max(
+                waited, ready.waitingTime(names.getFirst(), agent.clock().instant()).toSeconds());
       }
     }
-    var figures = new HashMap<String, String>();
-    figures.put("pending", String.valueOf(pending));
-    figures.put("waited", String.valueOf(waited));
-    figures.put("failures", String.valueOf(failures.get()));
-    String found = finding;
+    var metricValues = new HashMap<String, String>();
+    metricValues.put("pending", String.valueOf(pending));
+    metricValues.put("waited", String.valueOf(waited));
+    metricValues.put("failures", String.valueOf(failures.get()));
+    String found = auditResult;
     if (found != null) {
-      figures.put("restorable", found.isEmpty() ? "1" : "0");
+      metricValues.put("restorable", found.isEmpty() ? "1" : "0");
     }
-    return figures;
+    return metricValues;
   }
 
   /**
@@ -181,22 +186,22 @@ public final class WalArchiver implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (thread != null && !closed) {
-      shipAfterShutdown(thread, new ArchiveSettings(Objects.requireNonNull(instance)));
+      uploadAfterShutdown(thread, new ArchiveSettings(Objects.requireNonNull(instance)));
       thread.shutdownNow();
       thread.close();
     }
     closed = true;
   }
 
-  private void shipAfterShutdown(ScheduledExecutorService executor, ArchiveSettings settings) {
+  private void uploadAfterShutdown(ScheduledExecutorService executor, ArchiveSettings settings) {
     ReadyWal ready = ReadyWal.of(settings.instance());
-    if (!settings.isOn() || Files.exists(ready.data().resolve("postmaster.pid"))) {
+    if (!settings.isEnabled() || Files.exists(ready.data().resolve("postmaster.pid"))) {
       return;
     }
     try {
       executor
-          .submit(() -> ship(settings, ready))
-          .get(FINAL_SHIPMENT.toMillis(), TimeUnit.MILLISECONDS);
+          .submit(() -> uploadAll(settings, ready))
+          .get(FINAL_UPLOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("the last WAL files were not archived, and stay on the volume: {}", e.toString());
     } catch (InterruptedException e) {

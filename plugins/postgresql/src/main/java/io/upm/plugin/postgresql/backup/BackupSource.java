@@ -24,7 +24,7 @@ final class BackupSource {
   private static final Duration REPLAY_STALL_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Returns no row on a primary. */
   private static final String STANDBY =
@@ -34,20 +34,20 @@ final class BackupSource {
         (SELECT greatest(latest_end_lsn, flushed_lsn) FROM pg_stat_wal_receiver) AS primary_end
       WHERE pg_is_in_recovery()
       """
-          .formatted(StandbyStart.STANDING, StandbyStart.HEARS);
+          .formatted(StandbyStart.DATA_MARKER, StandbyStart.IS_STREAMING);
 
   private BackupSource() {}
 
   /** Returns once a standby has replayed what its primary had sent when this was called. */
   static void requireCurrentData(ActionContext context) {
     try (var session =
-        PostgresSession.beside(context.instance(), context.accounts(), QUERY_TIMEOUT)) {
+        PostgresSession.openLocal(context.instance(), context.accounts(), QUERY_TIMEOUT)) {
       Optional<Map<String, String>> standby = awaitStreaming(session, context);
       if (standby.isPresent()) {
         awaitReplay(session, position(standby.get(), "primary_end"), context);
       }
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
   }
 
@@ -59,7 +59,7 @@ final class BackupSource {
       if (standby.isEmpty()) {
         return standby;
       }
-      if (StandbyStart.BLANK.equals(standby.get().get("standing"))) {
+      if (StandbyStart.EMPTY.equals(standby.get().get("standing"))) {
         throw refusal(context, "has not been cloned from the primary yet");
       }
       if ("t".equals(standby.get().get("paused"))) {
@@ -71,7 +71,7 @@ final class BackupSource {
       if (System.nanoTime() - deadline > 0) {
         throw refusal(context, "is not streaming from a primary");
       }
-      session.pause(POLL);
+      session.pause(POLL_INTERVAL);
     }
   }
 
@@ -92,7 +92,7 @@ final class BackupSource {
         throw refusal(context, "is behind its primary and has replayed nothing for a minute");
       }
       context.progress(new Progress(0, target - now, "waiting for this standby to replay its WAL"));
-      session.pause(POLL);
+      session.pause(POLL_INTERVAL);
     }
   }
 

@@ -11,11 +11,11 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.BasePoint;
-import io.upm.plugin.postgresql.archive.DatabaseLife;
-import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
@@ -51,24 +51,24 @@ import org.jspecify.annotations.Nullable;
  * backup needs no archive. An incremental backup has the blocks that changed since the last full
  * one.
  */
-public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
+public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
   static final String DATA = "data.tar";
-  static final String FILES = "backup_manifest";
+  static final String PG_MANIFEST = "backup_manifest";
 
   /**
    * Followed by the name of a full backup, this names the first object of a backup that may depend
    * on it.
    */
-  static final String CLAIM = "from-";
+  static final String BASE_MARKER_PREFIX = "from-";
 
   /**
    * The server's backup_manifest ends the stream, and is extracted on the way. It says where the
    * backup ends, and an incremental backup needs it without the other files. Values are passed as
    * arguments.
    */
-  private static final String TAP =
+  private static final String EXTRACT_MANIFEST =
       "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -b 256 -xif - "
-          + FILES;
+          + PG_MANIFEST;
 
   private static final java.util.regex.Pattern RANGE =
       java.util.regex.Pattern.compile("^\\{ \"Timeline\": (\\d+),.* \"End-LSN\": \"([^\"]+)\"");
@@ -77,11 +77,11 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
    * Matches the server's errors when it can't determine what has changed
    * (basebackup_incremental.c).
    */
-  private static final String NO_INCREMENT =
+  private static final String INCREMENTAL_UNAVAILABLE =
       "(?s).*(WAL summar|manifest requires|found in manifest).*";
 
   /** The {@link BackupParameters}, and the backup type. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
@@ -105,14 +105,14 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
           @Nullable String backupType) {
     /** Manifests for unit-operator give the compression as true or false. */
     private BackupParameters common() {
-      String how =
+      String algorithm =
           "true".equals(compression) ? "zstd" : "false".equals(compression) ? "none" : compression;
-      return new BackupParameters(destination, endpoint, region, how, encryption);
+      return new BackupParameters(destination, endpoint, region, algorithm, encryption);
     }
   }
 
   public BaseBackup(InstantSource clock) {
-    super(PostgresEngine.DESCRIPTOR, BaseBackups.METHOD, Wanted.class, clock);
+    super(PostgresEngine.DESCRIPTOR, BaseBackups.METHOD, Parameters.class, clock);
   }
 
   @Override
@@ -121,32 +121,32 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
-    boolean incremental = "incremental".equals(wanted.backupType());
-    if (incremental && PostgresEngine.major(instance) < 17) {
-      throw Place.wrong("backupType", wanted.backupType(), "full before PostgreSQL 17");
+    boolean incremental = "incremental".equals(parameters.backupType());
+    if (incremental && PostgresEngine.majorVersion(instance) < 17) {
+      throw Place.wrong("backupType", parameters.backupType(), "full before PostgreSQL 17");
     }
     BackupSource.requireCurrentData(context);
-    try (NewBackup backup = begin(wanted.common(), context);
+    try (NewBackup backup = begin(parameters.common(), context);
         PostgresSession session =
-            PostgresSession.beside(instance, context.accounts(), Duration.ofMinutes(1))) {
+            PostgresSession.openLocal(instance, context.accounts(), Duration.ofMinutes(1))) {
       long segmentBytes = prepare(session);
       return FileWork.get(
           "the backup_manifest can't be saved",
           () -> {
             try (StagingFolder staging = StagingFolder.make(instance.layout().data(), ".backup-")) {
-              return new Making(backup, staging.path(), context, clock())
+              return new BackupRun(backup, staging.path(), context, clock())
                   .run(incremental, segmentBytes);
             }
           });
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
   }
 
-  static String claim(Place full) {
-    return CLAIM + full.prefix().replaceFirst(".*/([^/]+)/$", "$1");
+  static String baseMarker(Place full) {
+    return BASE_MARKER_PREFIX + full.prefix().replaceFirst(".*/([^/]+)/$", "$1");
   }
 
   /**
@@ -154,12 +154,12 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
    * size.
    */
   private static long prepare(PostgresSession session) throws SQLException {
-    String outside = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
-    if (!outside.isEmpty()) {
+    String tablespace = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
+    if (!tablespace.isEmpty()) {
       throw PluginException.user(
           ("tablespace %s can't be part of a physical-backup. Move its tables to"
                   + " pg_default and drop it")
-              .formatted(outside));
+              .formatted(tablespace));
     }
     session.run(
         "SELECT pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
@@ -167,20 +167,20 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
         session.value("SELECT setting FROM pg_settings WHERE name = 'wal_segment_size'"));
   }
 
-  private record Making(
+  private record BackupRun(
       NewBackup backup, Path staging, ActionContext context, InstantSource clock) {
     ActionResult run(boolean incremental, long segmentBytes) throws IOException {
-      String life = DatabaseLife.of(PostgresLayout.of(context.instance()).data());
-      Optional<Place> base = incremental ? increment(life) : Optional.empty();
+      String generation = ArchiveGeneration.of(PostgresLayout.of(context.instance()).data());
+      Optional<Place> base = incremental ? tryIncremental(generation) : Optional.empty();
       if (base.isEmpty()) {
-        stream(List.of());
+        streamBackup(List.of());
       }
-      backup.putFile(FILES, staging.resolve(FILES), bytes -> {});
-      Map<String, String> position = new HashMap<>(end(life, segmentBytes).position());
+      backup.putFile(PG_MANIFEST, staging.resolve(PG_MANIFEST), bytes -> {});
+      Map<String, String> position = new HashMap<>(endPoint(generation, segmentBytes).position());
       base.ifPresent(full -> position.put(BackupDescriptor.BASE, full.toString()));
       backup.publish(position);
       position.put("backupType", base.isPresent() ? "incremental" : "full");
-      position.put("archive", archive(life));
+      position.put("archive", archiveLocation(generation));
       return backup.result(position);
     }
 
@@ -188,10 +188,10 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
      * Returns the full backup that the increment is based on, or empty if the caller must take a
      * full backup instead.
      */
-    private Optional<Place> increment(String life) throws IOException {
-      Optional<BaseBackups.Listed> full =
-          BaseBackups.of(backup.place().parent(), life, backup.store())
-              .filter(one -> !one.manifest().position().containsKey(BackupDescriptor.BASE))
+    private Optional<Place> tryIncremental(String generation) throws IOException {
+      Optional<BaseBackups.Entry> full =
+          BaseBackups.of(backup.place().parent(), generation, backup.store())
+              .filter(entry -> !entry.manifest().position().containsKey(BackupDescriptor.BASE))
               .findFirst();
       String key = Place.encryptionKey(context).map(EncryptionKey::id).orElse("");
       if (full.isEmpty() || !List.of("", key).contains(full.get().manifest().keyId())) {
@@ -200,15 +200,15 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
         return Optional.empty();
       }
       Place base = full.get().place();
-      Path claim = Files.writeString(staging.resolve(CLAIM), base + "\n");
-      backup.putFile(claim(base), claim, bytes -> {});
+      Path marker = Files.writeString(staging.resolve(BASE_MARKER_PREFIX), base + "\n");
+      backup.putFile(baseMarker(base), marker, bytes -> {});
       Path files = staging.resolve("base");
       FoundBackup.of(base, full.get().manifest(), backup.store(), context)
-          .getFile(FILES, files, bytes -> {});
+          .getFile(PG_MANIFEST, files, bytes -> {});
       try {
-        stream(List.of("--incremental=" + files));
+        streamBackup(List.of("--incremental=" + files));
       } catch (PluginException e) {
-        if (!String.valueOf(e.getMessage()).matches(NO_INCREMENT)) {
+        if (!String.valueOf(e.getMessage()).matches(INCREMENTAL_UNAVAILABLE)) {
           throw e;
         }
         context.log(
@@ -224,7 +224,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
       return Optional.of(base);
     }
 
-    private void stream(List<String> more) {
+    private void streamBackup(List<String> extraArguments) {
       var arguments =
           new ArrayList<>(
               List.of(
@@ -233,11 +233,12 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
                   "--wal-method=fetch",
                   "--checkpoint=fast",
                   "--no-estimate-size"));
-      arguments.addAll(more);
+      arguments.addAll(extraArguments);
       ProcessSpec program = BackupClient.spec(context, "pg_basebackup", "postgres", arguments);
       var command =
           new ArrayList<>(
-              List.of("bash", "-o", "pipefail", "-c", TAP, "backup", staging.toString()));
+              List.of(
+                  "bash", "-o", "pipefail", "-c", EXTRACT_MANIFEST, "backup", staging.toString()));
       command.addAll(program.command());
       Feed feed = Feed.of(new ProcessSpec(command, program.environment(), program.directory()));
       backup.put(DATA, feed, bytes -> context.progress(new Progress(bytes, 0, "uploading")));
@@ -247,14 +248,14 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
      * A standby may switch timelines during the backup. The manifest then has a WAL range for each
      * timeline.
      */
-    private BasePoint end(String life, long segmentBytes) throws IOException {
+    private BasePoint endPoint(String generation, long segmentBytes) throws IOException {
       try (Stream<String> lines =
-          Files.lines(staging.resolve(FILES), StandardCharsets.ISO_8859_1)) {
+          Files.lines(staging.resolve(PG_MANIFEST), StandardCharsets.ISO_8859_1)) {
         return lines
             .flatMap(line -> RANGE.matcher(line).results())
             .map(range ->
                 new BasePoint(
-                    life,
+                    generation,
                     Long.parseLong(range.group(1)),
                     BasePoint.lsn(range.group(2)),
                     clock.instant().truncatedTo(ChronoUnit.MICROS),
@@ -264,11 +265,11 @@ public final class BaseBackup extends BackupAction<BaseBackup.Wanted> {
       }
     }
 
-    private String archive(String life) {
+    private String archiveLocation(String generation) {
       var settings = new ArchiveSettings(context.instance());
       Place set = backup.place().parent();
-      if (settings.isOn() && settings.set(backup.store()).equals(set)) {
-        return new WalShelf(set, life, backup.store()).place().toString();
+      if (settings.isEnabled() && settings.backupLocation(backup.store()).equals(set)) {
+        return new WalArchive(set, generation, backup.store()).place().toString();
       }
       context.log(
           ("point-in-time recovery from this backup is not possible, because"

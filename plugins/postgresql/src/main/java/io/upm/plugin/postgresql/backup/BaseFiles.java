@@ -8,7 +8,7 @@ import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.BasePoint;
-import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -30,8 +30,8 @@ import java.util.Optional;
  * @param full the full backup that an incremental one depends on
  */
 record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
-  static BaseFiles find(SourceParameters wanted, ActionContext context) {
-    return of(FoundBackup.find(wanted, PostgresEngine.DESCRIPTOR, context), context);
+  static BaseFiles find(SourceParameters parameters, ActionContext context) {
+    return of(FoundBackup.find(parameters, PostgresEngine.DESCRIPTOR, context), context);
   }
 
   static BaseFiles of(FoundBackup backup, ActionContext context) {
@@ -40,16 +40,16 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     }
     Optional<FoundBackup> full =
         base(backup.place(), backup.manifest())
-            .map(at -> {
+            .map(location -> {
               BackupManifest manifest =
                   backup
                       .store()
-                      .manifest(at.prefix())
+                      .manifest(location.prefix())
                       .orElseThrow(() ->
                           PluginException.user(
                               "backup %s depends on %s, which doesn't exist"
-                                  .formatted(backup.place(), at)));
-              return FoundBackup.of(at, manifest, backup.store(), context);
+                                  .formatted(backup.place(), location)));
+              return FoundBackup.of(location, manifest, backup.store(), context);
             });
     return new BaseFiles(backup, full);
   }
@@ -67,12 +67,12 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     return BasePoint.of(backup.manifest().position());
   }
 
-  WalShelf shelf() {
-    return new WalShelf(backup.place().parent(), point().life(), backup.store());
+  WalArchive archive() {
+    return new WalArchive(backup.place().parent(), point().generation(), backup.store());
   }
 
   /** An incremental backup needs space for its two parts and for the combined result. */
-  long room() {
+  long requiredBytes() {
     return full.map(base -> 2 * (base.bytes() + backup.bytes())).orElse(backup.bytes());
   }
 
@@ -80,9 +80,9 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
    * Creates a data directory, without the settings and signal file of the server that was backed
    * up.
    */
-  void unpack(Path made, Path staging, ActionContext context) throws IOException {
+  void unpack(Path target, Path staging, ActionContext context) throws IOException {
     if (full.isEmpty()) {
-      unpack(backup, made, context);
+      unpack(backup, target, context);
     } else {
       Path first = unpack(full.get(), staging.resolve("full"), context);
       Path second = unpack(backup, staging.resolve("increment"), context);
@@ -90,21 +90,21 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
           List.of(
               "--no-sync",
               "--no-manifest",
-              "--output=" + made,
+              "--output=" + target,
               first.toString(),
               second.toString());
       PostgresPrograms.of(context.instance())
-          .run(context.processes(), "pg_combinebackup", arguments, "", PrivateRecovery.ENDLESS);
+          .run(context.processes(), "pg_combinebackup", arguments, "", PrivateRecovery.UNLIMITED);
       Directories.delete(first);
       Directories.delete(second);
     }
-    for (String name : List.of("standby.signal", BaseBackup.FILES)) {
-      Files.deleteIfExists(made.resolve(name));
+    for (String name : List.of("standby.signal", BaseBackup.PG_MANIFEST)) {
+      Files.deleteIfExists(target.resolve(name));
     }
-    OwnerOnly.write(made.resolve("postgresql.auto.conf"), List.of());
+    OwnerOnly.write(target.resolve("postgresql.auto.conf"), List.of());
   }
 
-  private static Path unpack(FoundBackup one, Path folder, ActionContext context)
+  private static Path unpack(FoundBackup part, Path folder, ActionContext context)
       throws IOException {
     OwnerOnly.directory(folder);
     var tar =
@@ -112,10 +112,10 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
             List.of("tar", "-C", folder.toString(), "--no-same-owner", "-b", "256", "-xif", "-"),
             Map.of(),
             folder);
-    one.get(
+    part.get(
         BaseBackup.DATA,
         Feed.of(tar),
-        bytes -> context.progress(new Progress(bytes, one.bytes(), "downloading")));
+        bytes -> context.progress(new Progress(bytes, part.bytes(), "downloading")));
     return folder;
   }
 }

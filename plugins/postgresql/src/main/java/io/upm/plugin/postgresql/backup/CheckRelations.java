@@ -17,16 +17,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The action {@code check-data}, which verifies the data of a test restore. */
-public final class CheckRelations implements AgentAction<CheckRelations.Wanted> {
+public final class CheckRelations implements AgentAction<CheckRelations.Parameters> {
   private static final Pattern PROGRESS =
       Pattern.compile("\\d+/(\\d+) relations .*?\\d+/(\\d+) pages");
 
   /** The action has no parameters. */
-  public record Wanted() {}
+  public record Parameters() {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("check-data", Wanted.class, false, Engine.RUNNING, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("check-data", Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override
@@ -41,7 +41,7 @@ public final class CheckRelations implements AgentAction<CheckRelations.Wanted> 
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     List<String> arguments =
         List.of("--all", "--install-missing", "--heapallindexed", "--progress");
     Result result =
@@ -50,11 +50,11 @@ public final class CheckRelations implements AgentAction<CheckRelations.Wanted> 
             .run(
                 BackupClient.spec(context, "pg_amcheck", "postgres", arguments),
                 new byte[0],
-                PrivateRecovery.ENDLESS);
+                PrivateRecovery.UNLIMITED);
     if (!result.succeeded()) {
       throw PluginException.user(
           "pg_amcheck failed: "
-              + PostgresPrograms.lastWords(result.output().replaceAll(".*relations \\(.*", "")));
+              + PostgresPrograms.lastLines(result.output().replaceAll(".*relations \\(.*", "")));
     }
     Map<String, String> values =
         PROGRESS

@@ -24,7 +24,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The action {@code logical-backup}, which dumps one database in pg_dump's custom format. */
-public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
+public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
 
@@ -39,7 +39,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
           + " to_jsonb(d) ->> 'daticurules' AS icu_rules FROM pg_database d WHERE datallowconn AND datname::text = ?";
 
   /** The {@link BackupParameters}, and the database. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
@@ -57,7 +57,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
       @JsonPropertyDescription("Name of the database.") @NotNull String database) {}
 
   public DatabaseDump(InstantSource clock) {
-    super(PostgresEngine.DESCRIPTOR, NAME, Wanted.class, clock);
+    super(PostgresEngine.DESCRIPTOR, NAME, Parameters.class, clock);
   }
 
   @Override
@@ -66,27 +66,27 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     BackupSource.requireCurrentData(context);
-    Map<String, String> database = describe(wanted.database(), context);
-    String omitted = unloggedTablesOnStandby(wanted.database(), context);
+    Map<String, String> database = describe(parameters.database(), context);
+    String omitted = unloggedTablesOnStandby(parameters.database(), context);
     var common =
         new BackupParameters(
-            wanted.destination(),
-            wanted.endpoint(),
-            wanted.region(),
-            wanted.compression(),
-            wanted.encryption());
+            parameters.destination(),
+            parameters.endpoint(),
+            parameters.region(),
+            parameters.compression(),
+            parameters.encryption());
     try (NewBackup backup = begin(NAME, set -> set.below("databases"), common, context)) {
       List<String> arguments = List.of("--format=custom", "--compress=0", "--no-subscriptions");
-      Feed dump = Feed.of(BackupClient.spec(context, "pg_dump", wanted.database(), arguments));
+      Feed dump = Feed.of(BackupClient.spec(context, "pg_dump", parameters.database(), arguments));
       backup.put(DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumping")));
       backup.publish(database);
       if (omitted.equals("0")) {
-        return backup.result(Map.of("database", wanted.database()));
+        return backup.result(Map.of("database", parameters.database()));
       }
       ActionResult result =
-          backup.result(Map.of("database", wanted.database(), "emptyUnloggedTables", omitted));
+          backup.result(Map.of("database", parameters.database(), "emptyUnloggedTables", omitted));
       return new ActionResult(
           "%s; it lacks the rows of %s unlogged tables, which only the primary has"
               .formatted(result.message(), omitted),
@@ -98,17 +98,17 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
   private static String unloggedTablesOnStandby(String database, ActionContext context) {
     PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
     try (PostgresSession session =
-        PostgresSession.open(login.in(database), Duration.ofMinutes(1))) {
+        PostgresSession.open(login.withDatabase(database), Duration.ofMinutes(1))) {
       return session.value(
           "SELECT count(*) FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' AND pg_is_in_recovery()");
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
   }
 
   private static Map<String, String> describe(String name, ActionContext context) {
     try (PostgresSession session =
-        PostgresSession.beside(context.instance(), context.accounts(), Duration.ofMinutes(1))) {
+        PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofMinutes(1))) {
       List<Map<String, String>> found = session.rows(DESCRIBE, name);
       if (found.isEmpty()) {
         String all =
@@ -118,7 +118,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Wanted> {
       }
       return found.getFirst();
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
   }
 }

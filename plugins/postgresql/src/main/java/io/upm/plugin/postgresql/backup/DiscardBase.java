@@ -20,8 +20,8 @@ import java.util.Set;
 public final class DiscardBase implements AgentAction<SourceParameters> {
   private final DiscardBackup discard =
       new DiscardBackup(
-          DiscardBase::isPart,
-          (full, store) -> claimant(full, store).or(() -> increment(full, store)));
+          DiscardBase::isBackupObject,
+          (full, store) -> runningIncrement(full, store).or(() -> completedIncrement(full, store)));
 
   private final InstantSource clock;
 
@@ -41,16 +41,16 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
   }
 
   @Override
-  public ActionResult run(SourceParameters wanted, ActionContext context) {
-    ObjectStore store = wanted.store(context);
-    Place place = Place.ofBackup("source", wanted.source(), store);
+  public ActionResult run(SourceParameters parameters, ActionContext context) {
+    ObjectStore store = parameters.store(context);
+    Place place = Place.ofBackup("source", parameters.source(), store);
     Optional<BackupManifest> base =
-        store.manifest(place.prefix()).filter(one -> one.method().equals(BaseBackups.METHOD));
-    ActionResult result = discard.run(wanted, context);
-    var users = new ArchiveUsers(place.parent(), store, context, clock.instant());
-    var pruner = new ArchivePruner(place.parent(), store, users::isInUse);
+        store.manifest(place.prefix()).filter(entry -> entry.method().equals(BaseBackups.METHOD));
+    ActionResult result = discard.run(parameters, context);
+    var usage = new ArchiveUsage(place.parent(), store, context, clock.instant());
+    var pruner = new ArchivePruner(place.parent(), store, usage::isInUse);
     pruner.pruneKept();
-    return base.filter(one -> one.position().containsKey("life"))
+    return base.filter(entry -> entry.position().containsKey("life"))
             .map(pruner::afterRemoving)
             .orElse(false)
         ? new ActionResult(
@@ -60,34 +60,34 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
         : result;
   }
 
-  private static boolean isPart(String name) {
-    return Set.of(BaseBackup.DATA, BaseBackup.FILES, DatabaseDump.DATA).contains(name)
-        || name.matches(BaseBackup.CLAIM + "[^/]+");
+  private static boolean isBackupObject(String name) {
+    return Set.of(BaseBackup.DATA, BaseBackup.PG_MANIFEST, DatabaseDump.DATA).contains(name)
+        || name.matches(BaseBackup.BASE_MARKER_PREFIX + "[^/]+");
   }
 
   /**
    * Finds an incremental backup in progress. This is checked first, so that one that finishes in
    * between is found as completed.
    */
-  private static Optional<Place> claimant(Place full, ObjectStore store) {
+  private static Optional<Place> runningIncrement(Place full, ObjectStore store) {
     List<String> keys = store.list(full.parent().prefix());
     return keys.stream()
-        .filter(key -> key.endsWith("/" + BaseBackup.claim(full)))
+        .filter(key -> key.endsWith("/" + BaseBackup.baseMarker(full)))
         .map(key -> key.substring(0, key.lastIndexOf('/') + 1))
         .filter(prefix -> !keys.contains(prefix + BackupManifest.NAME))
         .map(prefix -> new Place(full.bucket(), prefix))
         .findFirst();
   }
 
-  private static Optional<String> life(Place place, ObjectStore store) {
+  private static Optional<String> generation(Place place, ObjectStore store) {
     return store.manifest(place.prefix()).map(manifest -> manifest.position().get("life"));
   }
 
-  private static Optional<Place> increment(Place full, ObjectStore store) {
-    return life(full, store).stream()
-        .flatMap(life -> BaseBackups.of(full.parent(), life, store))
-        .filter(one -> BaseFiles.base(one.place(), one.manifest()).equals(Optional.of(full)))
-        .map(BaseBackups.Listed::place)
+  private static Optional<Place> completedIncrement(Place full, ObjectStore store) {
+    return generation(full, store).stream()
+        .flatMap(generation -> BaseBackups.of(full.parent(), generation, store))
+        .filter(entry -> BaseFiles.base(entry.place(), entry.manifest()).equals(Optional.of(full)))
+        .map(BaseBackups.Entry::place)
         .findFirst();
   }
 }

@@ -30,13 +30,14 @@ import org.jspecify.annotations.Nullable;
  * The action {@code restore-database}. The dump is loaded into a temporary database, which is
  * renamed when it is complete. So clients never see a partial restore, whatever fails.
  */
-public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
-  private static final String LOADING = "upm_restore_in_progress";
-  private static final String DROP = "DROP DATABASE IF EXISTS " + LOADING + " WITH (FORCE)";
-  private static final int NAME_BYTES = 63;
+public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
+  private static final String TEMPORARY_DATABASE = "upm_restore_in_progress";
+  private static final String DROP =
+      "DROP DATABASE IF EXISTS " + TEMPORARY_DATABASE + " WITH (FORCE)";
+  private static final int MAX_NAME_BYTES = 63;
 
   /** The location of the backup, and the name of the new database. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("Location of the backup, as logical-backup reported it.")
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
@@ -49,8 +50,9 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
           @Nullable String targetDatabase) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("restore-database", Wanted.class, false, Engine.RUNNING, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(
+        "restore-database", Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override
@@ -59,36 +61,37 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     FoundBackup dump =
         FoundBackup.find(
-            new SourceParameters(wanted.source(), wanted.endpoint(), wanted.region()),
+            new SourceParameters(parameters.source(), parameters.endpoint(), parameters.region()),
             PostgresEngine.DESCRIPTOR,
             context);
-    int major = PostgresEngine.major(context.instance());
+    int major = PostgresEngine.majorVersion(context.instance());
     if (!dump.manifest().method().equals(DatabaseDump.NAME)) {
       throw dump.refusal("a logical-backup (restore takes a physical-backup)");
     }
     if (dump.version().at(0) > major) {
       throw Place.wrong(
           "source",
-          wanted.source(),
+          parameters.source(),
           "a dump of PostgreSQL %d or earlier; this one is from %s"
               .formatted(major, dump.version()));
     }
-    String given = wanted.targetDatabase();
+    String requested = parameters.targetDatabase();
     String name =
-        given == null || given.isBlank()
+        requested == null || requested.isBlank()
             ? dump.manifest().position().getOrDefault("database", "")
-            : given;
+            : requested;
     try (PostgresSession session =
-        PostgresSession.beside(context.instance(), context.accounts(), PrivateRecovery.ENDLESS)) {
+        PostgresSession.openLocal(
+            context.instance(), context.accounts(), PrivateRecovery.UNLIMITED)) {
       check(name, session, context);
       load(dump, name, session, context);
     } catch (SQLException e) {
-      throw PostgresFailure.isAnswer(e)
-          ? PluginException.user("the database can't be created: " + PostgresFailure.sentence(e), e)
-          : PostgresFailure.unanswered(e);
+      throw PostgresFailure.isServerError(e)
+          ? PluginException.user("the database can't be created: " + PostgresFailure.message(e), e)
+          : PostgresFailure.queryFailed(e);
     }
     return new ActionResult(
         "backup %s is restored as database %s".formatted(dump.place(), name),
@@ -102,7 +105,7 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
           "spec.targetUnit: %s is a standby; name the primary instead"
               .formatted(context.instance().identity().unit()));
     }
-    if (name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES
+    if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
         || !session.rows("SELECT 1 FROM pg_database WHERE datname::text = ?", name).isEmpty()) {
       throw Place.wrong("targetDatabase", name, "an unused database name of at most 63 bytes");
     }
@@ -112,18 +115,19 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
       FoundBackup dump, String name, PostgresSession session, ActionContext context)
       throws SQLException {
     session.run(DROP);
-    session.run(creation(dump.manifest().position()));
+    session.run(createDatabaseSql(dump.manifest().position()));
     try {
       // A single transaction would need a lock on every table at once.
       List<String> arguments =
-          List.of("--dbname=" + LOADING, "--exit-on-error", "--no-tablespaces");
-      Feed restore = Feed.of(BackupClient.spec(context, "pg_restore", LOADING, arguments));
+          List.of("--dbname=" + TEMPORARY_DATABASE, "--exit-on-error", "--no-tablespaces");
+      Feed restore =
+          Feed.of(BackupClient.spec(context, "pg_restore", TEMPORARY_DATABASE, arguments));
       dump.get(
           DatabaseDump.DATA,
           restore,
           bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
-      session.run("ALTER DATABASE " + LOADING + " CONNECTION LIMIT -1");
-      session.run("ALTER DATABASE " + LOADING + " RENAME TO " + Quoted.identifier(name));
+      session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " CONNECTION LIMIT -1");
+      session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " RENAME TO " + Quoted.identifier(name));
     } finally {
       // A cancellation has interrupted this thread, which would close the connection.
       boolean interrupted = Thread.interrupted();
@@ -139,15 +143,17 @@ public final class DumpRestore implements AgentAction<DumpRestore.Wanted> {
    * The database gets the original's collation. Only superusers can connect while it is being
    * loaded.
    */
-  private static String creation(Map<String, String> was) {
+  private static String createDatabaseSql(Map<String, String> original) {
     var sql =
-        new StringBuilder("CREATE DATABASE " + LOADING + " TEMPLATE template0 CONNECTION LIMIT 0");
-    sql.append(" OWNER ").append(Quoted.identifier(was.getOrDefault("owner", "")));
+        new StringBuilder(
+            "CREATE DATABASE " + TEMPORARY_DATABASE + " TEMPLATE template0 CONNECTION LIMIT 0");
+    sql.append(" OWNER ").append(Quoted.identifier(original.getOrDefault("owner", "")));
     String provider =
-        Map.of("i", "icu", "b", "builtin").getOrDefault(was.getOrDefault("provider", ""), "libc");
+        Map.of("i", "icu", "b", "builtin")
+            .getOrDefault(original.getOrDefault("provider", ""), "libc");
     sql.append(" LOCALE_PROVIDER ").append(provider);
     for (String option : List.of("encoding", "lc_collate", "lc_ctype", "locale", "icu_rules")) {
-      String value = was.getOrDefault(option, "");
+      String value = original.getOrDefault(option, "");
       if (!value.isEmpty()) {
         sql.append(' ')
             .append(option.equals("locale") ? provider + "_locale" : option)

@@ -3,8 +3,8 @@ package io.upm.plugin.postgresql.backup;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
-import io.upm.plugin.postgresql.archive.WalRoute;
-import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.ProcessSpec;
@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
  * Finds the last commit or abort record before a WAL position. It reads the segments backwards with
  * {@code pg_waldump}, and keeps two at a time, because a record may continue in the next segment.
  */
-record LastTransaction(WalRoute route, WalShelf shelf, UnarchivedWal own, ActionContext context) {
+record LastTransaction(
+    WalReplayPath replayPath, WalArchive archive, UnarchivedWal unarchived, ActionContext context) {
   /**
    * Filters in the shell, because a segment can have many thousands of records. Values are passed
    * as arguments.
@@ -37,17 +38,17 @@ record LastTransaction(WalRoute route, WalShelf shelf, UnarchivedWal own, Action
    * @param folder an empty folder for the segments
    */
   OptionalLong before(long end, Path folder) throws IOException {
-    long bytes = route.base().segmentBytes();
-    long first = route.base().lsn() / bytes;
+    long bytes = replayPath.base().segmentBytes();
+    long first = replayPath.base().lsn() / bytes;
     for (long segment = (end - 1) / bytes;
-        segment >= first && end > route.base().lsn();
+        segment >= first && end > replayPath.base().lsn();
         segment--) {
       fetch(segment - first, file(segment, folder));
       Files.deleteIfExists(file(segment + 2, folder));
       OptionalLong found =
           scan(
               folder,
-              Math.max(route.base().lsn(), segment * bytes),
+              Math.max(replayPath.base().lsn(), segment * bytes),
               Math.min(end, (segment + 2) * bytes));
       if (found.isPresent()) {
         return found;
@@ -58,16 +59,16 @@ record LastTransaction(WalRoute route, WalShelf shelf, UnarchivedWal own, Action
 
   /** {@code pg_waldump} follows no timeline switch, so all files are named for timeline 1. */
   private Path file(long segment, Path folder) {
-    return folder.resolve(WalRoute.segmentName(1, segment, route.base().segmentBytes()));
+    return folder.resolve(WalReplayPath.segmentName(1, segment, replayPath.base().segmentBytes()));
   }
 
   private void fetch(long index, Path file) throws IOException {
-    long beyondArchive = index - route.files();
+    long beyondArchive = index - replayPath.files();
     if (beyondArchive < 0) {
-      FoundBackup stored = shelf.file(route.name(index), context);
+      FoundBackup stored = archive.file(replayPath.name(index), context);
       stored.getFile(stored.manifest().objects().getFirst().key(), file, bytes -> {});
-    } else if (beyondArchive < own.files().size()) {
-      Files.copy(own.files().get((int) beyondArchive), file);
+    } else if (beyondArchive < unarchived.files().size()) {
+      Files.copy(unarchived.files().get((int) beyondArchive), file);
     }
   }
 
@@ -79,14 +80,14 @@ record LastTransaction(WalRoute route, WalShelf shelf, UnarchivedWal own, Action
                 List.of(
                     "--path=" + folder,
                     "--rmgr=Transaction",
-                    "--start=" + BasePoint.text(from),
-                    "--end=" + BasePoint.text(to)));
+                    "--start=" + BasePoint.formatLsn(from),
+                    "--end=" + BasePoint.formatLsn(to)));
     var command = new ArrayList<>(List.of("bash", "-c", LAST_RECORD, "scan"));
     command.addAll(dump.command());
     var pipeline = new ProcessSpec(command, dump.environment(), dump.directory());
     Matcher position =
         POSITION.matcher(
-            context.processes().run(pipeline, new byte[0], PrivateRecovery.ENDLESS).output());
+            context.processes().run(pipeline, new byte[0], PrivateRecovery.UNLIMITED).output());
     return position.find()
         ? OptionalLong.of(BasePoint.lsn(position.group(1)))
         : OptionalLong.empty();

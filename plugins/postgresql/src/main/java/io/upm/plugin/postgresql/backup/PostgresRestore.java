@@ -8,12 +8,12 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BasePoint;
-import io.upm.plugin.postgresql.archive.DatabaseLife;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
-import io.upm.plugin.postgresql.archive.WalRoute;
+import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -37,18 +37,18 @@ import org.jspecify.annotations.Nullable;
  * the current data directory. That is moved aside only when the new data has reached the target and
  * has been started once more.
  */
-public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted> {
+public final class PostgresRestore implements AgentAction<PostgresRestore.Parameters> {
   /**
    * How long to wait for each WAL file of a server that was just stopped. A standby waits a minute
    * before it archives a file.
    */
-  private static final Duration ARCHIVING = Duration.ofSeconds(90);
+  private static final Duration ARCHIVE_STALL_TIMEOUT = Duration.ofSeconds(90);
 
   private final InstantSource clock;
   private final Consumer<Instance> initialize;
 
   /** The location of the backup, and the recovery target. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("Location of the backup, as physical-backup reported it.")
           @NotNull
           @Pattern(regexp = Place.FORM, message = Place.WORDS)
@@ -77,8 +77,8 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("restore", Wanted.class, true, Engine.STOPPED, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("restore", Parameters.class, true, Engine.STOPPED, true);
   }
 
   @Override
@@ -92,71 +92,73 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
   }
 
   @Override
-  public void precheck(Wanted wanted, ActionContext context) {
+  public void precheck(Parameters parameters, ActionContext context) {
     DataExchange exchange = PostgresLayout.of(context.instance()).exchange();
-    exchange.checkOverwrite(wanted.overwrite());
-    if (follows(context.instance())) {
+    exchange.checkOverwrite(parameters.overwrite());
+    if (isClonedInstead(context.instance())) {
       return;
     }
-    BaseFiles files = find(wanted, context);
-    RecoveryTarget target = target(wanted, files);
+    BaseFiles files = find(parameters, context);
+    RecoveryTarget target = target(parameters, files);
     // WAL that the archive lacks now may still be uploading, and the restore waits for it.
-    if (owed(files, context.instance()) == 0) {
-      route(files, target, context.instance());
+    if (countUnarchived(files, context.instance()) == 0) {
+      replayPath(files, target, context.instance());
     }
-    exchange.checkRoom(files.room());
+    exchange.checkRoom(files.requiredBytes());
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     DataExchange exchange = PostgresLayout.of(context.instance()).exchange();
     return exchange
-        .resume("restore", wanted.overwrite())
-        .orElseGet(() -> restore(wanted, exchange, context));
+        .resume("restore", parameters.overwrite())
+        .orElseGet(() -> restore(parameters, exchange, context));
   }
 
   /**
    * Each restore starts its own archive generation, so only the first unit of a new set restores.
    * The others are cloned from it.
    */
-  private static boolean follows(Instance instance) {
-    return PostgresEngine.replicates(instance.mode())
+  private static boolean isClonedInstead(Instance instance) {
+    return PostgresEngine.isReplicated(instance.mode())
         && !PostgresLayout.of(instance).exchange().hasData()
         && instance.peers().stream()
             .anyMatch(peer -> peer.ordinal() < instance.identity().ordinal());
   }
 
-  private ActionResult restore(Wanted wanted, DataExchange exchange, ActionContext context) {
-    if (follows(context.instance())) {
+  private ActionResult restore(
+      Parameters parameters, DataExchange exchange, ActionContext context) {
+    if (isClonedInstead(context.instance())) {
       initialize.accept(context.instance());
       return new ActionResult(
           "nothing is restored here, because this unit is cloned from the set's primary", Map.of());
     }
-    BaseFiles files = find(wanted, context);
-    RecoveryTarget target = target(wanted, files);
+    BaseFiles files = find(parameters, context);
+    RecoveryTarget target = target(parameters, files);
     if (!target.text().isEmpty()) {
-      awaitOwnWal(files, target, context);
+      awaitArchiving(files, target, context);
     }
-    WalRoute route = route(files, target, context.instance());
-    UnarchivedWal own = ownWal(route, target, context.instance());
+    WalReplayPath path = replayPath(files, target, context.instance());
+    UnarchivedWal unarchived = unarchivedWal(path, target, context.instance());
     long waiting =
-        target.isLatest() && route.files() > 0 ? files.shelf().backlog(route.lastName()) : 0;
-    long backlog = Math.max(0, waiting - own.files().size());
+        target.isLatest() && path.files() > 0 ? files.archive().backlog(path.lastName()) : 0;
+    long backlog = Math.max(0, waiting - unarchived.files().size());
     return exchange.replace(
         DataExchange.REPLACED,
-        files.room(),
+        files.requiredBytes(),
         clock,
-        (made, staging) -> {
+        (newData, staging) -> {
           RestoredData.Outcome outcome =
-              new RestoredData(files, route, own, context).build(target, made, staging);
-          return new ActionResult(sentence(files, target, outcome, backlog), values(outcome, made));
+              new RestoredData(files, path, unarchived, context).build(target, newData, staging);
+          return new ActionResult(
+              resultMessage(files, target, outcome, backlog), values(outcome, newData));
         });
   }
 
-  private static Map<String, String> values(RestoredData.Outcome outcome, Path made) {
+  private static Map<String, String> values(RestoredData.Outcome outcome, Path newData) {
     var values = new HashMap<String, String>();
-    values.put("lsn", BasePoint.text(outcome.reached().lsn()));
-    values.put("life", DatabaseLife.of(made));
+    values.put("lsn", BasePoint.formatLsn(outcome.reached().lsn()));
+    values.put("life", ArchiveGeneration.of(newData));
     outcome.reached().lastCommit().ifPresent(time -> values.put("lastCommit", time));
     if (!outcome.invalidDatabases().isEmpty()) {
       values.put("invalidDatabases", String.join(", ", outcome.invalidDatabases()));
@@ -164,7 +166,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     return values;
   }
 
-  private static String sentence(
+  private static String resultMessage(
       BaseFiles files, RecoveryTarget target, RestoredData.Outcome outcome, long backlog) {
     return "backup %s is restored".formatted(files.backup().place())
         + (target.text().isEmpty() ? "" : " up to " + target.text())
@@ -179,20 +181,23 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
                 .formatted(backlog));
   }
 
-  private static UnarchivedWal ownWal(WalRoute route, RecoveryTarget target, Instance instance) {
-    UnarchivedWal own =
-        target.text().isEmpty() ? UnarchivedWal.NONE : UnarchivedWal.after(route, instance);
-    if (target.isLatest() && own.gap().isPresent()) {
+  private static UnarchivedWal unarchivedWal(
+      WalReplayPath path, RecoveryTarget target, Instance instance) {
+    UnarchivedWal unarchived =
+        target.text().isEmpty() ? UnarchivedWal.NONE : UnarchivedWal.after(path, instance);
+    if (target.isLatest() && unarchived.gap().isPresent()) {
       throw Place.wrong(
-          "until", target.text(), "a point before the gap, or a later backup: " + own.gap().get());
+          "until",
+          target.text(),
+          "a point before the gap, or a later backup: " + unarchived.gap().get());
     }
-    return own;
+    return unarchived;
   }
 
-  private static BaseFiles find(Wanted wanted, ActionContext context) {
+  private static BaseFiles find(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
     if (PostgresLayout.of(instance).exchange().hasData()
-        && PostgresEngine.replicates(instance.mode())
+        && PostgresEngine.isReplicated(instance.mode())
         && instance.peers().size() > 1) {
       throw PluginException.user(
           ("UnitSet %s has %d replicating units. Scale it to 1%s, or restore into" + " another set")
@@ -203,65 +208,67 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Wanted
     }
     BaseFiles files =
         BaseFiles.find(
-            new SourceParameters(wanted.source(), wanted.endpoint(), wanted.region()), context);
-    if (files.backup().version().at(0) != PostgresEngine.major(instance)) {
+            new SourceParameters(parameters.source(), parameters.endpoint(), parameters.region()),
+            context);
+    if (files.backup().version().at(0) != PostgresEngine.majorVersion(instance)) {
       throw Place.wrong(
           "source",
-          wanted.source(),
+          parameters.source(),
           "a backup of PostgreSQL %d; this one is from %s"
-              .formatted(PostgresEngine.major(instance), files.backup().version()));
+              .formatted(PostgresEngine.majorVersion(instance), files.backup().version()));
     }
     return files;
   }
 
-  private static RecoveryTarget target(Wanted wanted, BaseFiles files) {
-    return RecoveryTarget.of(WantedEncoding.said(wanted.until(), ""), files.point());
+  private static RecoveryTarget target(Parameters parameters, BaseFiles files) {
+    return RecoveryTarget.of(WantedEncoding.said(parameters.until(), ""), files.point());
   }
 
-  private static WalRoute route(BaseFiles files, RecoveryTarget target, Instance instance) {
+  private static WalReplayPath replayPath(
+      BaseFiles files, RecoveryTarget target, Instance instance) {
     if (target.text().isEmpty()) {
-      return WalRoute.none(files.point());
+      return WalReplayPath.none(files.point());
     }
-    WalRoute route = files.shelf().route(files.point());
-    if (target.isLatest() && route.gap().isPresent()) {
+    WalReplayPath path = files.archive().replayPath(files.point());
+    if (target.isLatest() && path.gap().isPresent()) {
       throw Place.wrong(
-          "until",
-          target.text(),
-          "a point before the gap, or a later backup: " + route.gap().get());
+          "until", target.text(), "a point before the gap, or a later backup: " + path.gap().get());
     }
     if (target.isLatest()
-        && route.files() == 0
-        && UnarchivedWal.after(route, instance).files().isEmpty()) {
+        && path.files() == 0
+        && UnarchivedWal.after(path, instance).files().isEmpty()) {
       throw Place.wrong(
           "until",
           target.text(),
-          "none, because %s has no WAL since this backup".formatted(files.shelf().place()));
+          "none, because %s has no WAL since this backup".formatted(files.archive().place()));
     }
-    return route;
+    return path;
   }
 
   /** Returns how many WAL files of the backup's generation this unit has yet to archive. */
-  private static int owed(BaseFiles files, Instance instance) {
+  private static int countUnarchived(BaseFiles files, Instance instance) {
     return ReadyWal.all(instance).stream()
-        .filter(ready -> new ArchiveSettings(instance).isOn() && !ready.names().isEmpty())
-        .filter(ready -> DatabaseLife.of(ready.data()).equals(files.point().life()))
+        .filter(ready -> new ArchiveSettings(instance).isEnabled() && !ready.names().isEmpty())
+        .filter(ready -> ArchiveGeneration.of(ready.data()).equals(files.point().generation()))
         .mapToInt(ready -> ready.names().size())
         .sum();
   }
 
   /** The data that is being replaced may have the only copy of the newest WAL. */
-  private static void awaitOwnWal(BaseFiles files, RecoveryTarget target, ActionContext context) {
-    int left = owed(files, context.instance());
-    long moved = System.nanoTime();
-    while (left > 0 && System.nanoTime() - moved < ARCHIVING.toNanos()) {
-      context.progress(new Progress(0, left, "waiting until this unit's WAL files are archived"));
+  private static void awaitArchiving(
+      BaseFiles files, RecoveryTarget target, ActionContext context) {
+    int remaining = countUnarchived(files, context.instance());
+    long lastProgress = System.nanoTime();
+    while (remaining > 0 && System.nanoTime() - lastProgress < ARCHIVE_STALL_TIMEOUT.toNanos()) {
+      context.progress(
+          new Progress(0, remaining, "waiting until this unit's WAL files are archived"));
       PrivateRecovery.pause();
-      int now = owed(files, context.instance());
-      moved = now < left ? System.nanoTime() : moved;
-      left = now;
+      int now = countUnarchived(files, context.instance());
+      lastProgress = now < remaining ? System.nanoTime() : lastProgress;
+      remaining = now;
     }
     // With any other target, the recovery itself fails if WAL is missing.
-    if (target.isLatest() && left > 0) {
+    if (target.isLatest() && remaining > 0) {
       throw PluginException.retryable(
           "this unit has WAL that is not archived yet, which a restore until latest would lack",
           null);

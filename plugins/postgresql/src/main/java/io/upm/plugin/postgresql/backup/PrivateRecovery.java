@@ -7,8 +7,8 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.BasePoint;
 import io.upm.plugin.postgresql.archive.TimelineHistory;
-import io.upm.plugin.postgresql.archive.WalRoute;
-import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
@@ -39,10 +39,10 @@ import java.util.stream.Stream;
  * @param data the data directory
  * @param staging its parent
  */
-record PrivateRecovery(Path made, Path staging, ActionContext context) {
-  static final Duration ENDLESS = Duration.ofDays(30);
+record PrivateRecovery(Path data, Path staging, ActionContext context) {
+  static final Duration UNLIMITED = Duration.ofDays(30);
 
-  private static final int AHEAD = 4;
+  private static final int PREFETCH_FILES = 4;
 
   /** The WAL may need more replication origins than the set does today, and they cost little. */
   private static final int MINIMUM_ORIGINS = 1024;
@@ -59,27 +59,29 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
    * @param history the history of the timeline that starts there
    * @param lastCommit the time of the last replayed commit, in UTC
    */
-  record Reached(TimelineHistory history, Optional<String> lastCommit) {
+  record EndPoint(TimelineHistory history, Optional<String> lastCommit) {
     long lsn() {
       return history.forks().getLast().lsn();
     }
   }
 
-  Reached run(WalRoute route, WalShelf shelf, RecoveryTarget target) throws IOException {
-    prepare(route);
-    Map<String, String> settings = settings(route, target);
+  EndPoint run(WalReplayPath replayPath, WalArchive archive, RecoveryTarget target)
+      throws IOException {
+    prepare(replayPath);
+    Map<String, String> settings = settings(replayPath, target);
     Optional<String> lastCommit;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      Future<Result> server = threads.submit(() -> serve(settings));
+      Future<Result> server = threads.submit(() -> runServer(settings));
       try {
-        feed(route, shelf, server);
+        fetchWal(replayPath, archive, server);
         await(server, this::isPromoted);
         if (server.isDone()) {
-          throw failure(server, route, target);
+          throw failure(server, replayPath, target);
         }
         List<String> stop =
-            List.of("stop", "--pgdata=" + made, "--mode=fast", "--timeout=" + ENDLESS.toSeconds());
-        programs().run(context.processes(), "pg_ctl", stop, "", ENDLESS);
+            List.of(
+                "stop", "--pgdata=" + data, "--mode=fast", "--timeout=" + UNLIMITED.toSeconds());
+        programs().run(context.processes(), "pg_ctl", stop, "", UNLIMITED);
         await(server, () -> false);
         lastCommit =
             server.state() == Future.State.SUCCESS
@@ -89,17 +91,17 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
         server.cancel(true);
       }
     }
-    var reached = new Reached(newHistory(), lastCommit);
+    var endPoint = new EndPoint(newHistory(), lastCommit);
     // Without a target, the server treats an unreadable record as the end of the WAL.
-    if (target.isLatest() && reached.lsn() < route.lastFileBegins()) {
+    if (target.isLatest() && endPoint.lsn() < replayPath.lastFileStart()) {
       throw PluginException.user(
           ("the archived WAL can't be read beyond %s, although there is more. Restore"
                   + " until that position")
-              .formatted(BasePoint.text(reached.lsn())));
+              .formatted(BasePoint.formatLsn(endPoint.lsn())));
     }
     Directories.delete(staging.resolve("fetched"));
     Directories.delete(staging.resolve("due"));
-    return reached;
+    return endPoint;
   }
 
   private static Optional<String> lastCommit(String log) {
@@ -109,22 +111,22 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
         .reduce((_, later) -> later);
   }
 
-  private void prepare(WalRoute route) throws IOException {
+  private void prepare(WalReplayPath replayPath) throws IOException {
     Files.createDirectory(staging.resolve("fetched"));
     Path due = Files.createDirectory(staging.resolve("due"));
-    for (String name : route.names()) {
+    for (String name : replayPath.names()) {
       Files.createFile(due.resolve(name));
     }
-    if (route.history().isPresent()) {
-      TimelineHistory history = route.history().get();
-      Files.writeString(made.resolve("pg_wal").resolve(history.name()), history.text());
+    if (replayPath.history().isPresent()) {
+      TimelineHistory history = replayPath.history().get();
+      Files.writeString(data.resolve("pg_wal").resolve(history.name()), history.text());
     }
     Files.writeString(staging.resolve("postgresql.conf"), "");
     Files.writeString(staging.resolve("pg_hba.conf"), "local all all reject\n");
-    Files.writeString(made.resolve("recovery.signal"), "");
+    Files.writeString(data.resolve("recovery.signal"), "");
   }
 
-  private Map<String, String> settings(WalRoute route, RecoveryTarget target) {
+  private Map<String, String> settings(WalReplayPath replayPath, RecoveryTarget target) {
     var settings = new TreeMap<>(target.settings());
     settings.putAll(settingsOfSet());
     settings.put("config_file", staging.resolve("postgresql.conf").toString());
@@ -141,12 +143,12 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     settings.put("log_checkpoints", "off");
     // Everything is flushed before it replaces the current data.
     settings.put("fsync", "off");
-    settings.put("max_wal_size", Math.max(256, 4 * route.base().segmentBytes() >> 20) + "MB");
+    settings.put("max_wal_size", Math.max(256, 4 * replayPath.base().segmentBytes() >> 20) + "MB");
     settings.put("restore_command", RESTORE_COMMAND);
     settings.put("recovery_target_action", "promote");
     settings.put(
         "recovery_target_timeline",
-        route.history().map(to -> String.valueOf(to.timeline())).orElse("current"));
+        replayPath.history().map(to -> String.valueOf(to.timeline())).orElse("current"));
     return settings;
   }
 
@@ -158,7 +160,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     Map<String, String> configured =
         SettingsFile.read(PostgresLayout.of(context.instance()).configuration());
     String origins =
-        PostgresEngine.major(context.instance()) >= 18
+        PostgresEngine.majorVersion(context.instance()) >= 18
             ? "max_active_replication_origins"
             : "max_replication_slots";
     int count = Math.max(MINIMUM_ORIGINS, Integer.decode(configured.getOrDefault(origins, "0")));
@@ -173,40 +175,41 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
    * Runs the server, and restarts it if the WAL raises a limit. The server records the new limit in
    * its control file before it fails.
    */
-  private Result serve(Map<String, String> settings) {
+  private Result runServer(Map<String, String> settings) {
     List<String> limits = limits();
     while (true) {
-      var arguments = new ArrayList<>(List.of("-D", made.toString()));
+      var arguments = new ArrayList<>(List.of("-D", data.toString()));
       settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));
       arguments.addAll(limits);
       Result result =
-          context.processes().run(programs().spec("postgres", arguments), new byte[0], ENDLESS);
-      List<String> asked = result.succeeded() ? limits : limits();
-      if (asked.equals(limits)) {
+          context.processes().run(programs().spec("postgres", arguments), new byte[0], UNLIMITED);
+      List<String> required = result.succeeded() ? limits : limits();
+      if (required.equals(limits)) {
         return result;
       }
-      limits = asked;
+      limits = required;
     }
   }
 
   /** Returns the limits that prepared transactions need. */
   private List<String> limits() {
-    Map<String, String> control = programs().controlData(context.processes(), made);
+    Map<String, String> control = programs().controlData(context.processes(), data);
     return List.of(
         "--max_prepared_transactions=" + control.get("max_prepared_xacts setting"),
         "--max_locks_per_transaction=" + control.get("max_locks_per_xact setting"));
   }
 
-  private void feed(WalRoute route, WalShelf shelf, Future<Result> server) throws IOException {
+  private void fetchWal(WalReplayPath replayPath, WalArchive archive, Future<Result> server)
+      throws IOException {
     Path fetched = staging.resolve("fetched");
     long done = 0;
-    for (String name : route.names()) {
-      await(server, () -> isPromoted() || names(fetched).size() < AHEAD);
+    for (String name : replayPath.names()) {
+      await(server, () -> isPromoted() || names(fetched).size() < PREFETCH_FILES);
       if (server.isDone() || isPromoted()) {
         return;
       }
-      context.progress(new Progress(done++, route.files(), "replaying WAL files"));
-      FoundBackup file = shelf.file(name, context);
+      context.progress(new Progress(done++, replayPath.files(), "replaying WAL files"));
+      FoundBackup file = archive.file(name, context);
       file.getFile(file.manifest().objects().getFirst().key(), fetched.resolve(name), bytes -> {});
       Files.delete(staging.resolve("due").resolve(name));
     }
@@ -234,7 +237,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
   /** Reads the last line of the lock file, as pg_ctl does (pidfile.h). */
   private boolean isPromoted() throws IOException {
     try {
-      return Files.readString(made.resolve("postmaster.pid"), StandardCharsets.ISO_8859_1)
+      return Files.readString(data.resolve("postmaster.pid"), StandardCharsets.ISO_8859_1)
           .strip()
           .endsWith("\nready");
     } catch (NoSuchFileException notYet) {
@@ -243,7 +246,7 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
   }
 
   private static PluginException failure(
-      Future<Result> server, WalRoute route, RecoveryTarget target) {
+      Future<Result> server, WalReplayPath replayPath, RecoveryTarget target) {
     if (server.state() == Future.State.FAILED) {
       return PluginException.retryable(
           "recovery failed: " + server.exceptionNow().getMessage(), server.exceptionNow());
@@ -251,29 +254,29 @@ record PrivateRecovery(Path made, Path staging, ActionContext context) {
     String log = server.resultNow().output();
     if (log.contains("recovery ended before configured recovery target was reached")) {
       String last = lastCommit(log).map(time -> " (last commit: " + time + ")").orElse("");
-      String why =
-          route
+      String reason =
+          replayPath
               .gap()
               .map(gap -> ", because " + gap)
               .orElse("; or latest, for all that is archived");
       return Place.wrong(
           "until",
           target.text(),
-          "a point between the end of this backup and the end of the archived WAL" + last + why);
+          "a point between the end of this backup and the end of the archived WAL" + last + reason);
     }
     String fatal =
         log.lines()
             .filter(line -> line.matches(".*(FATAL|PANIC): .*"))
             .reduce((_, later) -> later)
             .orElse(log);
-    return PluginException.user("recovery failed: " + PostgresPrograms.lastWords(fatal));
+    return PluginException.user("recovery failed: " + PostgresPrograms.lastLines(fatal));
   }
 
   private TimelineHistory newHistory() throws IOException {
     String timeline =
-        programs().controlData(context.processes(), made).get("Latest checkpoint's TimeLineID");
+        programs().controlData(context.processes(), data).get("Latest checkpoint's TimeLineID");
     String name = new TimelineHistory(Long.parseLong(timeline), "").name();
-    return TimelineHistory.of(name, Files.readString(made.resolve("pg_wal").resolve(name)));
+    return TimelineHistory.of(name, Files.readString(data.resolve("pg_wal").resolve(name)));
   }
 
   private static List<String> names(Path folder) throws IOException {

@@ -21,7 +21,7 @@ record RecoveryTarget(String text, Map<String, String> settings) {
       "a time with its zone such as 2026-11-22T14:03:59Z, a position such as 0/3000060, xid:NUMBER,"
           + " name:RESTORE-POINT, or latest";
 
-  private static final int NAME_BYTES = 63;
+  private static final int MAX_NAME_BYTES = 63;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'", Locale.ROOT);
 
@@ -42,14 +42,14 @@ record RecoveryTarget(String text, Map<String, String> settings) {
     if (text.matches("name:\\P{Cntrl}+")) {
       String name = text.substring(5).strip();
       require(
-          name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES,
+          name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES,
           text,
           "a name of at most 63 bytes");
       return new RecoveryTarget(text, Map.of("recovery_target_name", name));
     }
     if (text.matches("\\p{XDigit}{1,8}/\\p{XDigit}{1,8}")) {
       boolean after = Long.compareUnsigned(BasePoint.lsn(text), base.lsn()) >= 0;
-      require(after, text, BasePoint.text(base.lsn()) + " or later, where this backup ends");
+      require(after, text, BasePoint.formatLsn(base.lsn()) + " or later, where this backup ends");
       // pg_current_wal_lsn() returns the start of the next record, which must be excluded.
       return new RecoveryTarget(text, Map.of()).beforeRecordAt(BasePoint.lsn(text));
     }
@@ -61,8 +61,8 @@ record RecoveryTarget(String text, Map<String, String> settings) {
     return new RecoveryTarget(text, Map.of("recovery_target_time", TIME.format(time)));
   }
 
-  private static void require(boolean holds, String text, String allowed) {
-    if (!holds) {
+  private static void require(boolean condition, String text, String allowed) {
+    if (!condition) {
       throw Place.wrong("until", text, allowed);
     }
   }
@@ -71,7 +71,8 @@ record RecoveryTarget(String text, Map<String, String> settings) {
   RecoveryTarget beforeRecordAt(long lsn) {
     return new RecoveryTarget(
         text,
-        Map.of("recovery_target_lsn", BasePoint.text(lsn), "recovery_target_inclusive", "off"));
+        Map.of(
+            "recovery_target_lsn", BasePoint.formatLsn(lsn), "recovery_target_inclusive", "off"));
   }
 
   /**

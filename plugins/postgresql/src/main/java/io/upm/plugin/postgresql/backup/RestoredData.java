@@ -3,14 +3,14 @@ package io.upm.plugin.postgresql.backup;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.BasePoint;
-import io.upm.plugin.postgresql.archive.DatabaseLife;
 import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
-import io.upm.plugin.postgresql.archive.WalRoute;
-import io.upm.plugin.postgresql.client.OwnRoles;
+import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.spi.action.ActionContext;
@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  *
  * @param unarchived the WAL on this unit's volume that continues the replay path
  */
-record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionContext context) {
+record RestoredData(
+    BaseFiles files, WalReplayPath replayPath, UnarchivedWal unarchived, ActionContext context) {
   private static final String INVALID_DATABASES =
       "COPY (SELECT datname FROM pg_catalog.pg_database WHERE datconnlimit = -2 OR dattablespace = 1663"
           + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL ORDER BY 1) TO %s";
@@ -49,27 +50,27 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
    *
    * @param invalidDatabases the databases that were being dropped where the recovery ended
    */
-  record Outcome(PrivateRecovery.Reached reached, List<String> invalidDatabases) {}
+  record Outcome(PrivateRecovery.EndPoint reached, List<String> invalidDatabases) {}
 
-  Outcome build(RecoveryTarget target, Path made, Path staging) throws IOException {
-    Outcome atTime = recover(target, made, staging);
+  Outcome build(RecoveryTarget target, Path data, Path staging) throws IOException {
+    Outcome atTime = recover(target, data, staging);
     if (atTime.invalidDatabases().isEmpty() || !target.isTime()) {
       return atTime;
     }
     String invalid = String.join(", ", atTime.invalidDatabases());
     context.log("recovering again, to stop before DROP DATABASE of " + invalid);
-    Directories.delete(made);
+    Directories.delete(data);
     Path scanned = Files.createDirectory(staging.resolve("scanned"));
     OptionalLong last =
-        new LastTransaction(route, files.shelf(), own, context)
+        new LastTransaction(replayPath, files.archive(), unarchived, context)
             .before(atTime.reached().lsn(), scanned);
     Directories.delete(scanned);
     Outcome earlier =
         recover(
             last.isPresent()
                 ? target.throughRecordAt(last.getAsLong())
-                : target.beforeRecordAt(route.base().lsn()),
-            made,
+                : target.beforeRecordAt(replayPath.base().lsn()),
+            data,
             staging);
     boolean sameTransactions = earlier.reached().lastCommit().equals(atTime.reached().lastCommit());
     if (!earlier.invalidDatabases().isEmpty() || !sameTransactions) {
@@ -78,24 +79,24 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
           target.text(),
           ("an earlier time, because DROP DATABASE had already started for %s; or %s"
                   + " to restore without it")
-              .formatted(invalid, BasePoint.text(atTime.reached().lsn())));
+              .formatted(invalid, BasePoint.formatLsn(atTime.reached().lsn())));
     }
     return earlier;
   }
 
-  private Outcome recover(RecoveryTarget target, Path made, Path staging) throws IOException {
-    files.unpack(made, staging, context);
-    Path wal = made.resolve("pg_wal");
+  private Outcome recover(RecoveryTarget target, Path data, Path staging) throws IOException {
+    files.unpack(data, staging, context);
+    Path wal = data.resolve("pg_wal");
     // The server reads pg_wal where the archive ends.
-    for (Path segment : own.files()) {
+    for (Path segment : unarchived.files()) {
       Files.copy(segment, wal.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
-    PrivateRecovery.Reached reached =
-        new PrivateRecovery(made, staging, context).run(route, files.shelf(), target);
-    DatabaseLife.begin(made);
-    TimelineHistory history = reached.history().afterRestore(DatabaseLife.of(made));
+    PrivateRecovery.EndPoint reached =
+        new PrivateRecovery(data, staging, context).run(replayPath, files.archive(), target);
+    ArchiveGeneration.startNew(data);
+    TimelineHistory history = reached.history().afterRestore(ArchiveGeneration.of(data));
     Directories.write(wal.resolve(history.name()), history.text());
-    return new Outcome(reached, adopt(made, staging.resolve("invalid-databases")));
+    return new Outcome(reached, adopt(data, staging.resolve("invalid-databases")));
   }
 
   /**
@@ -103,20 +104,20 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
    * proves that the set's parameters allow for the data's prepared transactions and replication
    * origins.
    */
-  private List<String> adopt(Path made, Path answer) throws IOException {
+  private List<String> adopt(Path data, Path outputFile) throws IOException {
     Instance instance = context.instance();
-    var statements = new ArrayList<>(OwnRoles.statements(instance, context.accounts()));
+    var statements = new ArrayList<>(SystemRoles.statements(instance, context.accounts()));
     // The subscriptions would consume changes from slots that the original's subscriptions still
     // need.
     statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
-    statements.add(INVALID_DATABASES.formatted(Quoted.literal(answer.toString())));
+    statements.add(INVALID_DATABASES.formatted(Quoted.literal(outputFile.toString())));
     Map<String, String> configured = SettingsFile.read(PostgresLayout.of(instance).configuration());
     var arguments =
         new ArrayList<>(
             List.of(
                 "--single",
                 "-D",
-                made.toString(),
+                data.toString(),
                 "--config_file=/dev/null",
                 "--exit_on_error=on"));
     arguments.addAll(
@@ -131,7 +132,7 @@ record RestoredData(BaseFiles files, WalRoute route, UnarchivedWal own, ActionCo
             "postgres",
             arguments,
             String.join("\n", statements) + "\n",
-            PrivateRecovery.ENDLESS);
-    return new String(Files.readAllBytes(answer), StandardCharsets.UTF_8).lines().toList();
+            PrivateRecovery.UNLIMITED);
+    return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
   }
 }

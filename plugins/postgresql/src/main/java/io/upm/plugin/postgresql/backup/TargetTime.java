@@ -39,8 +39,10 @@ final class TargetTime {
               "-06 MDT",
               "-07 MST PDT")
           .map(line -> List.of(line.split(" ", -1)))
-          .flatMap(words ->
-              words.stream().skip(1).map(name -> Map.entry(name, ZoneOffset.of(words.getFirst()))))
+          .flatMap(fields ->
+              fields.stream()
+                  .skip(1)
+                  .map(name -> Map.entry(name, ZoneOffset.of(fields.getFirst()))))
           .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private TargetTime() {}

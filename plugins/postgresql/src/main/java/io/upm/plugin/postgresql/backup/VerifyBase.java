@@ -5,13 +5,13 @@ import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
-import io.upm.plugin.postgresql.archive.DatabaseLife;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.archive.ReleasedWal;
-import io.upm.plugin.postgresql.archive.WalRoute;
-import io.upm.plugin.postgresql.archive.WalShelf;
+import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalReplayPath;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -41,30 +41,31 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
   }
 
   @Override
-  public ActionResult run(SourceParameters wanted, ActionContext context) {
-    ActionResult result = verify.run(wanted, context);
-    FoundBackup backup = FoundBackup.find(wanted, PostgresEngine.DESCRIPTOR, context);
+  public ActionResult run(SourceParameters parameters, ActionContext context) {
+    ActionResult result = verify.run(parameters, context);
+    FoundBackup backup = FoundBackup.find(parameters, PostgresEngine.DESCRIPTOR, context);
     if (!backup.manifest().method().equals(BaseBackups.METHOD)) {
       return result;
     }
     BaseFiles files = BaseFiles.of(backup, context);
     files.full().ifPresent(full -> full.check(bytes -> {}));
-    WalShelf shelf = files.shelf();
+    WalArchive archive = files.archive();
     Optional<ReleasedWal> released = releasedInto(files, context.instance());
-    WalRoute route = shelf.route(files.point());
+    WalReplayPath replayPath = archive.replayPath(files.point());
     long done = 0;
-    for (String name : route.names()) {
-      context.progress(new Progress(done++, route.files(), "reading WAL files"));
-      shelf.file(name, context).check(bytes -> {});
+    for (String name : replayPath.names()) {
+      context.progress(new Progress(done++, replayPath.files(), "reading WAL files"));
+      archive.file(name, context).check(bytes -> {});
     }
-    Optional<String> gap = route.gap().or(() -> released.flatMap(wal -> wal.missingAfter(route)));
+    Optional<String> gap =
+        replayPath.gap().or(() -> released.flatMap(wal -> wal.missingAfter(replayPath)));
     if (gap.isPresent()) {
       throw PluginException.user(
           "%s, but it can't be recovered to the current state: %s"
               .formatted(result.message(), gap.get()));
     }
     var values = new HashMap<>(result.values());
-    values.put("walFiles", String.valueOf(route.files()));
+    values.put("walFiles", String.valueOf(replayPath.files()));
     return new ActionResult(result.message(), values);
   }
 
@@ -72,10 +73,12 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
   private static Optional<ReleasedWal> releasedInto(BaseFiles files, Instance instance) {
     var settings = new ArchiveSettings(instance);
     ReadyWal ready = ReadyWal.of(instance);
-    return settings.isOn()
-            && settings.set(files.backup().store()).equals(files.backup().place().parent())
+    return settings.isEnabled()
+            && settings
+                .backupLocation(files.backup().store())
+                .equals(files.backup().place().parent())
             && PostgresLayout.of(instance).exchange().hasData()
-            && DatabaseLife.of(ready.data()).equals(files.point().life())
+            && ArchiveGeneration.of(ready.data()).equals(files.point().generation())
         ? Optional.of(ReleasedWal.of(ready))
         : Optional.empty();
   }

@@ -34,7 +34,8 @@ public final class Passfile {
   public static synchronized Path write(Path file, Map<String, Password> passwords) {
     List<String> lines =
         passwords.entrySet().stream()
-            .map(one -> "*:*:*:" + escaped(one.getKey()) + ":" + escaped(one.getValue().reveal()))
+            .map(entry ->
+                "*:*:*:" + escaped(entry.getKey()) + ":" + escaped(entry.getValue().reveal()))
             .toList();
     FileWork.run("the password file can't be written", () -> OwnerOnly.write(file, lines));
     return file;

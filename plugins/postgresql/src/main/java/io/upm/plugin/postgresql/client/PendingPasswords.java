@@ -27,7 +27,8 @@ public final class PendingPasswords {
     List<String> lines =
         Stream.of(PostgresEngine.ADMIN, PostgresEngine.REPLICATION)
             .map(instance::user)
-            .flatMap(user -> pending.password(user).map(one -> user + ":" + one.reveal()).stream())
+            .flatMap(
+                user -> pending.password(user).map(secret -> user + ":" + secret.reveal()).stream())
             .toList();
     FileWork.run(
         "the Secret's passwords can't be saved", () -> OwnerOnly.write(file(instance), lines));

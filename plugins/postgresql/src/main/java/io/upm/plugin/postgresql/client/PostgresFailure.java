@@ -14,7 +14,7 @@ public final class PostgresFailure {
   }
 
   /** Whether the server is starting, recovering or shutting down. */
-  public static boolean isNotYetOpen(SQLException failure) {
+  public static boolean isNotAcceptingConnections(SQLException failure) {
     return "57P03".equals(failure.getSQLState());
   }
 
@@ -24,7 +24,7 @@ public final class PostgresFailure {
   }
 
   /** Whether the server itself returned the error, as opposed to a failed connection. */
-  public static boolean isAnswer(SQLException failure) {
+  public static boolean isServerError(SQLException failure) {
     return failure.getSQLState() != null && !failure.getSQLState().startsWith("08");
   }
 
@@ -41,13 +41,13 @@ public final class PostgresFailure {
    * causes.
    */
   public static boolean mayBeCausedByLibrary(SQLException failure) {
-    return isAnswer(failure)
+    return isServerError(failure)
         && !isTemporary(failure)
         && !String.valueOf(failure.getSQLState()).matches("(28|3D)...");
   }
 
   /** Returns a single-line message for users. */
-  public static String sentence(SQLException failure) {
+  public static String message(SQLException failure) {
     return NetworkFailure.sentence(failure)
         .orElseGet(() ->
             String.valueOf(failure.getMessage())
@@ -58,7 +58,7 @@ public final class PostgresFailure {
   }
 
   /** Returns the exception to throw when a retry may succeed. */
-  public static PluginException unanswered(SQLException failure) {
-    return PluginException.retryable("the server can't be queried: " + sentence(failure), failure);
+  public static PluginException queryFailed(SQLException failure) {
+    return PluginException.retryable("the server can't be queried: " + message(failure), failure);
   }
 }

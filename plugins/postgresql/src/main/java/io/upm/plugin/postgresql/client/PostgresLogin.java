@@ -20,10 +20,10 @@ public record PostgresLogin(
   /** Returns the superuser's login at the local server. */
   public static PostgresLogin administrator(Instance instance, Accounts accounts) {
     String user = instance.user(PostgresEngine.ADMIN);
-    return beside(instance, user, password(accounts, user));
+    return local(instance, user, password(accounts, user));
   }
 
-  public static PostgresLogin beside(Instance instance, String user, Password password) {
+  public static PostgresLogin local(Instance instance, String user, Password password) {
     return new PostgresLogin("127.0.0.1", PostgresEngine.port(instance), user, password);
   }
 
@@ -41,7 +41,7 @@ public record PostgresLogin(
   }
 
   /** Returns the same login for another database. */
-  public PostgresLogin in(String other) {
+  public PostgresLogin withDatabase(String other) {
     return new PostgresLogin(host, port, user, password, other);
   }
 

@@ -30,17 +30,17 @@ public record PostgresPrograms(Instance instance, Path folder) {
    * The variable of a UnitSet whose image has the programs in another folder than the official
    * image.
    */
-  private static final String FOLDER = "PG_BIN";
+  private static final String FOLDER_VARIABLE = "PG_BIN";
 
-  private static final int TOLD_LINES = 4;
-  private static final Duration LOCAL_LIMIT = Duration.ofSeconds(10);
+  private static final int REPORTED_LINES = 4;
+  private static final Duration LOCAL_TIMEOUT = Duration.ofSeconds(10);
 
   /** Returns the programs of the instance's major version. */
   public static PostgresPrograms of(Instance instance) {
-    String given = instance.settings().get(FOLDER);
-    return given == null
-        ? of(instance, PostgresEngine.major(instance))
-        : new PostgresPrograms(instance, Path.of(given));
+    String configured = instance.settings().get(FOLDER_VARIABLE);
+    return configured == null
+        ? of(instance, PostgresEngine.majorVersion(instance))
+        : new PostgresPrograms(instance, Path.of(configured));
   }
 
   /** Returns the programs of any major version, in the official image's folder. */
@@ -97,12 +97,12 @@ public record PostgresPrograms(Instance instance, Path folder) {
       String program,
       List<String> arguments,
       String input,
-      Duration limit) {
+      Duration timeout) {
     ProcessRunner.Result result =
-        processes.run(spec(program, arguments), input.getBytes(StandardCharsets.UTF_8), limit);
+        processes.run(spec(program, arguments), input.getBytes(StandardCharsets.UTF_8), timeout);
     if (!result.succeeded()) {
       throw PluginException.retryable(
-          "%s failed: %s".formatted(program, lastWords(result.output())), null);
+          "%s failed: %s".formatted(program, lastLines(result.output())), null);
     }
     return result.output();
   }
@@ -110,7 +110,7 @@ public record PostgresPrograms(Instance instance, Path folder) {
   /** Makes the running server read its configuration files again, without logging in. */
   public void reload(ProcessRunner processes) {
     String data = "--pgdata=" + PostgresLayout.of(instance).data();
-    run(processes, "pg_ctl", List.of("reload", data), "", LOCAL_LIMIT);
+    run(processes, "pg_ctl", List.of("reload", data), "", LOCAL_TIMEOUT);
   }
 
   /** Runs SQL as the superuser at the Unix socket, without a password. */
@@ -130,21 +130,22 @@ public record PostgresPrograms(Instance instance, Path folder) {
                 .formatted(
                     PostgresLogin.MAINTENANCE,
                     Quoted.connection(PostgresSession.SUPERUSER_OPTIONS)));
-    run(processes, "psql", arguments, sql + ";\n", LOCAL_LIMIT);
+    run(processes, "psql", arguments, sql + ";\n", LOCAL_TIMEOUT);
   }
 
   /**
    * Returns the end of a program's output on one line, without statements, which may contain
    * secrets.
    */
-  public static String lastWords(String output) {
+  public static String lastLines(String output) {
     List<String> lines =
         output
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty() && !line.contains("STATEMENT:"))
             .toList();
-    return String.join("; ", lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
+    return String.join(
+        "; ", lines.subList(Math.max(0, lines.size() - REPORTED_LINES), lines.size()));
   }
 
   /** Returns the output of {@code pg_controldata} by label, such as "Database cluster state". */

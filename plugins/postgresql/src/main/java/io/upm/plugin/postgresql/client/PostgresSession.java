@@ -36,17 +36,17 @@ public final class PostgresSession extends SqlSession {
   /** The same settings as {@code PGOPTIONS}, for a program that logs in as the superuser. */
   static final String SUPERUSER_OPTIONS = OPTIONS + NO_LIBRARIES;
 
-  private static final Driver DRIVER = unregistered();
+  private static final Driver DRIVER = createUnregisteredDriver();
 
-  private PostgresSession(Connection connection, Duration limit) {
-    super(connection, limit);
+  private PostgresSession(Connection connection, Duration timeout) {
+    super(connection, timeout);
   }
 
   /**
    * Loading the driver has registered it with DriverManager, which would keep the plugin from being
    * unloaded.
    */
-  private static Driver unregistered() {
+  private static Driver createUnregisteredDriver() {
     try {
       if (Driver.isRegistered()) {
         Driver.deregister();
@@ -63,8 +63,8 @@ public final class PostgresSession extends SqlSession {
    *
    * @param timeout for the login and all statements together, until {@link #within} changes it
    */
-  public static PostgresSession open(PostgresLogin login, Duration limit) throws SQLException {
-    long deadline = System.nanoTime() + limit.toNanos();
+  public static PostgresSession open(PostgresLogin login, Duration timeout) throws SQLException {
+    long deadline = System.nanoTime() + timeout.toNanos();
     try {
       return connect(login, OPTIONS, deadline);
     } catch (SQLException refusal) {
@@ -73,8 +73,8 @@ public final class PostgresSession extends SqlSession {
       }
       try {
         return connect(login, SUPERUSER_OPTIONS, deadline);
-      } catch (SQLException again) {
-        refusal.addSuppressed(again);
+      } catch (SQLException secondFailure) {
+        refusal.addSuppressed(secondFailure);
         throw refusal;
       }
     }
@@ -83,12 +83,12 @@ public final class PostgresSession extends SqlSession {
   /**
    * Logs in and out with settings that apply only to this login, to check that they allow logins.
    */
-  public static void tryLogin(PostgresLogin login, Map<String, String> settings, Duration limit)
+  public static void tryLogin(PostgresLogin login, Map<String, String> settings, Duration timeout)
       throws SQLException {
     var options = new StringBuilder(OPTIONS);
     settings.forEach((name, value) ->
         options.append(" -c ").append((name + "=" + value).replaceAll("[\\\\\\s]", "\\\\$0")));
-    connect(login, options.toString(), System.nanoTime() + limit.toNanos()).close();
+    connect(login, options.toString(), System.nanoTime() + timeout.toNanos()).close();
   }
 
   private static PostgresSession connect(PostgresLogin login, String options, long deadline)
@@ -127,9 +127,9 @@ public final class PostgresSession extends SqlSession {
   }
 
   /** Logs in to the local server as the superuser. */
-  public static PostgresSession beside(Instance instance, Accounts accounts, Duration limit)
+  public static PostgresSession openLocal(Instance instance, Accounts accounts, Duration timeout)
       throws SQLException {
-    return open(PostgresLogin.administrator(instance, accounts), limit);
+    return open(PostgresLogin.administrator(instance, accounts), timeout);
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class HostRules {
    */
   public static List<String> lines(Instance instance, Map<String, String> settings) {
     String host = "on".equals(settings.get(PostgresParameters.REQUIRE_TLS)) ? "hostssl" : "host";
-    String own =
+    String systemRoles =
         "\"%s\",\"%s\""
             .formatted(
                 instance.user(PostgresEngine.ADMIN), instance.user(PostgresEngine.REPLICATION));
@@ -35,13 +35,13 @@ public final class HostRules {
             "local all,replication all",
             "host all,replication all 127.0.0.1/32",
             "host all,replication all ::1/128",
-            host + " all,replication " + own + " all");
+            host + " all,replication " + systemRoles + " all");
     Stream<String> clients =
         networks(settings.getOrDefault(PostgresParameters.NETWORKS, ALL))
-            .map(one ->
-                one.equals(ALL) || one.contains("/")
-                    ? one
-                    : one + (one.contains(":") ? "/128" : "/32"))
+            .map(entry ->
+                entry.equals(ALL) || entry.contains("/")
+                    ? entry
+                    : entry + (entry.contains(":") ? "/128" : "/32"))
             .map(network -> host + " all,replication all " + network);
     return Stream.concat(fixed, clients).map(rule -> rule + " scram-sha-256").toList();
   }
@@ -53,7 +53,7 @@ public final class HostRules {
 
   static boolean areNetworks(String value) {
     return networks(value).findAny().isPresent()
-        && networks(value).allMatch(one -> one.equals(ALL) || isNetwork(one));
+        && networks(value).allMatch(entry -> entry.equals(ALL) || isNetwork(entry));
   }
 
   private static boolean isNetwork(String text) {
@@ -70,6 +70,7 @@ public final class HostRules {
   }
 
   private static Stream<String> networks(String value) {
-    return Stream.of(value.toLowerCase(Locale.ROOT).split("[,\\s]+")).filter(one -> !one.isEmpty());
+    return Stream.of(value.toLowerCase(Locale.ROOT).split("[,\\s]+"))
+        .filter(entry -> !entry.isEmpty());
   }
 }

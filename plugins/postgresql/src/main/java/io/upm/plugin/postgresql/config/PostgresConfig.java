@@ -43,7 +43,7 @@ public final class PostgresConfig implements ConfigRenderer {
     ConfigCheck check =
         new ConfigCheck(input, PostgresEngine.DESCRIPTOR.minimum())
             .parameters(catalog, values -> PostgresValues.check(catalog, values))
-            .then(() -> new SettingRules(instance, catalog, chosen(input)).problems())
+            .then(() -> new SettingRules(instance, catalog, configurableSettings(input)).problems())
             .then(new ArchiveSettings(instance)::problems)
             .socket(PostgresLayout.of(instance).sockets().resolve(".s.PGSQL.65535"));
     for (Account account : PostgresEngine.DESCRIPTOR.accounts()) {
@@ -60,29 +60,30 @@ public final class PostgresConfig implements ConfigRenderer {
   @Override
   public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
     ParameterCatalog catalog = PostgresParameters.of(input.instance().version());
-    return new SettingRules(input.instance(), catalog, chosen(input))
+    return new SettingRules(input.instance(), catalog, configurableSettings(input))
         .warnings(PostgresValues.normalize(catalog, input.parameters()).keySet(), dataVolumeBytes);
   }
 
-  private static Map<String, String> chosen(ConfigInput input) {
+  private static Map<String, String> configurableSettings(ConfigInput input) {
     Instance instance = input.instance();
-    Map<String, String> given =
+    Map<String, String> userSettings =
         PostgresValues.normalize(PostgresParameters.of(instance.version()), input.parameters());
     var settings = new TreeMap<>(DEFAULTS);
     settings.putAll(
         PostgresSizing.settings(
-            instance.limits(), Long.parseLong(given.getOrDefault("max_connections", "100"))));
-    if (new ArchiveSettings(instance).isOn()) {
+            instance.limits(),
+            Long.parseLong(userSettings.getOrDefault("max_connections", "100"))));
+    if (new ArchiveSettings(instance).isEnabled()) {
       settings.put("archive_timeout", "60s");
     }
-    if (SettingRules.syncsSlots(instance, given)) {
+    if (SettingRules.syncsSlots(instance, userSettings)) {
       settings.putAll(Map.of("sync_replication_slots", "on", "hot_standby_feedback", "on"));
     }
-    settings.putAll(given);
+    settings.putAll(userSettings);
     return settings;
   }
 
-  private static Map<String, String> fixed(Instance instance) {
+  private static Map<String, String> fixedSettings(Instance instance) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var settings = new TreeMap<String, String>();
     settings.put("listen_addresses", "*");
@@ -97,8 +98,8 @@ public final class PostgresConfig implements ConfigRenderer {
     settings.put("wal_log_hints", "on");
     // A standby also keeps its WAL until it is archived, because its primary may be lost before
     // that.
-    settings.put("archive_mode", new ArchiveSettings(instance).isOn() ? "always" : "off");
-    if (PostgresEngine.major(instance) >= 17) {
+    settings.put("archive_mode", new ArchiveSettings(instance).isEnabled() ? "always" : "off");
+    if (PostgresEngine.majorVersion(instance) >= 17) {
       // For incremental backups.
       settings.put("summarize_wal", "on");
     }
@@ -112,17 +113,17 @@ public final class PostgresConfig implements ConfigRenderer {
     String text =
         "# Written by UPM: change spec.parameters instead.\n"
             + "include_if_exists "
-            + Quoted.setting(layout.foundSettings().toString())
+            + Quoted.setting(layout.derivedSettings().toString())
             + "\n\n"
-            + SettingsFile.text(chosen(input))
+            + SettingsFile.text(configurableSettings(input))
             + "\n"
-            + SettingsFile.text(fixed(input.instance()))
+            + SettingsFile.text(fixedSettings(input.instance()))
             + "\n"
             + "include_if_exists "
             + Quoted.setting(layout.liveSettings().toString())
             + "\n"
             + "include_if_exists "
-            + Quoted.setting(layout.awaitedSlots().toString())
+            + Quoted.setting(layout.synchronizedStandbySlots().toString())
             + "\n"
             + "include_dir "
             + Quoted.setting(layout.settings().toString())

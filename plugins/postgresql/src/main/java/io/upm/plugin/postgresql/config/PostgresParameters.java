@@ -18,13 +18,13 @@ public final class PostgresParameters {
   public static final String NETWORKS = "client_networks";
   public static final String REQUIRE_TLS = "require_tls";
 
-  private static final Set<String> OF_UPM =
+  private static final Set<String> UPM_PARAMETERS =
       Set.of(NETWORKS, REQUIRE_TLS, "encoding", "locale", "locale_provider", "data_checksums");
 
   /**
    * The settings that UPM reserves, because files, replication, backups or logins depend on them.
    */
-  private static final Pattern KEPT =
+  private static final Pattern RESERVED =
       Pattern.compile(
           "(config|hba|ident|external_pid|promote_trigger)_file|data_directory|listen_addresses|port|unix_socket_.*"
               + "|cluster_name|ssl|ssl_(cert|key|ca|crl)_(file|dir)|ssl_passphrase_.*|password_encryption|db_user_namespace"
@@ -40,16 +40,17 @@ public final class PostgresParameters {
   private PostgresParameters() {}
 
   public static ParameterCatalog of(EngineVersion version) {
-    return ParameterCatalog.of(ALL.stream().filter(one -> one.served().by(version)).toList());
+    return ParameterCatalog.of(
+        ALL.stream().filter(parameter -> parameter.served().by(version)).toList());
   }
 
   public static Optional<String> insteadOf(String name) {
     return Optional.of("leave it out, because UPM sets it")
-        .filter(_ -> KEPT.matcher(name.toLowerCase(Locale.ROOT)).matches());
+        .filter(_ -> RESERVED.matcher(name.toLowerCase(Locale.ROOT)).matches());
   }
 
   /** Whether UPM interprets the parameter, and it is not a setting of the server. */
-  public static boolean isOfUpm(String name) {
-    return OF_UPM.contains(name);
+  public static boolean isUpmParameter(String name) {
+    return UPM_PARAMETERS.contains(name);
   }
 }

@@ -51,7 +51,7 @@ public final class PostgresValues {
         .forEach((name, value) ->
             catalog
                 .find(name)
-                .flatMap(known -> allowed(known, value))
+                .flatMap(definition -> allowed(definition, value))
                 .ifPresent(allowed ->
                     problems.add(new Problem("spec.parameters." + name, value, allowed))));
     return problems;
@@ -69,29 +69,30 @@ public final class PostgresValues {
             .isPresent()) {
       return Optional.empty();
     }
-    String others = SIZES.containsKey(parameter.unit()) ? "kB, MB, GB or TB" : "ms, s, min, h or d";
+    String otherUnits =
+        SIZES.containsKey(parameter.unit()) ? "kB, MB, GB or TB" : "ms, s, min, h or d";
     return Optional.of(
         "from %s in units of %s, or the equivalent in %s"
-            .formatted(range, parameter.unit(), others));
+            .formatted(range, parameter.unit(), otherUnits));
   }
 
   /** Converts validated names and values to the server's spelling: 512Mi becomes 512MB. */
   public static Map<String, String> normalize(
       ParameterCatalog catalog, Map<String, String> values) {
-    var normal = new TreeMap<String, String>();
+    var normalized = new TreeMap<String, String>();
     values.forEach((name, value) -> {
       Parameter parameter = catalog.find(name).orElseThrow();
       Matcher amount = AMOUNT.matcher(value);
-      normal.put(
+      normalized.put(
           parameter.name(),
           !units(parameter).isEmpty() && amount.matches()
               ? amount.group(1) + unit(parameter, amount.group(2))
-              : word(parameter, NormalValues.normalize(parameter, value)));
+              : canonicalWord(parameter, NormalValues.normalize(parameter, value)));
     });
-    return normal;
+    return normalized;
   }
 
-  private static String word(Parameter parameter, String value) {
+  private static String canonicalWord(Parameter parameter, String value) {
     if (parameter.type() == ParameterType.BOOLEAN) {
       return value.matches("(?i)on|true|yes|1") ? "on" : "off";
     }
@@ -104,17 +105,19 @@ public final class PostgresValues {
   /** Returns a size or a time in the parameter's own unit, or empty for other text. */
   public static Optional<BigDecimal> amount(Parameter parameter, String value) {
     Matcher amount = AMOUNT.matcher(value);
-    Long own = units(parameter).get(parameter.unit());
-    if (own == null || !amount.matches()) {
+    Long ownFactor = units(parameter).get(parameter.unit());
+    if (ownFactor == null || !amount.matches()) {
       return Optional.empty();
     }
-    Long given =
-        amount.group(2).isEmpty() ? own : units(parameter).get(unit(parameter, amount.group(2)));
-    return Optional.ofNullable(given)
+    Long givenFactor =
+        amount.group(2).isEmpty()
+            ? ownFactor
+            : units(parameter).get(unit(parameter, amount.group(2)));
+    return Optional.ofNullable(givenFactor)
         .map(factor ->
             new BigDecimal(amount.group(1))
                 .multiply(BigDecimal.valueOf(factor))
-                .divide(BigDecimal.valueOf(own), 6, RoundingMode.HALF_EVEN));
+                .divide(BigDecimal.valueOf(ownFactor), 6, RoundingMode.HALF_EVEN));
   }
 
   /** Returns a validated size in bytes. */

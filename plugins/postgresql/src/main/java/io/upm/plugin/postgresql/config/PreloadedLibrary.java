@@ -34,13 +34,13 @@ public record PreloadedLibrary(String setting, String name) {
 
   /** Returns the files of which one must exist, or none for a name that the server refuses. */
   public List<String> files(String libdir, String searchPath) {
-    return places(searchPath)
-        .map(place -> place.startsWith(LIBDIR) ? libdir + place.substring(LIBDIR.length()) : place)
-        .flatMap(place -> Stream.of(place + ".so", place))
+    return candidatePaths(searchPath)
+        .map(path -> path.startsWith(LIBDIR) ? libdir + path.substring(LIBDIR.length()) : path)
+        .flatMap(path -> Stream.of(path + ".so", path))
         .toList();
   }
 
-  private Stream<String> places(String searchPath) {
+  private Stream<String> candidatePaths(String searchPath) {
     if (setting.equals(LOCAL)) {
       String plain = name.startsWith(PLUGINS) ? name.substring(PLUGINS.length()) : name;
       return plain.contains("/") ? Stream.empty() : Stream.of(PLUGINS + plain);

@@ -34,7 +34,7 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
 
   /** Whether standbys synchronize the logical failover slots. */
   static boolean syncsSlots(Instance instance, Map<String, String> settings) {
-    return PostgresEngine.replicates(instance.mode())
+    return PostgresEngine.isReplicated(instance.mode())
         && instance.version().atLeast("17")
         && "logical".equals(settings.get("wal_level"));
   }
@@ -50,13 +50,16 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
   private Stream<Rule> capacityRules() {
     long memory = PostgresSizing.memoryMiB(instance.limits()) * 3 / 4;
     long reserved = number("superuser_reserved_connections") + number("reserved_connections");
-    long least = Math.max(OWN_CONNECTIONS, reserved + 1);
+    long minConnections = Math.max(OWN_CONNECTIONS, reserved + 1);
     return Stream.of(
         new Rule(
             instance.limits().memoryBytes() == 0 || bytes("shared_buffers") >> 20 <= memory,
             "shared_buffers",
             "at most %dMB with this memory limit".formatted(memory)),
-        new Rule(number("max_connections") >= least, "max_connections", "at least " + least),
+        new Rule(
+            number("max_connections") >= minConnections,
+            "max_connections",
+            "at least " + minConnections),
         new Rule(number("max_wal_senders") >= 2, "max_wal_senders", "at least 2, for backups"),
         new Rule(
             number("max_replication_slots") >= standbys(),
@@ -123,9 +126,9 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
               .formatted(standbys() + 1));
     }
     return warnings.entrySet().stream()
-        .map(one ->
+        .map(entry ->
             "spec.parameters.%s is %s, %s."
-                .formatted(one.getKey(), value(one.getKey()), one.getValue()))
+                .formatted(entry.getKey(), value(entry.getKey()), entry.getValue()))
         .toList();
   }
 
@@ -145,7 +148,7 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
   }
 
   private int standbys() {
-    return PostgresEngine.replicates(instance.mode())
+    return PostgresEngine.isReplicated(instance.mode())
         ? Math.max(0, instance.peers().size() - 1)
         : 0;
   }

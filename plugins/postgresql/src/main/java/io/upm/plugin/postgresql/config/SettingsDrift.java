@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public record SettingsDrift(Instance instance, Map<String, String> declared) {
   /** The topology sets these with ALTER SYSTEM. */
-  private static final Set<String> OF_TOPOLOGY =
+  private static final Set<String> SET_BY_TOPOLOGY =
       Set.of("primary_conninfo", "primary_slot_name", "synchronous_standby_names");
 
   private static final Set<String> ON_BY_DEFAULT =
@@ -41,17 +41,20 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
     actual.putAll(altered);
     var messages = new ArrayList<String>();
     actual.forEach((name, value) -> {
-      boolean byHand = altered.keySet().stream().anyMatch(name::equalsIgnoreCase);
+      boolean setByAlterSystem = altered.keySet().stream().anyMatch(name::equalsIgnoreCase);
       Optional<Parameter> known = catalog.find(name);
       if (known.isEmpty()) {
-        ofReserved(name.toLowerCase(Locale.ROOT), value).ifPresent(messages::add);
+        reservedSettingDrift(name.toLowerCase(Locale.ROOT), value).ifPresent(messages::add);
         return;
       }
-      String wanted = declared.getOrDefault(known.get().name(), known.get().defaultValue());
-      if (!PostgresValues.same(known.get(), value, wanted)) {
-        String remedy =
-            byHand ? "ALTER SYSTEM RESET %s reverts it".formatted(name) : remedy(known.get());
-        messages.add("%s is \"%s\" instead of \"%s\": %s".formatted(name, value, wanted, remedy));
+      String expected = declared.getOrDefault(known.get().name(), known.get().defaultValue());
+      if (!PostgresValues.same(known.get(), value, expected)) {
+        String howToRevert =
+            setByAlterSystem
+                ? "ALTER SYSTEM RESET %s reverts it".formatted(name)
+                : howToRevert(known.get());
+        messages.add(
+            "%s is \"%s\" instead of \"%s\": %s".formatted(name, value, expected, howToRevert));
       }
     });
     return messages;
@@ -60,7 +63,7 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
   /**
    * A setting that needs a restart is overridden only at the start, and only for replication slots.
    */
-  private String remedy(Parameter parameter) {
+  private String howToRevert(Parameter parameter) {
     return parameter.impact() == Impact.DYNAMIC
         ? "set-variable, or a restart, reverts it"
         : ("the server's replication slots need that. Drop those that you don't need with"
@@ -70,13 +73,13 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
   }
 
   /** Only on and off are quoted, because a value such as archive_command may contain a password. */
-  private Optional<String> ofReserved(String name, String value) {
-    if (PostgresParameters.insteadOf(name).isEmpty() || OF_TOPOLOGY.contains(name)) {
+  private Optional<String> reservedSettingDrift(String name, String value) {
+    if (PostgresParameters.insteadOf(name).isEmpty() || SET_BY_TOPOLOGY.contains(name)) {
       return Optional.empty();
     }
     String actual = normalized(value);
-    String wanted = declared.getOrDefault(name, ON_BY_DEFAULT.contains(name) ? "on" : "off");
-    if (actual.equals(normalized(wanted))) {
+    String expected = declared.getOrDefault(name, ON_BY_DEFAULT.contains(name) ? "on" : "off");
+    if (actual.equals(normalized(expected))) {
       return Optional.empty();
     }
     return Optional.of(

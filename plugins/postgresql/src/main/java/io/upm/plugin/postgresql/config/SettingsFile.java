@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /** Reads and writes files in the format of {@code postgresql.conf}, as UPM writes it. */
 public final class SettingsFile {
   /** The server accepts settings with a dot as custom options, and otherwise ignores them. */
-  private static final String OWN = "upm.";
+  private static final String UPM_PREFIX = "upm.";
 
   private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)|'(')");
@@ -24,11 +24,11 @@ public final class SettingsFile {
   /** Returns the lines, in the map's order. */
   public static String text(Map<String, String> settings) {
     return settings.entrySet().stream()
-        .map(one ->
-            (PostgresParameters.isOfUpm(one.getKey()) ? OWN : "")
-                + one.getKey()
+        .map(entry ->
+            (PostgresParameters.isUpmParameter(entry.getKey()) ? UPM_PREFIX : "")
+                + entry.getKey()
                 + " = "
-                + Quoted.setting(one.getValue())
+                + Quoted.setting(entry.getValue())
                 + "\n")
         .collect(Collectors.joining());
   }
@@ -58,8 +58,8 @@ public final class SettingsFile {
         .filter(Matcher::matches)
         .forEach(line ->
             settings.put(
-                line.group(1).startsWith(OWN)
-                    ? line.group(1).substring(OWN.length())
+                line.group(1).startsWith(UPM_PREFIX)
+                    ? line.group(1).substring(UPM_PREFIX.length())
                     : line.group(1),
                 ESCAPE
                     .matcher(line.group(2))

@@ -24,7 +24,7 @@ import java.util.Optional;
  * reads no replication slot and doesn't initialize TLS for that, so those are checked here.
  */
 record CandidateCheck(Instance instance, ProcessRunner processes) {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /**
    * Returns the command for the server's own check. To print one setting, the server parses all of
@@ -49,9 +49,9 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
           for (Path optional :
               List.of(
                   empty.resolve("postgresql.auto.conf"),
-                  layout.foundSettings(),
+                  layout.derivedSettings(),
                   layout.liveSettings(),
-                  layout.awaitedSlots())) {
+                  layout.synchronizedStandbySlots())) {
             Files.write(optional, new byte[0], StandardOpenOption.CREATE);
           }
         });
@@ -83,7 +83,7 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
     try {
       return Optional.of(
           PostgresPrograms.of(instance)
-              .run(processes, "pg_config", List.of("--pkglibdir"), "", LIMIT)
+              .run(processes, "pg_config", List.of("--pkglibdir"), "", TIMEOUT)
               .strip());
     } catch (PluginException e) {
       return Optional.empty();
@@ -94,7 +94,7 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
   private boolean exists(String file) {
     String path = PostgresLayout.of(instance).data().resolve(file).toString();
     var test = new ProcessSpec(List.of("test", "-f", path), Map.of(), instance.layout().run());
-    return processes.run(test, new byte[0], LIMIT).exitCode() != 1;
+    return processes.run(test, new byte[0], TIMEOUT).exitCode() != 1;
   }
 
   /**
@@ -108,7 +108,7 @@ record CandidateCheck(Instance instance, ProcessRunner processes) {
         || !SavedSlots.allowsLogical(SettingsFile.read(layout.configuration()))) {
       return;
     }
-    List<String> logical = SavedSlots.in(layout.data()).logical();
+    List<String> logical = SavedSlots.readFrom(layout.data()).logical();
     if (!logical.isEmpty()) {
       throw PluginException.retryable(
           ("spec.parameters.wal_level must stay logical while this server has logical"

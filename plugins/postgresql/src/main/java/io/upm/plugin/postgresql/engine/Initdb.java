@@ -2,8 +2,8 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.client.OwnRoles;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Creates a new data directory. */
 public final class Initdb {
-  private static final Duration LIMIT = Duration.ofMinutes(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   private Initdb() {}
 
@@ -24,32 +24,32 @@ public final class Initdb {
    * Creates it with the unit's locale, encoding, checksums and accounts. The directory must not
    * exist yet.
    */
-  public static void make(
-      Instance instance, ProcessRunner processes, Accounts accounts, Path made) {
-    String roles = String.join("\n", OwnRoles.statements(instance, accounts)) + "\n";
+  public static void create(
+      Instance instance, ProcessRunner processes, Accounts accounts, Path directory) {
+    String roles = String.join("\n", SystemRoles.statements(instance, accounts)) + "\n";
     PostgresPrograms programs = PostgresPrograms.of(instance);
     var arguments =
         new ArrayList<>(
-            List.of("--pgdata=" + made, "--username=" + instance.user(PostgresEngine.ADMIN)));
+            List.of("--pgdata=" + directory, "--username=" + instance.user(PostgresEngine.ADMIN)));
     // The generated pg_hba.conf is never used. If something does use it, it rejects all logins.
     arguments.addAll(List.of("--auth=reject", "--no-sync", "--no-instructions"));
     arguments.addAll(
         options(instance, SettingsFile.read(PostgresLayout.of(instance).configuration())));
-    programs.run(processes, "initdb", arguments, "", LIMIT);
+    programs.run(processes, "initdb", arguments, "", TIMEOUT);
     programs.run(
         processes,
         "postgres",
         List.of(
             "--single",
             "-D",
-            made.toString(),
+            directory.toString(),
             "--exit_on_error=on",
             "--shared_buffers=16MB",
             "--huge_pages=off",
             "--log_min_error_statement=panic",
             "postgres"),
         roles,
-        LIMIT);
+        TIMEOUT);
   }
 
   private static List<String> options(Instance instance, Map<String, String> settings) {
@@ -66,7 +66,7 @@ public final class Initdb {
             : List.of("--locale=C.UTF-8", "--%s-locale=%s".formatted(provider, locale)));
     if (!"off".equals(settings.get("data_checksums"))) {
       options.add("--data-checksums");
-    } else if (PostgresEngine.major(instance) >= 18) {
+    } else if (PostgresEngine.majorVersion(instance) >= 18) {
       options.add("--no-data-checksums");
     }
     return options;

@@ -23,21 +23,21 @@ import java.util.List;
  * what the clients have not confirmed.
  */
 record LogicalSenders(Instance instance, AgentContext context) {
-  private static final Duration LOOKUP = Duration.ofSeconds(2);
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
   /** The time in which clients that keep up can receive the last changes. */
-  private static final Duration GRACE = Duration.ofMillis(1500);
+  private static final Duration GRACE_PERIOD = Duration.ofMillis(1500);
 
-  private static final Duration POLL = Duration.ofMillis(100);
-  private static final int MOST_POLLS = 600;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final int MAX_POLLS = 600;
 
   /**
    * A walsender whose client doesn't read blocks on its own error message until the next signal.
    */
-  private static final int SIGNALS = 5;
+  private static final int MAX_SIGNALS = 5;
 
-  private static final Duration BETWEEN_SIGNALS = Duration.ofMillis(300);
-  private static final Duration SIGNALLING = Duration.ofSeconds(10);
+  private static final Duration SIGNAL_INTERVAL = Duration.ofMillis(300);
+  private static final Duration SIGNAL_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The first lines of postmaster.pid are the process id, the data directory and the start time.
@@ -50,15 +50,15 @@ record LogicalSenders(Instance instance, AgentContext context) {
     if (lock.size() < IDENTITY_LINES) {
       return;
     }
-    List<String> pids = find();
+    List<String> pids = findWalSenders();
     if (!pids.isEmpty()) {
       List<String> server = lock.subList(0, IDENTITY_LINES);
       Thread.ofVirtual().name("postgresql-shutdown").start(() -> terminate(server, pids));
     }
   }
 
-  private List<String> find() {
-    try (var session = PostgresSession.beside(instance, context.accounts(), LOOKUP)) {
+  private List<String> findWalSenders() {
+    try (var session = PostgresSession.openLocal(instance, context.accounts(), LOOKUP_TIMEOUT)) {
       return session
           .rows(
               "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL")
@@ -71,15 +71,15 @@ record LogicalSenders(Instance instance, AgentContext context) {
   }
 
   private void terminate(List<String> server, List<String> pids) {
-    var left = new ArrayList<>(pids);
+    var remaining = new ArrayList<>(pids);
     try {
-      for (int poll = 0; poll < MOST_POLLS && isRunning(server) && !isStopping(server); poll++) {
-        Thread.sleep(POLL);
+      for (int poll = 0; poll < MAX_POLLS && isRunning(server) && !isStopping(server); poll++) {
+        Thread.sleep(POLL_INTERVAL);
       }
-      Thread.sleep(GRACE);
-      for (int round = 0; round < SIGNALS && isStopping(server); round++) {
-        left.removeIf(pid -> !signal(pid));
-        Thread.sleep(BETWEEN_SIGNALS);
+      Thread.sleep(GRACE_PERIOD);
+      for (int round = 0; round < MAX_SIGNALS && isStopping(server); round++) {
+        remaining.removeIf(pid -> !signal(pid));
+        Thread.sleep(SIGNAL_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -90,7 +90,7 @@ record LogicalSenders(Instance instance, AgentContext context) {
   private boolean signal(String pid) {
     try {
       var kill = PostgresPrograms.of(instance).spec("pg_ctl", List.of("kill", "TERM", pid));
-      return context.processes().run(kill, new byte[0], SIGNALLING).succeeded();
+      return context.processes().run(kill, new byte[0], SIGNAL_TIMEOUT).succeeded();
     } catch (PluginException e) {
       return true;
     }

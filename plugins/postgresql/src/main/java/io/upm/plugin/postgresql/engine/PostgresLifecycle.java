@@ -3,14 +3,14 @@ package io.upm.plugin.postgresql.engine;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.account.RolePasswords;
 import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
-import io.upm.plugin.postgresql.live.RolePasswords;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
-import io.upm.plugin.postgresql.upgrade.DataFitting;
-import io.upm.plugin.postgresql.upgrade.Preparation;
+import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
+import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -33,7 +33,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final WalArchiver archiver;
   private final SummarizerWatch summarizer;
   private final PostgresMetrics metrics;
-  private final ServerUpkeep upkeep;
+  private final ServerMaintenance upkeep;
   private final RolePasswords passwords;
 
   public PostgresLifecycle(AgentContext context) {
@@ -41,8 +41,8 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.archiver = new WalArchiver(context);
     this.summarizer = new SummarizerWatch(context);
     this.probe = new PostgresProbe(context);
-    this.metrics = new PostgresMetrics(context, archiver::figures);
-    this.upkeep = new ServerUpkeep(context.accounts(), metrics);
+    this.metrics = new PostgresMetrics(context, archiver::metricValues);
+    this.upkeep = new ServerMaintenance(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
   }
 
@@ -56,23 +56,23 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public void initialize(Instance instance) {
     if (!isInitialized(instance)) {
-      beginAnew(instance);
+      createDataDirectory(instance);
     }
   }
 
   /** Existing data is moved aside. */
-  private void beginAnew(Instance instance) {
+  private void createDataDirectory(Instance instance) {
     PostgresLayout.of(instance)
         .exchange()
         .replace(
             DataExchange.REPLACED,
             0,
             context.clock(),
-            (made, _) -> {
-              Initdb.make(instance, context.processes(), context.accounts(), made);
-              DataFitting.recordSortRules(instance, context, made);
-              if (PostgresEngine.replicates(instance.mode())) {
-                StandbyStart.mark(made, StandbyStart.BLANK);
+            (directory, _) -> {
+              Initdb.create(instance, context.processes(), context.accounts(), directory);
+              DataCompatibility.recordCollationVersions(instance, context, directory);
+              if (PostgresEngine.isReplicated(instance.mode())) {
+                StandbyStart.markData(directory, StandbyStart.EMPTY);
               }
               return new ActionResult("initialised", Map.of());
             });
@@ -80,15 +80,15 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public ProcessSpec start(Instance instance) {
-    archiver.follow(instance);
+    archiver.update(instance);
     boolean hasData = isInitialized(instance);
     ProcessSpec server = ServerStart.prepare(instance, context.accounts());
     if (!hasData) {
       // The server exits at once, and logs the reason.
       return server;
     }
-    new DataFitting(instance, context, () -> beginAnew(instance)).run();
-    return new StandbyStart(instance, context.processes()).adapt(server);
+    new DataCompatibility(instance, context, () -> createDataDirectory(instance)).run();
+    return new StandbyStart(instance, context.processes()).prepareStart(server);
   }
 
   @Override
@@ -98,17 +98,18 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   /** Requests a fast shutdown. SIGTERM would wait until the last client has disconnected. */
   @Override
-  public StopRequest stop(Instance instance, Duration budget) {
+  public StopRequest stop(Instance instance, Duration timeout) {
     probe.repairRolesBeforeStop(instance);
     new LogicalSenders(instance, context).terminateDuringShutdown();
-    return new StopRequest(StopRequest.Signal.INT, budget);
+    return new StopRequest(StopRequest.Signal.INT, timeout);
   }
 
   @Override
   public Health probe(Instance instance) {
-    archiver.follow(instance);
-    Health health = upkeep.tell(instance, new Preparation(instance).tell(probe.run(instance)));
-    return archiver.tell(summarizer.report(instance, RebuildIndexes.report(instance, health)));
+    archiver.update(instance);
+    Health health =
+        upkeep.report(instance, new UpgradePreparation(instance).report(probe.run(instance)));
+    return archiver.report(summarizer.report(instance, RebuildIndexes.report(instance, health)));
   }
 
   @Override

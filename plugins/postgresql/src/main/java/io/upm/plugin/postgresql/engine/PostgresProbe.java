@@ -2,11 +2,11 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
-import io.upm.plugin.postgresql.client.KeptSession;
+import io.upm.plugin.postgresql.account.RoleRepair;
+import io.upm.plugin.postgresql.client.CachedSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.live.AwaitedSlots;
-import io.upm.plugin.postgresql.live.RoleRepair;
+import io.upm.plugin.postgresql.live.SynchronizedStandbySlots;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -17,30 +17,33 @@ import java.util.Map;
 
 /** Checks the health of the local server. */
 final class PostgresProbe implements AutoCloseable {
-  private static final Duration CONNECTING = Duration.ofMillis(1500);
-  private static final Duration ASKING = Duration.ofMillis(700);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(1500);
+  private static final Duration QUERY_TIMEOUT = Duration.ofMillis(700);
 
-  private final KeptSession kept;
+  private final CachedSession cachedSession;
   private final RoleRepair roles;
 
   PostgresProbe(AgentContext context) {
-    this.kept = new KeptSession(context.accounts());
-    this.roles = new RoleRepair(context, kept);
+    this.cachedSession = new CachedSession(context.accounts());
+    this.roles = new RoleRepair(context, cachedSession);
   }
 
   Health run(Instance instance) {
     try {
       return roles.checkInBackground(
-          instance, kept.use(instance, CONNECTING, ASKING, session -> ask(instance, session)));
+          instance,
+          cachedSession.use(
+              instance, CONNECT_TIMEOUT, QUERY_TIMEOUT, session -> queryHealth(instance, session)));
     } catch (SQLException e) {
       if (PostgresFailure.isOutOfConnections(e)) {
         return outOfConnections(instance);
       }
-      String why = PostgresFailure.sentence(e);
+      String reason = PostgresFailure.message(e);
       if (PostgresFailure.isWrongPassword(e)) {
-        return roles.checkInBackground(instance, Health.notReady(why + refusalAdvice(instance)));
+        return roles.checkInBackground(
+            instance, Health.notReady(reason + wrongPasswordHint(instance)));
       }
-      return PostgresFailure.isAnswer(e) ? Health.notReady(why) : Health.down(why);
+      return PostgresFailure.isServerError(e) ? Health.notReady(reason) : Health.down(reason);
     }
   }
 
@@ -48,7 +51,8 @@ final class PostgresProbe implements AutoCloseable {
    * The server stays in its Services, so that clients get its error or the next free connection.
    */
   private static Health outOfConnections(Instance instance) {
-    boolean standby = Files.exists(PostgresLayout.of(instance).data().resolve(StandbyStart.SIGNAL));
+    boolean standby =
+        Files.exists(PostgresLayout.of(instance).data().resolve(StandbyStart.STANDBY_SIGNAL));
     String advice =
         "All connections are in use, so UPM can't log in. Close sessions,"
             + " especially those of superusers, or raise max_connections";
@@ -61,7 +65,7 @@ final class PostgresProbe implements AutoCloseable {
         Map.of());
   }
 
-  private static String refusalAdvice(Instance instance) {
+  private static String wrongPasswordHint(Instance instance) {
     return (". The server's password differs from the Secret's, and the primary's agent"
             + " resets it. If the set has no primary, set the Secret's key \"%s\" to the"
             + " server's password")
@@ -70,13 +74,14 @@ final class PostgresProbe implements AutoCloseable {
 
   /** A primary restarts as a standby, and can't reset a changed password after that. */
   void repairRolesBeforeStop(Instance instance) {
-    if (PostgresEngine.replicates(instance.mode())) {
+    if (PostgresEngine.isReplicated(instance.mode())) {
       roles.check(instance);
     }
   }
 
-  private static Health ask(Instance instance, PostgresSession session) throws SQLException {
-    AwaitedSlots.follow(instance, session);
+  private static Health queryHealth(Instance instance, PostgresSession session)
+      throws SQLException {
+    SynchronizedStandbySlots.update(instance, session);
     return new Health(
         true,
         true,
@@ -89,6 +94,6 @@ final class PostgresProbe implements AutoCloseable {
   @Override
   public void close() {
     roles.close();
-    kept.close();
+    cachedSession.close();
   }
 }

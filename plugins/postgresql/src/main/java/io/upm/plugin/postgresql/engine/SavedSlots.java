@@ -24,11 +24,11 @@ record SavedSlots(int count, List<String> logical) {
   /**
    * Offsets in ReplicationSlotOnDisk (slot.c): a header of 16 bytes and a name of 64 come first.
    */
-  private static final int DATABASE = 80;
+  private static final int DATABASE_OFFSET = 80;
 
-  private static final int PERSISTENCY = 84;
+  private static final int PERSISTENCY_OFFSET = 84;
 
-  static SavedSlots in(Path data) {
+  static SavedSlots readFrom(Path data) {
     Path folder = data.resolve("pg_replslot");
     return Files.isDirectory(folder)
         ? FileWork.get("the replication slots can't be read", () -> read(folder))
@@ -41,12 +41,12 @@ record SavedSlots(int count, List<String> logical) {
     try (Stream<Path> slots = Files.list(folder)) {
       for (Path slot : slots.filter(Files::isDirectory).sorted().toList()) {
         String name = slot.getFileName().toString();
-        ByteBuffer state = state(slot);
+        ByteBuffer state = readState(slot);
         if (!name.endsWith(".tmp")
-            && state.limit() >= PERSISTENCY + Integer.BYTES
-            && state.getInt(PERSISTENCY) == 0) {
+            && state.limit() >= PERSISTENCY_OFFSET + Integer.BYTES
+            && state.getInt(PERSISTENCY_OFFSET) == 0) {
           count++;
-          if (state.getInt(DATABASE) != 0) {
+          if (state.getInt(DATABASE_OFFSET) != 0) {
             logical.add(name);
           }
         }
@@ -56,7 +56,7 @@ record SavedSlots(int count, List<String> logical) {
   }
 
   /** Returns an empty buffer for a slot that a running server has just dropped. */
-  private static ByteBuffer state(Path slot) throws IOException {
+  private static ByteBuffer readState(Path slot) throws IOException {
     try {
       return ByteBuffer.wrap(Files.readAllBytes(slot.resolve("state")))
           .order(ByteOrder.nativeOrder());

@@ -9,7 +9,7 @@ import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
-import io.upm.plugin.postgresql.live.FoundSettings;
+import io.upm.plugin.postgresql.live.DerivedSettings;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -27,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Prepares the files that the server needs before it starts. */
 public final class ServerStart {
-  private static final Duration ORPHANS_EXIT = Duration.ofSeconds(5);
+  private static final Duration ORPHAN_EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private ServerStart() {}
 
@@ -41,10 +41,10 @@ public final class ServerStart {
           Files.createDirectories(layout.settings());
           SettingsFile.write(
               layout.liveSettings(),
-              SavedSlots.in(layout.data())
+              SavedSlots.readFrom(layout.data())
                   .requiredOverrides(SettingsFile.read(layout.configuration())));
-          SettingsFile.write(layout.awaitedSlots(), Map.of());
-          FoundSettings.write(instance);
+          SettingsFile.write(layout.synchronizedStandbySlots(), Map.of());
+          DerivedSettings.write(instance);
           PostgresLiveSettings.writeHostRules(instance);
           // Kubernetes makes a volume's files accessible to its fsGroup, and the server refuses
           // such permissions.
@@ -65,11 +65,11 @@ public final class ServerStart {
   /** Returns the settings for the command line, which ALTER SYSTEM can't override. */
   private static List<String> pinnedSettings(Instance instance) {
     var options = new ArrayList<String>();
-    if (new ArchiveSettings(instance).isOn()) {
+    if (new ArchiveSettings(instance).isEnabled()) {
       // The server's own archiver would release WAL files before the agent has stored them.
       options.addAll(List.of("--archive_mode=always", "--archive_command=", "--archive_library="));
     }
-    if (PostgresEngine.replicates(instance.mode())) {
+    if (PostgresEngine.isReplicated(instance.mode())) {
       // Every server starts as a standby, and is promoted through a session.
       options.add("--hot_standby=on");
     }
@@ -108,7 +108,7 @@ public final class ServerStart {
     List<ProcessHandle> orphans =
         ProcessHandle.allProcesses().filter(process -> isBackend(process, data)).toList();
     orphans.forEach(ProcessHandle::destroyForcibly);
-    long deadline = System.nanoTime() + ORPHANS_EXIT.toNanos();
+    long deadline = System.nanoTime() + ORPHAN_EXIT_TIMEOUT.toNanos();
     // If one survives the timeout, the server refuses to start, and is started again.
     while (orphans.stream().anyMatch(process -> isServer(Long.toString(process.pid()), data))
         && System.nanoTime() - deadline < 0) {

@@ -44,31 +44,31 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * The setting that says where the data comes from: {@link #EMPTY}, {@link #CLONED} or {@link
    * #inSyncMarker}. It is empty for data from any other source.
    */
-  public static final String STANDING = "upm.standing";
+  public static final String DATA_MARKER = "upm.standing";
 
   /** Marks data that was initialized and never accepted a write. */
-  public static final String BLANK = "blank";
+  public static final String EMPTY = "blank";
 
   /**
    * Marks data that was cloned from another server, and may lack commits that this server has
    * acknowledged.
    */
-  public static final String COPY = "copy";
+  public static final String CLONED = "copy";
 
   /**
    * The health fact of a standby that is configured to follow a server, but receives nothing from
    * it.
    */
-  public static final String DEAF = "missesPrimary";
+  public static final String PRIMARY_UNREACHABLE = "missesPrimary";
 
   /** The health fact of a server whose rewind was interrupted. */
-  public static final String TORN = "rewindInterrupted";
+  public static final String REWIND_INTERRUPTED = "rewindInterrupted";
 
   /**
    * The SQL condition that a standby is connected to its primary. The standby requests a reply
    * after half of wal_receiver_timeout.
    */
-  public static final String HEARS =
+  public static final String IS_STREAMING =
       "EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND (clock_timestamp() - last_msg_receipt_time"
           + " < current_setting('wal_receiver_timeout')::interval * 0.75) IS NOT FALSE"
           + " OR status = 'streaming' AND current_setting('wal_receiver_timeout') = '0')";
@@ -88,12 +88,13 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
         END AS commits, standing
       FROM (SELECT pg_is_in_recovery() AS standby, current_setting('%s', true) AS standing) server
       """
-          .formatted(HEARS, REPLAY_CONFLICT, STANDING);
+          .formatted(IS_STREAMING, REPLAY_CONFLICT, DATA_MARKER);
 
   /** The whole content of the history file of a timeline that a promotion must skip. */
-  public static final String SKIPPED = "# skipped: another server may have had this timeline";
+  public static final String SKIPPED_TIMELINE =
+      "# skipped: another server may have had this timeline";
 
-  public static final String SIGNAL = "standby.signal";
+  public static final String STANDBY_SIGNAL = "standby.signal";
 
   /**
    * The settings that must not be lower on a standby than on its primary, with their names in
@@ -112,28 +113,28 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
           "max_locks_per_transaction",
           "max_locks_per_xact");
 
-  private static final Set<String> OF_ONE_SERVER =
-      Set.of(STANDING, "primary_conninfo", "primary_slot_name", "synchronous_standby_names");
+  private static final Set<String> PER_SERVER_SETTINGS =
+      Set.of(DATA_MARKER, "primary_conninfo", "primary_slot_name", "synchronous_standby_names");
   private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
-  private static final String AUTO = "postgresql.auto.conf";
+  private static final String AUTO_CONF = "postgresql.auto.conf";
   private static final String FAILED = "the server can't be configured as a standby";
-  private static final Set<String> CRASHED =
+  private static final Set<String> CRASHED_STATES =
       Set.of("in production", "shutting down", "in crash recovery");
 
   /** Long enough for any crash recovery. */
-  private static final Duration LIMIT = Duration.ofDays(1);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofDays(1);
 
   /**
    * Returns the marker of a server that has every commit that it ever acknowledged. It includes the
    * name, so it is invalid in a clone on another server.
    */
-  public static String whole(String server) {
+  public static String inSyncMarker(String server) {
     return "whole:" + server;
   }
 
   /** Returns the marker file that exists while a rewind changes the data. */
-  public static Path torn(PostgresLayout layout) {
-    return layout.rewinding();
+  public static Path rewindMarker(PostgresLayout layout) {
+    return layout.rewindMarker();
   }
 
   /**
@@ -142,7 +143,15 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   static Map<String, String> facts(PostgresSession session) throws SQLException {
     Map<String, String> row = session.row(FACTS).orElseThrow();
     var facts = new HashMap<String, String>();
-    Map.of("deaf", DEAF, "blocked", "replayBlocked", "commits", "commits", "standing", "standing")
+    Map.of(
+            "deaf",
+            PRIMARY_UNREACHABLE,
+            "blocked",
+            "replayBlocked",
+            "commits",
+            "commits",
+            "standing",
+            "standing")
         .forEach((column, fact) -> facts.put(fact, row.getOrDefault(column, "")));
     facts.values().removeIf(String::isEmpty);
     return facts;
@@ -150,11 +159,11 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
 
   /** Returns what the server waits for, if its data can't be started. */
   static Optional<Health> awaits(Instance instance) {
-    return Files.exists(torn(PostgresLayout.of(instance)))
+    return Files.exists(rewindMarker(PostgresLayout.of(instance)))
         ? Optional.of(
             Health.down(
                     "the server is re-cloned from the primary, because its rewind was interrupted")
-                .withFact(TORN, "true"))
+                .withFact(REWIND_INTERRUPTED, "true"))
         : Optional.empty();
   }
 
@@ -162,25 +171,25 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * Prepares the data directory for the start, and returns the server's command with the options
    * that the data requires.
    */
-  ProcessSpec adapt(ProcessSpec server) {
+  ProcessSpec prepareStart(ProcessSpec server) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var command = new ArrayList<>(server.command());
-    boolean blank = BLANK.equals(auto(layout.data()).get(STANDING));
-    if (PostgresEngine.replicates(instance.mode())) {
-      if (blank) {
-        lower();
+    boolean isEmpty = EMPTY.equals(readAutoConf(layout.data()).get(DATA_MARKER));
+    if (PostgresEngine.isReplicated(instance.mode())) {
+      if (isEmpty) {
+        applyLoweredSettings();
       } else {
-        endTransactions();
+        abortCrashedTransactions();
       }
-      signal(layout.data());
-    } else if (blank) {
-      FileWork.run(FAILED, () -> Files.deleteIfExists(layout.data().resolve(SIGNAL)));
-      mark(layout.data(), "");
+      createStandbySignal(layout.data());
+    } else if (isEmpty) {
+      FileWork.run(FAILED, () -> Files.deleteIfExists(layout.data().resolve(STANDBY_SIGNAL)));
+      markData(layout.data(), "");
     }
-    if (Files.exists(layout.data().resolve(SIGNAL))
+    if (Files.exists(layout.data().resolve(STANDBY_SIGNAL))
         && Files.exists(layout.data().resolve("global"))) {
-      FileWork.run(FAILED, () -> unskip(layout.data().resolve("pg_wal")));
-      command.addAll(raised(control()));
+      FileWork.run(FAILED, () -> removeSkippedTimelines(layout.data().resolve("pg_wal")));
+      command.addAll(capacityOverrides(readControlData()));
     }
     var environment = new HashMap<>(server.environment());
     environment.put("PGPASSFILE", layout.passfile().toString());
@@ -191,13 +200,13 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * Makes a cleanly stopped primary write its configured values to the WAL, which only a primary
    * can do.
    */
-  public void lower() {
+  public void applyLoweredSettings() {
     PostgresLayout layout = PostgresLayout.of(instance);
-    Map<String, String> control = control();
+    Map<String, String> control = readControlData();
     if ("shut down".equals(control.get("Database cluster state"))
-        && !Files.exists(layout.data().resolve(SIGNAL))
-        && !raised(control).isEmpty()) {
-      runAlone(List.of());
+        && !Files.exists(layout.data().resolve(STANDBY_SIGNAL))
+        && !capacityOverrides(control).isEmpty()) {
+      runSingleUser(List.of());
     }
   }
 
@@ -208,7 +217,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * and come after all WAL that any standby has, but they require a rewind if another server was
    * promoted.
    */
-  private void endTransactions() {
+  private void abortCrashedTransactions() {
     Path data = PostgresLayout.of(instance).data();
     // A clone has the control file of its donor.
     if (!Files.exists(data.resolve("global"))
@@ -216,14 +225,14 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
         || Files.exists(data.resolve("recovery.signal"))) {
       return;
     }
-    Map<String, String> control = control();
-    if (CRASHED.contains(control.getOrDefault("Database cluster state", ""))
+    Map<String, String> control = readControlData();
+    if (CRASHED_STATES.contains(control.getOrDefault("Database cluster state", ""))
         && mayHaveOverflowed(data, control)) {
-      FileWork.run(FAILED, () -> Files.deleteIfExists(data.resolve(SIGNAL)));
-      var options = new ArrayList<>(raised(control));
+      FileWork.run(FAILED, () -> Files.deleteIfExists(data.resolve(STANDBY_SIGNAL)));
+      var options = new ArrayList<>(capacityOverrides(control));
       // Standbys and a rewind need the WAL that these checkpoints would remove.
       options.add("--wal_keep_size=" + Integer.MAX_VALUE);
-      runAlone(options);
+      runSingleUser(options);
     }
   }
 
@@ -243,7 +252,9 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
             "--rmgr=Standby");
     ProcessRunner.Result logged =
         processes.run(
-            PostgresPrograms.of(instance).spec("pg_waldump", arguments), new byte[0], LIMIT);
+            PostgresPrograms.of(instance).spec("pg_waldump", arguments),
+            new byte[0],
+            RECOVERY_TIMEOUT);
     return logged
         .output()
         .lines()
@@ -251,7 +262,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   }
 
   /** Starts and stops the server in single-user mode, in which no client can reach it. */
-  private void runAlone(List<String> options) {
+  private void runSingleUser(List<String> options) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var arguments =
         new ArrayList<>(
@@ -262,17 +273,17 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
                 "--config_file=" + layout.configuration()));
     arguments.addAll(options);
     arguments.add("postgres");
-    PostgresPrograms.of(instance).run(processes, "postgres", arguments, "", LIMIT);
+    PostgresPrograms.of(instance).run(processes, "postgres", arguments, "", RECOVERY_TIMEOUT);
   }
 
-  private Map<String, String> control() {
+  private Map<String, String> readControlData() {
     return PostgresPrograms.of(instance).controlData(processes, PostgresLayout.of(instance).data());
   }
 
   /**
    * Returns options for the values that the WAL requires, where the configured values are lower.
    */
-  private List<String> raised(Map<String, String> control) {
+  private List<String> capacityOverrides(Map<String, String> control) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var configured =
         new HashMap<>(
@@ -286,11 +297,11 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
                 "max_locks_per_transaction",
                 "64"));
     configured.putAll(SettingsFile.read(layout.configuration()));
-    configured.putAll(auto(layout.data()));
+    configured.putAll(readAutoConf(layout.data()));
     var options = new ArrayList<String>();
     new TreeMap<>(CAPACITY)
-        .forEach((name, there) -> {
-          int needed = Integer.parseInt(control.getOrDefault(there + " setting", "0"));
+        .forEach((name, controlName) -> {
+          int needed = Integer.parseInt(control.getOrDefault(controlName + " setting", "0"));
           if (needed > Integer.decode(configured.getOrDefault(name, "0"))) {
             options.add("--%s=%d".formatted(name, needed));
           }
@@ -302,14 +313,14 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    * Cleans up after an aborted promotion. The server would otherwise take the last placeholder as
    * its target timeline.
    */
-  private static void unskip(Path wal) throws IOException {
+  private static void removeSkippedTimelines(Path wal) throws IOException {
     try (Stream<Path> files = Files.list(wal)) {
       for (Path history :
           files
               .filter(file -> file.toString().endsWith(".history"))
               .sorted(Comparator.reverseOrder())
               .toList()) {
-        if (!SKIPPED.startsWith(Files.readString(history).strip())) {
+        if (!SKIPPED_TIMELINE.startsWith(Files.readString(history).strip())) {
           return;
         }
         Files.delete(history);
@@ -317,15 +328,15 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     }
   }
 
-  public static void signal(Path data) {
-    if (Files.isDirectory(data) && !Files.exists(data.resolve(SIGNAL))) {
-      FileWork.run(FAILED, () -> Directories.write(data.resolve(SIGNAL), ""));
+  public static void createStandbySignal(Path data) {
+    if (Files.isDirectory(data) && !Files.exists(data.resolve(STANDBY_SIGNAL))) {
+      FileWork.run(FAILED, () -> Directories.write(data.resolve(STANDBY_SIGNAL), ""));
     }
   }
 
   /** Returns 0 for data that was never part of a topology. */
   public static long epoch(Path data) {
-    return Long.parseLong(auto(data).getOrDefault(EPOCH, "0"));
+    return Long.parseLong(readAutoConf(data).getOrDefault(EPOCH, "0"));
   }
 
   /**
@@ -334,8 +345,8 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    *
    * @param marker empty for restored data, which is then never replaced automatically
    */
-  public static void mark(Path data, String standing) {
-    mark(data, standing, List.of());
+  public static void markData(Path data, String marker) {
+    markData(data, marker, List.of());
   }
 
   /**
@@ -345,13 +356,13 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
    *
    * @param donor the connection string of the donor
    */
-  public static void copied(Path data, String donor) {
-    mark(data, COPY, List.of("primary_conninfo = " + Quoted.setting(donor)));
-    signal(data);
+  public static void markCloned(Path data, String donor) {
+    markData(data, CLONED, List.of("primary_conninfo = " + Quoted.setting(donor)));
+    createStandbySignal(data);
   }
 
-  private static void mark(Path data, String standing, List<String> more) {
-    Path file = data.resolve(AUTO);
+  private static void markData(Path data, String marker, List<String> extraLines) {
+    Path file = data.resolve(AUTO_CONF);
     FileWork.run(
         FAILED,
         () -> {
@@ -360,10 +371,10 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
                   Files.exists(file)
                       ? Files.readString(file, StandardCharsets.ISO_8859_1).lines().toList()
                       : List.of());
-          lines.removeIf(line -> OF_ONE_SERVER.contains(line.strip().split("[ =]", 2)[0]));
-          lines.add("%s = '%s'".formatted(STANDING, standing));
+          lines.removeIf(line -> PER_SERVER_SETTINGS.contains(line.strip().split("[ =]", 2)[0]));
+          lines.add("%s = '%s'".formatted(DATA_MARKER, marker));
           // The file's other bytes stay as they are, whatever their encoding.
-          more.forEach(line ->
+          extraLines.forEach(line ->
               lines.add(
                   new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
           OwnerOnly.write(
@@ -373,11 +384,12 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
         });
   }
 
-  private static Map<String, String> auto(Path data) {
+  private static Map<String, String> readAutoConf(Path data) {
     var settings = new HashMap<String, String>();
-    if (Files.exists(data.resolve(AUTO))) {
+    if (Files.exists(data.resolve(AUTO_CONF))) {
       FileWork.get(
-              FAILED, () -> Files.readAllLines(data.resolve(AUTO), StandardCharsets.ISO_8859_1))
+              FAILED,
+              () -> Files.readAllLines(data.resolve(AUTO_CONF), StandardCharsets.ISO_8859_1))
           .stream()
           .map(LINE::matcher)
           .filter(Matcher::matches)

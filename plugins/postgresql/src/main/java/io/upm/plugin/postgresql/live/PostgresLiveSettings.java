@@ -38,10 +38,10 @@ import java.util.stream.Collectors;
  * SYSTEM} isn't used, because it would override the UnitSet permanently and be copied to standbys.
  */
 public final class PostgresLiveSettings implements LiveParameters {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** The server computes the defaults of these settings when it starts. */
-  private static final Set<String> FOUND_AT_START =
+  private static final Set<String> COMPUTED_AT_START =
       Set.of("max_stack_depth", "timezone_abbreviations");
 
   /**
@@ -66,38 +66,41 @@ public final class PostgresLiveSettings implements LiveParameters {
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
     return SettingChanges.between(
         PostgresParameters.of(instance.version()),
-        in(before),
-        in(after),
+        readSettings(before),
+        readSettings(after),
         PostgresLiveSettings::impact);
   }
 
   private static Optional<Impact> impact(
-      Parameter known, Optional<String> before, Optional<String> after) {
-    String usual = known.defaultValue();
-    boolean same = PostgresValues.same(known, before.orElse(usual), after.orElse(usual));
-    if (known.impact() != Impact.DYNAMIC) {
-      return Optional.of(known.impact()).filter(_ -> !same);
+      Parameter parameter, Optional<String> before, Optional<String> after) {
+    String defaultValue = parameter.defaultValue();
+    boolean same =
+        PostgresValues.same(parameter, before.orElse(defaultValue), after.orElse(defaultValue));
+    if (parameter.impact() != Impact.DYNAMIC) {
+      return Optional.of(parameter.impact()).filter(_ -> !same);
     }
     // In a change, an empty string means the default, so an empty value can't be applied without a
     // restart.
-    boolean unspeakable =
+    boolean needsRestart =
         after
-            .map(value -> value.isEmpty() && !usual.isEmpty())
-            .orElse(FOUND_AT_START.contains(known.name()));
-    return Optional.of(unspeakable ? Impact.RESTART : Impact.DYNAMIC);
+            .map(value -> value.isEmpty() && !defaultValue.isEmpty())
+            .orElse(COMPUTED_AT_START.contains(parameter.name()));
+    return Optional.of(needsRestart ? Impact.RESTART : Impact.DYNAMIC);
   }
 
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
     var values = new TreeMap<String, String>();
-    changes.forEach(one ->
-        values.put(one.name(), one.after().isEmpty() ? usual(instance, one.name()) : one.after()));
+    changes.forEach(entry ->
+        values.put(
+            entry.name(),
+            entry.after().isEmpty() ? effectiveDefault(instance, entry.name()) : entry.after()));
     synchronized (PostgresLiveSettings.class) {
       try {
         applyInSession(instance, values);
       } catch (SQLException e) {
-        if (!PostgresFailure.isAnswer(e) || PostgresFailure.isTemporary(e)) {
-          throw PostgresFailure.unanswered(e);
+        if (!PostgresFailure.isServerError(e) || PostgresFailure.isTemporary(e)) {
+          throw PostgresFailure.queryFailed(e);
         }
         applyWithoutSession(instance, values);
       }
@@ -105,10 +108,10 @@ public final class PostgresLiveSettings implements LiveParameters {
   }
 
   /** Applies all of these validated values, or none. */
-  void give(Instance instance, Map<String, String> values) {
+  void applyAll(Instance instance, Map<String, String> values) {
     // Actions run concurrently with the lifecycle.
     synchronized (PostgresLiveSettings.class) {
-      if (values.keySet().stream().anyMatch(TlsCheck::covers)) {
+      if (values.keySet().stream().anyMatch(TlsCheck::isTlsSetting)) {
         Map<String, String> next = currentSettings(PostgresLayout.of(instance));
         next.putAll(values);
         new TlsCheck(instance, processes).refuseUnusable(next);
@@ -116,16 +119,16 @@ public final class PostgresLiveSettings implements LiveParameters {
       try {
         applyInSession(instance, values);
       } catch (SQLException e) {
-        throw PostgresFailure.unanswered(e);
+        throw PostgresFailure.queryFailed(e);
       }
     }
   }
 
   private void applyInSession(Instance instance, Map<String, String> values) throws SQLException {
     PostgresLayout layout = PostgresLayout.of(instance);
-    try (var session = PostgresSession.beside(instance, accounts, LIMIT)) {
-      Map<String, String> former = SettingsFile.read(layout.liveSettings());
-      var next = new TreeMap<>(former);
+    try (var session = PostgresSession.openLocal(instance, accounts, TIMEOUT)) {
+      Map<String, String> previous = SettingsFile.read(layout.liveSettings());
+      var next = new TreeMap<>(previous);
       next.putAll(values);
       if (!Collections.disjoint(values.keySet(), LIBRARY_DEFAULTS.keySet())) {
         refuseBrokenLibraries(instance, next);
@@ -141,7 +144,7 @@ public final class PostgresLiveSettings implements LiveParameters {
               .map(row -> "%s \"%s\"".formatted(row.get("name"), row.get("setting")))
               .toList();
       if (!refused.isEmpty()) {
-        SettingsFile.write(layout.liveSettings(), former);
+        SettingsFile.write(layout.liveSettings(), previous);
         throw PluginException.user("the server rejects " + String.join(", ", refused));
       }
       writeHostRules(instance);
@@ -159,7 +162,7 @@ public final class PostgresLiveSettings implements LiveParameters {
     settings.putAll(live);
     settings.keySet().retainAll(LIBRARY_DEFAULTS.keySet());
     try {
-      PostgresSession.tryLogin(PostgresLogin.administrator(instance, accounts), settings, LIMIT);
+      PostgresSession.tryLogin(PostgresLogin.administrator(instance, accounts), settings, TIMEOUT);
     } catch (SQLException e) {
       if (!PostgresFailure.mayBeCausedByLibrary(e)) {
         throw e;
@@ -168,10 +171,11 @@ public final class PostgresLiveSettings implements LiveParameters {
           "Every login would fail with %s: %s"
               .formatted(
                   settings.entrySet().stream()
-                      .filter(one -> !one.getValue().equals(LIBRARY_DEFAULTS.get(one.getKey())))
-                      .map(one -> "%s \"%s\"".formatted(one.getKey(), one.getValue()))
+                      .filter(
+                          entry -> !entry.getValue().equals(LIBRARY_DEFAULTS.get(entry.getKey())))
+                      .map(entry -> "%s \"%s\"".formatted(entry.getKey(), entry.getValue()))
                       .collect(Collectors.joining(" and ")),
-                  PostgresFailure.sentence(e)));
+                  PostgresFailure.message(e)));
     }
   }
 
@@ -208,8 +212,8 @@ public final class PostgresLiveSettings implements LiveParameters {
   @Override
   public List<String> drift(Instance instance, Path configuration) {
     PostgresLayout layout = PostgresLayout.of(instance);
-    var declared = new TreeMap<>(SettingsFile.read(layout.foundSettings()));
-    declared.putAll(in(configuration));
+    var declared = new TreeMap<>(SettingsFile.read(layout.derivedSettings()));
+    declared.putAll(readSettings(configuration));
     return new SettingsDrift(instance, declared)
         .messages(
             SettingsFile.read(layout.liveSettings()),
@@ -217,8 +221,8 @@ public final class PostgresLiveSettings implements LiveParameters {
   }
 
   /** Returns the value of a setting that the rendered file doesn't contain. */
-  private static String usual(Instance instance, String name) {
-    return SettingsFile.read(PostgresLayout.of(instance).foundSettings())
+  private static String effectiveDefault(Instance instance, String name) {
+    return SettingsFile.read(PostgresLayout.of(instance).derivedSettings())
         .getOrDefault(
             name,
             PostgresParameters.of(instance.version())
@@ -227,7 +231,7 @@ public final class PostgresLiveSettings implements LiveParameters {
                 .orElse(""));
   }
 
-  private static Map<String, String> in(Path configuration) {
+  private static Map<String, String> readSettings(Path configuration) {
     return SettingsFile.read(configuration.resolve(PostgresLayout.MAIN));
   }
 }

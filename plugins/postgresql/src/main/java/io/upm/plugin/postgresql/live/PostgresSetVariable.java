@@ -36,12 +36,16 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
   public ActionResult run(VariableParameters parameters, ActionContext context) {
     Instance instance = context.instance();
     ParameterCatalog catalog = PostgresParameters.of(instance.version());
-    Map<String, String> wanted = parameters.texts("on", "off");
-    var problems = new ArrayList<>(new PostgresConfig().check(new ConfigInput(instance, wanted)));
+    Map<String, String> requested = parameters.texts("on", "off");
+    var problems =
+        new ArrayList<>(new PostgresConfig().check(new ConfigInput(instance, requested)));
     // The check saw the default instead of the UnitSet's value, which is higher in a large set.
-    problems.removeIf(one -> one.field().endsWith(".max_replication_slots"));
-    for (String name : wanted.keySet()) {
-      if (catalog.find(name).filter(known -> known.impact() != Impact.DYNAMIC).isPresent()) {
+    problems.removeIf(item -> item.field().endsWith(".max_replication_slots"));
+    for (String name : requested.keySet()) {
+      if (catalog
+          .find(name)
+          .filter(parameter -> parameter.impact() != Impact.DYNAMIC)
+          .isPresent()) {
         problems.add(
             new Problem(
                 "spec.parameters",
@@ -53,19 +57,19 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
     if (!problems.isEmpty()) {
       throw PluginException.user(
           problems.stream()
-              .map(one ->
+              .map(item ->
                   new Problem(
-                          one.field().replace("spec.parameters", "spec.parameters.variables"),
-                          one.value(),
-                          one.allowed())
+                          item.field().replace("spec.parameters", "spec.parameters.variables"),
+                          item.value(),
+                          item.allowed())
                       .sentence())
               .collect(Collectors.joining("; ")));
     }
-    Map<String, String> values = PostgresValues.normalize(catalog, wanted);
-    new PostgresLiveSettings(context.accounts(), context.processes()).give(instance, values);
+    Map<String, String> values = PostgresValues.normalize(catalog, requested);
+    new PostgresLiveSettings(context.accounts(), context.processes()).applyAll(instance, values);
     return new ActionResult(
         values.entrySet().stream()
-            .map(one -> one.getKey() + " is " + one.getValue())
+            .map(item -> item.getKey() + " is " + item.getValue())
             .collect(Collectors.joining(", ", "", ", until the server's next start")),
         values);
   }

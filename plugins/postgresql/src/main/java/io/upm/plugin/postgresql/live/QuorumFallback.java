@@ -41,7 +41,7 @@ public final class QuorumFallback {
             .filter(line -> line.startsWith(NAME + " = "))
             .findFirst()
             .map(line -> !line.equals(NAME + " = ''"))
-            .orElseGet(() -> SettingsFile.read(layout.foundSettings()).containsKey(NAME));
+            .orElseGet(() -> SettingsFile.read(layout.derivedSettings()).containsKey(NAME));
     return commitsWait ? Map.of(NAME, VALUE) : Map.of();
   }
 }

@@ -29,10 +29,10 @@ import java.util.stream.Collectors;
  * of the control file.
  */
 public record TlsCheck(Instance instance, ProcessRunner processes) {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final String CONTROL_FILE = "global/pg_control";
 
-  static boolean covers(String setting) {
+  static boolean isTlsSetting(String setting) {
     return setting.startsWith("ssl_");
   }
 
@@ -43,7 +43,7 @@ public record TlsCheck(Instance instance, ProcessRunner processes) {
    */
   public void refuseUnusable(Map<String, String> settings) {
     var tls = new TreeMap<>(settings);
-    tls.keySet().removeIf(name -> !covers(name));
+    tls.keySet().removeIf(name -> !isTlsSetting(name));
     if (tls.isEmpty() || !Files.exists(data().resolve(CONTROL_FILE))) {
       return;
     }
@@ -68,9 +68,9 @@ public record TlsCheck(Instance instance, ProcessRunner processes) {
             "The server would not start with %s: %s"
                 .formatted(
                     tls.entrySet().stream()
-                        .map(one -> "%s \"%s\"".formatted(one.getKey(), one.getValue()))
+                        .map(entry -> "%s \"%s\"".formatted(entry.getKey(), entry.getValue()))
                         .collect(Collectors.joining(" and ")),
-                    PostgresPrograms.lastWords(result.output())));
+                    PostgresPrograms.lastLines(result.output())));
       }
     } finally {
       Directories.delete(scratch);
@@ -85,7 +85,7 @@ public record TlsCheck(Instance instance, ProcessRunner processes) {
     SettingsFile.write(scratch.resolve("postgresql.conf"), settings);
     List<String> arguments = List.of("-C", "shared_memory_size", "-D", scratch.toString());
     return processes.run(
-        PostgresPrograms.of(instance).spec("postgres", arguments), new byte[0], LIMIT);
+        PostgresPrograms.of(instance).spec("postgres", arguments), new byte[0], TIMEOUT);
   }
 
   private Path data() {

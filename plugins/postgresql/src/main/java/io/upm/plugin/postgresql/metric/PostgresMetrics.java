@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.metric;
 
 import io.upm.plugin.kit.metric.MetricTable;
-import io.upm.plugin.postgresql.client.KeptSession;
+import io.upm.plugin.postgresql.client.CachedSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -27,19 +27,19 @@ import org.jspecify.annotations.Nullable;
 /** Reports the server's statistics as metrics, and as warnings in its health. */
 public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private static final MetricTable TABLE = MetricTable.read(PostgresMetrics.class);
-  private static final Duration ROUND = Duration.ofSeconds(30);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
   /** The timeout for each of the two sessions of a check. */
-  private static final Duration PART = Duration.ofSeconds(10);
+  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
   private final AgentContext context;
-  private final KeptSession kept;
+  private final CachedSession cachedSession;
   private final Function<Instance, Map<String, String>> archiver;
   private final Map<String, Map<String, String>> bloat = new ConcurrentHashMap<>();
   private volatile Map<String, String> advice = Map.of();
-  private @Nullable Thread looking;
-  private Instant next = Instant.MIN;
-  private int rounds;
+  private @Nullable Thread checkThread;
+  private Instant nextCheck = Instant.MIN;
+  private int checkCount;
 
   /**
    * Creates the collector.
@@ -49,7 +49,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   public PostgresMetrics(AgentContext context, Function<Instance, Map<String, String>> archiver) {
     this.archiver = archiver;
     this.context = context;
-    this.kept = new KeptSession(context.accounts());
+    this.cachedSession = new CachedSession(context.accounts());
   }
 
   @Override
@@ -58,10 +58,11 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   }
 
   @Override
-  public List<MetricSample> collect(Instance instance, Duration limit) {
+  public List<MetricSample> collect(Instance instance, Duration timeout) {
     List<MetricSample> samples = TABLE.samples("archiver", archiver.apply(instance));
     try {
-      kept.use(instance, limit.dividedBy(2), limit.dividedBy(2), FigureQuery::askAll)
+      cachedSession
+          .use(instance, timeout.dividedBy(2), timeout.dividedBy(2), MetricQuery::runAll)
           .forEach((query, rows) ->
               rows.forEach(row ->
                   samples.addAll(
@@ -70,7 +71,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
                           row,
                           Stream.ofNullable(row.get("label")).toArray(String[]::new)))));
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
     bloat.forEach((database, row) -> samples.addAll(TABLE.samples("bloat", row, database)));
     return samples;
@@ -80,15 +81,15 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
    * Adds the warnings of the last check. Checks run twice a minute, even if nobody collects
    * metrics. They run in the background, because a probe must report a hung server at once.
    */
-  public synchronized Health advise(Instance instance, Health health) {
+  public synchronized Health addWarnings(Instance instance, Health health) {
     if (health.ready()
-        && (looking == null || !looking.isAlive())
-        && !context.clock().instant().isBefore(next)) {
-      next = context.clock().instant().plus(ROUND);
-      looking = Thread.ofVirtual().name("postgresql-health").start(() -> look(instance));
+        && (checkThread == null || !checkThread.isAlive())
+        && !context.clock().instant().isBefore(nextCheck)) {
+      nextCheck = context.clock().instant().plus(CHECK_INTERVAL);
+      checkThread = Thread.ofVirtual().name("postgresql-health").start(() -> check(instance));
     }
     var facts = new HashMap<>(health.facts());
-    advice.forEach((topic, sentence) -> facts.put(Health.ADVICE + topic, sentence));
+    advice.forEach((topic, message) -> facts.put(Health.ADVICE + topic, message));
     return new Health(
         health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
   }
@@ -97,17 +98,17 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
    * Only a session in a database can see its tables, so each check measures the bloat of one
    * database in turn.
    */
-  private void look(Instance instance) {
+  private void check(Instance instance) {
     try {
       PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
-      Map<FigureQuery, List<Map<String, String>>> answers;
+      Map<MetricQuery, List<Map<String, String>>> results;
       Map<String, String> found;
-      try (var session = PostgresSession.open(login, PART)) {
-        answers = FigureQuery.askAll(session);
+      try (var session = PostgresSession.open(login, SESSION_TIMEOUT)) {
+        results = MetricQuery.runAll(session);
         found = new HashMap<>(ReplicationWarnings.find(instance, session));
       }
       List<String> databases =
-          answers.getOrDefault(FigureQuery.DATABASES, List.of()).stream()
+          results.getOrDefault(MetricQuery.DATABASES, List.of()).stream()
               .filter(row -> "t".equals(row.get("open")))
               .map(row -> row.getOrDefault("label", ""))
               // A session in a template keeps databases from being created from it.
@@ -115,12 +116,12 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
               .sorted()
               .toList();
       bloat.keySet().retainAll(databases);
-      found.putAll(Ailments.of(answers, bloat));
+      found.putAll(HealthWarnings.of(results, bloat));
       advice = found;
       String database =
-          databases.isEmpty() ? login.database() : databases.get(rounds++ % databases.size());
-      try (var session = PostgresSession.open(login.in(database), PART)) {
-        session.row(FigureQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
+          databases.isEmpty() ? login.database() : databases.get(checkCount++ % databases.size());
+      try (var session = PostgresSession.open(login.withDatabase(database), SESSION_TIMEOUT)) {
+        session.row(MetricQuery.BLOAT).ifPresent(row -> bloat.put(database, row));
       }
     } catch (SQLException | PluginException ignored) {
       // The last results stay valid until the next check.
@@ -129,9 +130,9 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (looking != null) {
-      looking.interrupt();
+    if (checkThread != null) {
+      checkThread.interrupt();
     }
-    kept.close();
+    cachedSession.close();
   }
 }

@@ -46,7 +46,7 @@ public final class ReplicationWarnings {
    */
   static Map<String, String> find(Instance instance, PostgresSession session) throws SQLException {
     var found = new TreeMap<String, String>();
-    if (!PostgresEngine.replicates(instance.mode()) || session.inRecovery()) {
+    if (!PostgresEngine.isReplicated(instance.mode()) || session.inRecovery()) {
       return found;
     }
     session.row(TABLESPACES).ifPresent(row -> found.put("tablespace", tablespace(row)));

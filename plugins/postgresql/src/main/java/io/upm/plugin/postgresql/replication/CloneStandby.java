@@ -44,11 +44,11 @@ import org.jspecify.annotations.Nullable;
  * Re-clones a unit from another server, with pg_basebackup or pg_rewind. Data that only this unit
  * had stays on its volume.
  */
-public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
+public final class CloneStandby implements AgentAction<CloneStandby.Parameters> {
 
-  static final Duration LONGEST = Duration.ofDays(7);
+  static final Duration COPY_TIMEOUT = Duration.ofDays(7);
 
-  private static final Duration ASKING = Duration.ofMinutes(1);
+  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
 
   private static final String HAS_FREE_SLOT =
       "SELECT count(*) < current_setting('max_replication_slots')::int FROM pg_replication_slots";
@@ -59,20 +59,20 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
   private final InstantSource clock;
 
   /** What happens to the unit's current data. */
-  enum Former {
+  enum OldDataPolicy {
     KEEP,
     /** The data is deleted, because it holds nothing that the donor lacks. */
     DELETE,
     /** The data is rewound to where it diverged from the donor. If that fails, it is kept. */
     REWIND;
 
-    String word() {
+    String parameterValue() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /** Parameters of the action. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("Name of the running unit of the same set whose data is copied.")
           @NotBlank
           String donor,
@@ -104,9 +104,9 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
+  public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        ActionDescriptor.CLONE, Wanted.class, true, ActionDescriptor.Engine.STOPPED, true);
+        ActionDescriptor.CLONE, Parameters.class, true, ActionDescriptor.Engine.STOPPED, true);
   }
 
   @Override
@@ -115,44 +115,47 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
   }
 
   @Override
-  public void precheck(Wanted wanted, ActionContext given) {
-    ActionContext context = DonorLogin.withAcceptedPasswords(given, donor(wanted, given));
-    long bytes = check(wanted, context);
-    if (!Former.REWIND.word().equals(wanted.former())) {
+  public void precheck(Parameters parameters, ActionContext originalContext) {
+    ActionContext context =
+        DonorLogin.withAcceptedPasswords(originalContext, donorLogin(parameters, originalContext));
+    long bytes = checkDonor(parameters, context);
+    if (!OldDataPolicy.REWIND.parameterValue().equals(parameters.former())) {
       PostgresLayout.of(context.instance()).exchange().checkRoom(bytes);
-      copyOptions(wanted, context);
+      baseBackupOptions(parameters, context);
     }
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext given) {
-    ActionContext context = DonorLogin.withAcceptedPasswords(given, donor(wanted, given));
+  public ActionResult run(Parameters parameters, ActionContext originalContext) {
+    ActionContext context =
+        DonorLogin.withAcceptedPasswords(originalContext, donorLogin(parameters, originalContext));
     PostgresLayout layout = PostgresLayout.of(context.instance());
     layout.exchange().finish();
-    long bytes = check(wanted, context);
-    PostgresLogin donor = donor(wanted, context);
+    long bytes = checkDonor(parameters, context);
+    PostgresLogin donor = donorLogin(parameters, context);
     Passfile.write(context.instance(), context.accounts());
-    if (Former.REWIND.word().equals(wanted.former()) && !Files.exists(StandbyStart.torn(layout))) {
+    if (OldDataPolicy.REWIND.parameterValue().equals(parameters.former())
+        && !Files.exists(StandbyStart.rewindMarker(layout))) {
       try {
-        return new Rewind(context, donor, upstream(wanted, context), clock).run();
+        return new Rewind(context, donor, primaryConninfo(parameters, context), clock).run();
       } catch (PluginException e) {
-        String why = "the rewind failed: " + e.getMessage();
-        context.log(why);
-        ActionResult copied = replace(wanted, context, bytes);
-        return new ActionResult(copied.message() + "; " + why, copied.values());
+        String reason = "the rewind failed: " + e.getMessage();
+        context.log(reason);
+        ActionResult copied = replaceData(parameters, context, bytes);
+        return new ActionResult(copied.message() + "; " + reason, copied.values());
       }
     }
-    return replace(wanted, context, bytes);
+    return replaceData(parameters, context, bytes);
   }
 
-  private ActionResult replace(Wanted wanted, ActionContext context, long bytes) {
+  private ActionResult replaceData(Parameters parameters, ActionContext context, long bytes) {
     PostgresLayout layout = PostgresLayout.of(context.instance());
-    List<String> options = copyOptions(wanted, context);
+    List<String> options = baseBackupOptions(parameters, context);
     ReadyWal ready = ReadyWal.of(context.instance());
-    if (Files.exists(StandbyStart.torn(layout))) {
-      FileWork.run("pg_wal can't be cleaned up", ready::forget);
+    if (Files.exists(StandbyStart.rewindMarker(layout))) {
+      FileWork.run("pg_wal can't be cleaned up", ready::clearReadyMarks);
     }
-    context.progress(new ActionContext.Progress(0, bytes, "copying from " + wanted.donor()));
+    context.progress(new ActionContext.Progress(0, bytes, "copying from " + parameters.donor()));
     ActionResult result =
         layout
             .exchange()
@@ -160,29 +163,32 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
                 DataExchange.REPLACED,
                 bytes,
                 clock,
-                (made, _) -> copy(wanted, context, options, made));
-    String aside = result.values().get("replaced");
+                (newData, _) -> runBaseBackup(parameters, context, options, newData));
+    String movedAside = result.values().get("replaced");
     return FileWork.get(
         "the volume can't be cleaned up",
         () -> {
-          Files.deleteIfExists(StandbyStart.torn(layout));
-          if (aside == null || !Former.DELETE.word().equals(wanted.former())) {
+          Files.deleteIfExists(StandbyStart.rewindMarker(layout));
+          if (movedAside == null
+              || !OldDataPolicy.DELETE.parameterValue().equals(parameters.former())) {
             return result;
           }
-          Path former = layout.data().resolveSibling(aside);
-          if (ReadyWal.aside(context.instance()).contains(ready.within(former))) {
+          Path former = layout.data().resolveSibling(movedAside);
+          if (ReadyWal.pendingInReplacedData(context.instance())
+              .contains(ready.movedInto(former))) {
             return new ActionResult(
                 result.message() + ", because it has WAL that is not archived yet",
                 result.values());
           }
-          Path signal = former.resolve(layout.data().getFileName()).resolve(StandbyStart.SIGNAL);
-          if (wanted.epoch() != null && !Files.exists(signal)) {
+          Path signal =
+              former.resolve(layout.data().getFileName()).resolve(StandbyStart.STANDBY_SIGNAL);
+          if (parameters.epoch() != null && !Files.exists(signal)) {
             return new ActionResult(
                 result.message() + ", because the server was promoted in the meantime",
                 result.values());
           }
           Directories.delete(former);
-          return new ActionResult("the unit was cloned from " + wanted.donor(), Map.of());
+          return new ActionResult("the unit was cloned from " + parameters.donor(), Map.of());
         });
   }
 
@@ -190,39 +196,39 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
    * Checks that the clone is allowed and that the donor is suitable. Returns the size of the
    * donor's databases in bytes.
    */
-  private static long check(Wanted wanted, ActionContext context) {
+  private static long checkDonor(Parameters parameters, ActionContext context) {
     PostgresLayout layout = PostgresLayout.of(context.instance());
-    layout.exchange().checkOverwrite(wanted.overwrite());
-    if (wanted.epoch() != null
-        && StandbyStart.epoch(layout.data()) > Long.parseLong(wanted.epoch())) {
+    layout.exchange().checkOverwrite(parameters.overwrite());
+    if (parameters.epoch() != null
+        && StandbyStart.epoch(layout.data()) > Long.parseLong(parameters.epoch())) {
       throw PluginException.user(
           ("epoch %s is outdated, so the clone is refused: the unit's data may be"
                   + " needed by now")
-              .formatted(wanted.epoch()));
+              .formatted(parameters.epoch()));
     }
-    try (var session = PostgresSession.open(donor(wanted, context), ASKING)) {
+    try (var session = PostgresSession.open(donorLogin(parameters, context), QUERY_TIMEOUT)) {
       // The donor may have restarted with an empty volume since the topology requested the clone.
-      if (wanted.epoch() != null && session.inRecovery()) {
-        throw PluginException.retryable(wanted.donor() + " is no longer the primary", null);
+      if (parameters.epoch() != null && session.inRecovery()) {
+        throw PluginException.retryable(parameters.donor() + " is no longer the primary", null);
       }
-      int series = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
-      if (series != PostgresEngine.major(context.instance())) {
+      int majorVersion = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
+      if (majorVersion != PostgresEngine.majorVersion(context.instance())) {
         throw PluginException.user(
             new Problem(
                     "spec.parameters.donor",
-                    wanted.donor(),
-                    "a server with the unit's major version; this one runs " + series)
+                    parameters.donor(),
+                    "a server with the unit's major version; this one runs " + majorVersion)
                 .sentence());
       }
       return Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
     } catch (SQLException e) {
-      throw unanswered(wanted, e);
+      throw donorQueryFailed(parameters, e);
     }
   }
 
-  private static PluginException unanswered(Wanted wanted, SQLException failure) {
+  private static PluginException donorQueryFailed(Parameters parameters, SQLException failure) {
     return PluginException.retryable(
-        "%s can't be queried: %s".formatted(wanted.donor(), PostgresFailure.sentence(failure)),
+        "%s can't be queried: %s".formatted(parameters.donor(), PostgresFailure.message(failure)),
         failure);
   }
 
@@ -232,20 +238,20 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
    *
    * @throws PluginException of kind USER if a tablespace prevents the copy
    */
-  private static List<String> copyOptions(Wanted wanted, ActionContext context) {
-    try (var session = PostgresSession.open(donor(wanted, context), ASKING)) {
+  private static List<String> baseBackupOptions(Parameters parameters, ActionContext context) {
+    try (var session = PostgresSession.open(donorLogin(parameters, context), QUERY_TIMEOUT)) {
       for (Map<String, String> tablespace : session.rows(ReplicationWarnings.TABLESPACES)) {
-        checkTablespace(wanted, tablespace);
+        checkTablespace(parameters, tablespace);
       }
       if (session.value(HAS_FREE_SLOT).equals("t")) {
         return List.of();
       }
-      String own = PostgresSteps.slot(context.instance().identity().unit());
-      return isOfSameSet(wanted) && !session.rows(USABLE_SLOT, own).isEmpty()
+      String own = PostgresSteps.slotName(context.instance().identity().unit());
+      return isDonorInSameSet(parameters) && !session.rows(USABLE_SLOT, own).isEmpty()
           ? List.of("--slot=" + own)
           : List.of("--no-slot");
     } catch (SQLException e) {
-      throw unanswered(wanted, e);
+      throw donorQueryFailed(parameters, e);
     }
   }
 
@@ -253,7 +259,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
    * Refuses a tablespace whose directory is in use here: pg_basebackup writes it to the same path
    * as on the donor.
    */
-  private static void checkTablespace(Wanted wanted, Map<String, String> tablespace) {
+  private static void checkTablespace(Parameters parameters, Map<String, String> tablespace) {
     String location = tablespace.getOrDefault("location", "");
     String[] files = Path.of(location).toFile().list();
     if (files != null && files.length > 0) {
@@ -261,7 +267,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
           ("%1$s has tablespace %2$s in %3$s, which is in use on this unit too, so it can't be copied."
                   + " On the primary, move its tables to pg_default, then run DROP TABLESPACE %2$s")
               .formatted(
-                  wanted.donor(),
+                  parameters.donor(),
                   Quoted.identifier(tablespace.getOrDefault("name", "")),
                   location));
     }
@@ -271,8 +277,8 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
    * Another set may have a unit of the same name, whose slot and application name this unit must
    * not use.
    */
-  private static boolean isOfSameSet(Wanted wanted) {
-    return wanted.epoch() != null || wanted.host() == null;
+  private static boolean isDonorInSameSet(Parameters parameters) {
+    return parameters.epoch() != null || parameters.host() == null;
   }
 
   /**
@@ -280,69 +286,74 @@ public final class CloneStandby implements AgentAction<CloneStandby.Wanted> {
    * start. Otherwise a commit with many subtransactions that waits for it would keep it from ever
    * accepting connections. A failover doesn't rely on the clone until it has caught up.
    */
-  private static String upstream(Wanted wanted, ActionContext context) {
-    String name = PostgresSteps.slot(context.instance().identity().unit());
-    return streaming(context, donor(wanted, context))
-        + (isOfSameSet(wanted) ? " application_name=" + name : "");
+  private static String primaryConninfo(Parameters parameters, ActionContext context) {
+    String name = PostgresSteps.slotName(context.instance().identity().unit());
+    return replicationConninfo(context, donorLogin(parameters, context))
+        + (isDonorInSameSet(parameters) ? " application_name=" + name : "");
   }
 
-  private static PostgresLogin donor(Wanted wanted, ActionContext context) {
+  private static PostgresLogin donorLogin(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
     List<Peer> others =
         instance.peers().stream()
             .filter(peer -> !peer.unit().equals(instance.identity().unit()))
             .toList();
     String host =
-        Optional.ofNullable(wanted.host())
+        Optional.ofNullable(parameters.host())
             .or(() ->
                 others.stream()
-                    .filter(peer -> peer.unit().equals(wanted.donor()))
+                    .filter(peer -> peer.unit().equals(parameters.donor()))
                     .map(Peer::host)
                     .findFirst())
             .orElseThrow(() ->
                 PluginException.user(
                     new Problem(
                             "spec.parameters.donor",
-                            wanted.donor(),
+                            parameters.donor(),
                             "another unit of the set: "
                                 + others.stream().map(Peer::unit).collect(Collectors.joining(", ")))
                         .sentence()));
     PostgresLogin own = PostgresLogin.administrator(instance, context.accounts());
     return new PostgresLogin(
         host,
-        wanted.port() == null ? own.port() : Integer.parseInt(wanted.port()),
+        parameters.port() == null ? own.port() : Integer.parseInt(parameters.port()),
         own.user(),
         own.password());
   }
 
   /** Returns the connection string for streaming the donor's WAL. */
-  static String streaming(ActionContext context, PostgresLogin donor) {
+  static String replicationConninfo(ActionContext context, PostgresLogin donor) {
     String user = context.instance().user(PostgresEngine.REPLICATION);
     return new PostgresLogin(
                 donor.host(), donor.port(), user, PostgresLogin.password(context.accounts(), user))
             .conninfo(PostgresLayout.of(context.instance()).passfile())
-        + Rewind.BOUNDS;
+        + Rewind.CONNECTION_TIMEOUTS;
   }
 
-  private static ActionResult copy(
-      Wanted wanted, ActionContext context, List<String> options, Path made) throws IOException {
-    PostgresLogin donor = donor(wanted, context);
+  private static ActionResult runBaseBackup(
+      Parameters parameters, ActionContext context, List<String> options, Path newData)
+      throws IOException {
+    PostgresLogin donor = donorLogin(parameters, context);
     PostgresPrograms programs = PostgresPrograms.of(context.instance());
     var arguments =
         new ArrayList<>(
             List.of(
-                "--dbname=" + streaming(context, donor),
-                "--pgdata=" + made,
+                "--dbname=" + replicationConninfo(context, donor),
+                "--pgdata=" + newData,
                 "--checkpoint=fast",
                 "--no-password",
                 "--no-sync"));
     arguments.addAll(options);
-    programs.run(context.processes(), "pg_basebackup", arguments, "", LONGEST);
+    programs.run(context.processes(), "pg_basebackup", arguments, "", COPY_TIMEOUT);
     programs.run(
-        context.processes(), "pg_verifybackup", List.of("--quiet", made.toString()), "", LONGEST);
-    Files.delete(made.resolve("backup_manifest"));
-    if (PostgresEngine.replicates(context.instance().mode()) || StandbyStart.epoch(made) > 0) {
-      StandbyStart.copied(made, upstream(wanted, context));
+        context.processes(),
+        "pg_verifybackup",
+        List.of("--quiet", newData.toString()),
+        "",
+        COPY_TIMEOUT);
+    Files.delete(newData.resolve("backup_manifest"));
+    if (PostgresEngine.isReplicated(context.instance().mode()) || StandbyStart.epoch(newData) > 0) {
+      StandbyStart.markCloned(newData, primaryConninfo(parameters, context));
     }
     return new ActionResult("the unit was cloned from " + donor.host(), Map.of());
   }

@@ -4,7 +4,7 @@ import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.WriteQuorum;
 import io.upm.plugin.postgresql.live.QuorumFallback;
-import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Memory;
@@ -29,93 +29,104 @@ import java.util.stream.Collectors;
  * @param group the primary and the standbys that may acknowledge commits
  * @param requiredAcks how many standbys must acknowledge a commit; 0 if there is no guarantee
  */
-record CommitQuorum(Set<String> group, int needed) {
+record CommitQuorum(Set<String> group, int requiredAcks) {
 
   /** Blocks all commits, because no standby has this name. */
-  static final String NOBODY = "ANY 1 (upm_)";
+  static final String NO_STANDBY = "ANY 1 (upm_)";
 
   private static final NamesFact GROUP = new NamesFact("acknowledgers");
-  private static final String PROMISE = "promise";
-  private static final Pattern OURS = Pattern.compile("ANY (\\d+) \\(([a-z0-9_,]+)\\)");
+  private static final String REQUIRED_ACKS = "promise";
+  private static final Pattern MANAGED_SETTING = Pattern.compile("ANY (\\d+) \\(([a-z0-9_,]+)\\)");
 
-  static CommitQuorum in(Memory memory) {
-    return new CommitQuorum(GROUP.in(memory), memory.fact(PROMISE).map(Integer::valueOf).orElse(0));
+  static CommitQuorum readFrom(Memory memory) {
+    return new CommitQuorum(
+        GROUP.in(memory), memory.fact(REQUIRED_ACKS).map(Integer::valueOf).orElse(0));
   }
 
-  Memory into(Memory memory) {
-    return GROUP.into(memory, group).with(PROMISE, Integer.toString(needed));
+  Memory writeTo(Memory memory) {
+    return GROUP.into(memory, group).with(REQUIRED_ACKS, Integer.toString(requiredAcks));
   }
 
   /** Returns the quorum of the standbys if that server is the primary. */
-  WriteQuorum of(String primary) {
+  WriteQuorum forPrimary(String primary) {
     var others = new TreeSet<>(group);
     others.remove(primary);
-    return new WriteQuorum(others, needed);
+    return new WriteQuorum(others, requiredAcks);
   }
 
   /** Returns {@code synchronous_standby_names} for that primary. */
-  String setting(String primary) {
+  String synchronousStandbyNames(String primary) {
     String names =
-        of(primary).confirmers().stream().map(PostgresSteps::slot).collect(Collectors.joining(","));
-    return needed == 0 || names.isEmpty() ? "" : "ANY %d (%s)".formatted(needed, names);
+        forPrimary(primary).confirmers().stream()
+            .map(PostgresSteps::slotName)
+            .collect(Collectors.joining(","));
+    return requiredAcks == 0 || names.isEmpty() ? "" : "ANY %d (%s)".formatted(requiredAcks, names);
   }
 
   /**
    * Returns the standbys that aren't streaming if commits are blocked without them, and otherwise
    * an empty list.
    */
-  List<String> blockedBy(Seen primary) {
-    Set<String> standbys = of(primary.name()).confirmers();
+  List<String> missingStandbys(ReachableServer primary) {
+    Set<String> standbys = forPrimary(primary.name()).confirmers();
     List<String> missing =
         standbys.stream()
-            .filter(name -> !primary.state().commits().lags().containsKey(PostgresSteps.slot(name)))
+            .filter(
+                name -> !primary.state().commits().lags().containsKey(PostgresSteps.slotName(name)))
             .toList();
-    return standbys.size() - missing.size() < needed ? missing : List.of();
+    return standbys.size() - missing.size() < requiredAcks ? missing : List.of();
   }
 
   /**
    * Returns the desired quorum of the primary and those of the named servers that are in the spec
    * and not isolated.
    */
-  static CommitQuorum wanted(PostgresSight sight, Collection<String> names, String primary) {
+  static CommitQuorum desired(
+      PostgresSituation situation, Collection<String> names, String primary) {
     var group = new TreeSet<>(names);
-    group.removeIf(name -> sight.member(name).filter(Participant::belongs).isEmpty());
+    group.removeIf(name -> situation.member(name).filter(Participant::belongs).isEmpty());
     group.add(primary);
-    int most = sight.spec().isSynchronous() ? sight.spec().failover().synchronousStandbys() : 0;
-    return new CommitQuorum(group, Math.min(most, group.size() - 1));
+    int configuredAcks =
+        situation.spec().isSynchronous() ? situation.spec().failover().synchronousStandbys() : 0;
+    return new CommitQuorum(group, Math.min(configuredAcks, group.size() - 1));
   }
 
   /**
    * Returns the next step that brings the recorded quorum and the primary's setting to the desired
    * quorum.
    */
-  static Optional<Decision> review(PostgresSight sight, Seen primary) {
-    CommitQuorum known = in(sight.memory());
-    var all = new TreeSet<>(known.group);
+  static Optional<Decision> reconcile(PostgresSituation situation, ReachableServer primary) {
+    CommitQuorum recorded = readFrom(situation.memory());
+    var all = new TreeSet<>(recorded.group);
     all.add(primary.name());
-    sight
-        .where(one -> one.isWhole() && sight.streams(one, primary))
-        .forEach(one -> all.add(one.name()));
-    CommitQuorum wanted = wanted(sight, all, primary.name());
-    var meanwhile = new CommitQuorum(all, Math.min(known.kept(primary), wanted.needed));
-    if (!meanwhile.equals(known)) {
-      return meanwhile.remember(sight, primary);
+    situation
+        .where(server -> server.hasAllAckedCommits() && situation.isStreaming(server, primary))
+        .forEach(server -> all.add(server.name()));
+    CommitQuorum desired = desired(situation, all, primary.name());
+    var transitional =
+        new CommitQuorum(all, Math.min(recorded.enforcedAcks(primary), desired.requiredAcks));
+    if (!transitional.equals(recorded)) {
+      return transitional.remember(situation, primary);
     }
-    String awaited = primary.state().commits().awaited();
+    String awaited = primary.state().commits().synchronousStandbyNames();
     // Blocked commits stay blocked until the first standby has joined.
-    boolean early = wanted.needed == 0 && sight.wantsPromise();
-    String setting = early ? awaited : wanted.setting(primary.name());
-    if (!setting.equals(awaited) || !primary.isWhole()) {
-      return Optional.of(sight.steps().await(primary, setting));
+    boolean awaitsFirstStandby = desired.requiredAcks == 0 && situation.needsSynchronousQuorum();
+    String setting = awaitsFirstStandby ? awaited : desired.synchronousStandbyNames(primary.name());
+    if (!setting.equals(awaited) || !primary.hasAllAckedCommits()) {
+      return Optional.of(situation.steps().setSynchronousStandbys(primary, setting));
     }
-    long holders =
-        sight
-            .where(one ->
-                wanted.group.contains(one.name()) && one.isWhole() && sight.isCurrent(one, primary))
+    long caughtUpCount =
+        situation
+            .where(server ->
+                desired.group.contains(server.name())
+                    && server.hasAllAckedCommits()
+                    && situation.isCaughtUp(server, primary))
             .size();
-    boolean holds = wanted.kept(primary) == wanted.needed && holders >= wanted.needed;
-    return holds && !early && !wanted.equals(known)
-        ? wanted.remember(sight, primary)
+    boolean isSatisfied =
+        desired.enforcedAcks(primary) == desired.requiredAcks
+            && caughtUpCount >= desired.requiredAcks;
+    return isSatisfied && !awaitsFirstStandby && !desired.equals(recorded)
+        ? desired.remember(situation, primary)
         : Optional.empty();
   }
 
@@ -123,27 +134,27 @@ record CommitQuorum(Set<String> group, int needed) {
    * Returns how many of the required acknowledgements the primary's settings enforce. They may have
    * been changed manually.
    */
-  private int kept(Seen primary) {
+  private int enforcedAcks(ReachableServer primary) {
     PostgresState.Commits commits = primary.state().commits();
-    Matcher set = OURS.matcher(commits.awaited());
-    if (!commits.durable() || !set.matches()) {
+    Matcher matcher = MANAGED_SETTING.matcher(commits.synchronousStandbyNames());
+    if (!commits.durable() || !matcher.matches()) {
       return 0;
     }
-    List<String> slots = group.stream().map(PostgresSteps::slot).toList();
-    boolean ours =
-        List.of(NOBODY, QuorumFallback.VALUE).contains(commits.awaited())
-            || slots.containsAll(NamesFact.split(set.group(2)));
-    return ours ? Math.min(needed, Integer.parseInt(set.group(1))) : 0;
+    List<String> slots = group.stream().map(PostgresSteps::slotName).toList();
+    boolean namesOnlyMembers =
+        List.of(NO_STANDBY, QuorumFallback.VALUE).contains(commits.synchronousStandbyNames())
+            || slots.containsAll(NamesFact.split(matcher.group(2)));
+    return namesOnlyMembers ? Math.min(requiredAcks, Integer.parseInt(matcher.group(1))) : 0;
   }
 
-  private Optional<Decision> remember(PostgresSight sight, Seen primary) {
-    String others = String.join(", ", of(primary.name()).confirmers());
+  private Optional<Decision> remember(PostgresSituation situation, ReachableServer primary) {
+    String others = String.join(", ", forPrimary(primary.name()).confirmers());
     return Optional.of(
         new Remember(
-            into(sight.memory()),
-            needed == 0
+            writeTo(situation.memory()),
+            requiredAcks == 0
                 ? "commits on %s are not guaranteed to be on a standby".formatted(primary.name())
                 : "each commit that %s acknowledges is also on %d of %s"
-                    .formatted(primary.name(), needed, others)));
+                    .formatted(primary.name(), requiredAcks, others)));
   }
 }

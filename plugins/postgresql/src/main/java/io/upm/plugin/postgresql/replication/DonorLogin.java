@@ -1,11 +1,11 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.postgresql.PostgresEngine;
-import io.upm.plugin.postgresql.client.OwnRoles;
 import io.upm.plugin.postgresql.client.PendingPasswords;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.Account;
@@ -26,7 +26,7 @@ import java.util.Optional;
  * clone never replays it. So the Secret's passwords are used where the donor rejects the old ones.
  */
 final class DonorLogin {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(20);
 
   private DonorLogin() {}
 
@@ -35,9 +35,9 @@ final class DonorLogin {
     var accepted = new HashMap<String, Password>();
     newerPasswords(context)
         .forEach((user, password) -> {
-          Password own = PostgresLogin.password(context.accounts(), user);
-          if (!own.reveal().equals(password.reveal())
-              && refuses(new PostgresLogin(donor.host(), donor.port(), user, own))) {
+          Password current = PostgresLogin.password(context.accounts(), user);
+          if (!current.reveal().equals(password.reveal())
+              && rejectsPassword(new PostgresLogin(donor.host(), donor.port(), user, current))) {
             accepted.put(user, password);
           }
         });
@@ -54,7 +54,7 @@ final class DonorLogin {
     var newer = new HashMap<>(PendingPasswords.read(context.instance()));
     for (Account account : List.of(PostgresEngine.ADMIN, PostgresEngine.REPLICATION)) {
       String user = context.instance().user(account);
-      OwnRoles.desired(context.accounts())
+      SystemRoles.desired(context.accounts())
           .password(user)
           .filter(desired -> !desired.equals(PostgresLogin.password(context.accounts(), user)))
           .ifPresent(desired -> newer.put(user, desired));
@@ -62,9 +62,9 @@ final class DonorLogin {
     return newer;
   }
 
-  private static boolean refuses(PostgresLogin login) {
+  private static boolean rejectsPassword(PostgresLogin login) {
     try {
-      PostgresSession.open(login, LIMIT).close();
+      PostgresSession.open(login, LOGIN_TIMEOUT).close();
       return false;
     } catch (SQLException e) {
       return PostgresFailure.isWrongPassword(e);

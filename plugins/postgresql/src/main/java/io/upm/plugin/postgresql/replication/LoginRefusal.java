@@ -16,8 +16,8 @@ record LoginRefusal(String sqlState, String message) {
   /** Returns empty if the connection failed without a response from the server. */
   static Optional<LoginRefusal> of(SQLException failure) {
     return Optional.ofNullable(failure.getSQLState())
-        .filter(_ -> PostgresFailure.isAnswer(failure))
-        .map(state -> new LoginRefusal(state, PostgresFailure.sentence(failure)));
+        .filter(_ -> PostgresFailure.isServerError(failure))
+        .map(state -> new LoginRefusal(state, PostgresFailure.message(failure)));
   }
 
   boolean isStartingOrStopping() {
@@ -25,9 +25,9 @@ record LoginRefusal(String sqlState, String message) {
   }
 
   /** Returns what the user can do about this error. */
-  String advice(String server, PostgresSight sight) {
-    PostgresReplicationSpec.Users secret = sight.spec().secret();
-    String log = sight.logOf(server);
+  String advice(String server, PostgresSituation situation) {
+    PostgresReplicationSpec.Users secret = situation.spec().secret();
+    String log = situation.logHint(server);
     if (isStartingOrStopping()) {
       return "%s is starting or shutting down. If this persists, %s".formatted(server, log);
     }

@@ -6,7 +6,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.engine.StandbyStart;
-import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Step;
@@ -27,18 +27,18 @@ import java.util.concurrent.Executors;
  */
 final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
 
-  private static final Duration LIMIT = Duration.ofSeconds(8);
-  private static final Duration ON_EACH = Duration.ofSeconds(3);
-  private static final Duration MOMENT = Duration.ofMillis(5);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration PER_SERVER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   /** How often a step polls for its effect. After that, the next observation shows the outcome. */
-  private static final int SHORT_WAIT = 100;
+  private static final int SHORT_WAIT_POLLS = 100;
 
-  private static final int LONG_WAIT = 600;
+  private static final int LONG_WAIT_POLLS = 600;
 
-  private static final String UPSTREAM = "primary_conninfo";
-  private static final String SLOT = "primary_slot_name";
-  private static final String AWAITED = "synchronous_standby_names";
+  private static final String PRIMARY_CONNINFO = "primary_conninfo";
+  private static final String PRIMARY_SLOT_NAME = "primary_slot_name";
+  private static final String SYNCHRONOUS_STANDBY_NAMES = "synchronous_standby_names";
 
   /**
    * Allows one step at a time on a server. The session of a paused runtime times out, which
@@ -52,7 +52,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    * standby has such a slot, it synchronizes none from its primary, and makes the primary retain
    * dead rows. These columns don't exist before PostgreSQL 17.
    */
-  private static final String LEFT_OVER =
+  private static final String STALE_FAILOVER_SLOTS =
       " FROM pg_replication_slots s WHERE current_setting('sync_replication_slots', true) = 'on'"
           + " AND to_jsonb(s) @> '{\"failover\": true, \"synced\": false}'";
 
@@ -76,13 +76,13 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       """
           .formatted(StandbyStart.REPLAY_CONFLICT);
 
-  private static final int CONFLICT_CHECK = 10;
+  private static final int POLLS_PER_CONFLICT_CHECK = 10;
 
   private final PostgresReplicationSpec spec;
   private final long epoch;
 
   PostgresAct(Step step, PostgresReplicationSpec spec, Nodes nodes) {
-    super(nodes, step, PostgresSteps.IDENTITY, LIMIT);
+    super(nodes, step, PostgresSteps.IDENTITY, STEP_TIMEOUT);
     this.spec = spec;
     this.epoch = Long.parseLong(step.argument(PostgresSteps.EPOCH));
   }
@@ -90,7 +90,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   @Override
   protected PostgresSession connect(Node node) throws SQLException {
     return PostgresReader.connect(
-        nodes, node, nodes.credential(PostgresReplicationSpec.MANAGEMENT), LIMIT);
+        nodes, node, nodes.credential(PostgresReplicationSpec.MANAGEMENT), STEP_TIMEOUT);
   }
 
   @Override
@@ -106,60 +106,62 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   @Override
   protected Optional<String> explain(Exception failure) {
     return failure instanceof SQLException sql
-        ? Optional.of(PostgresFailure.sentence(sql))
+        ? Optional.of(PostgresFailure.message(sql))
         : Optional.empty();
   }
 
   void run() {
     switch (step.kind()) {
-      case PostgresSteps.FENCE -> onEach(names(PostgresSteps.NAMES), ON_EACH, this::fence);
+      case PostgresSteps.STOP_RECEIVING ->
+          onEach(names(PostgresSteps.NAMES), PER_SERVER_TIMEOUT, this::stopWalReceiver);
       case PostgresSteps.PROMOTE -> promote();
       case PostgresSteps.FOLLOW ->
           alter((session, state) ->
-              follow(session, state, step.node(), step.argument(PostgresSteps.UPSTREAM)));
-      case PostgresSteps.AWAIT ->
+              followPrimary(session, state, step.node(), step.argument(PostgresSteps.UPSTREAM)));
+      case PostgresSteps.SET_SYNCHRONOUS_STANDBYS ->
           alter((session, _) ->
-              set(
+              alterSystem(
                   session,
                   Map.of(
-                      AWAITED,
-                      step.argument(PostgresSteps.AWAITED),
-                      StandbyStart.STANDING,
-                      whole())));
-      case PostgresSteps.VOUCH ->
-          alter((session, _) -> set(session, Map.of(StandbyStart.STANDING, whole())));
-      case PostgresSteps.CLOSE -> close();
-      case PostgresSteps.SLOTS -> alter(this::keepSlots);
-      case PostgresSteps.UNBLOCK -> alter(this::unblockReplay);
+                      SYNCHRONOUS_STANDBY_NAMES,
+                      step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS),
+                      StandbyStart.DATA_MARKER,
+                      inSyncMarker())));
+      case PostgresSteps.MARK_IN_SYNC ->
+          alter((session, _) ->
+              alterSystem(session, Map.of(StandbyStart.DATA_MARKER, inSyncMarker())));
+      case PostgresSteps.FENCE_STALE_PRIMARY -> fenceStalePrimary();
+      case PostgresSteps.RECONCILE_SLOTS -> alter(this::reconcileSlots);
+      case PostgresSteps.UNBLOCK_REPLAY -> alter(this::unblockReplay);
       default -> throw noSuchStep();
     }
   }
 
   private void unblockReplay(PostgresSession session, PostgresState state) throws SQLException {
-    if (state.is(Flow.WRITES)) {
+    if (state.is(ReceiverState.PRIMARY)) {
       throw changed(step.node() + " is a primary");
     }
     session.run("SELECT pg_wal_replay_resume() WHERE pg_is_wal_replay_paused()");
-    awaitReplay(session, SHORT_WAIT, REPLAY_CAUGHT_UP);
+    awaitReplay(session, SHORT_WAIT_POLLS, REPLAY_CAUGHT_UP);
   }
 
   /** Waits for a condition that needs replay, and terminates the queries that block it. */
-  private static void awaitReplay(PostgresSession session, int moments, String condition)
+  private static void awaitReplay(PostgresSession session, int maxPolls, String condition)
       throws SQLException {
-    for (int moment = 0; moment < moments; moment += CONFLICT_CHECK) {
+    for (int poll = 0; poll < maxPolls; poll += POLLS_PER_CONFLICT_CHECK) {
       session.run(TERMINATE_CONFLICTING);
-      if (await(session, CONFLICT_CHECK, condition)) {
+      if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) {
         return;
       }
     }
   }
 
-  private void fence(PostgresSession session) throws SQLException {
+  private void stopWalReceiver(PostgresSession session) throws SQLException {
     read(session);
-    set(session, Map.of(UPSTREAM, ""));
-    await(
+    alterSystem(session, Map.of(PRIMARY_CONNINFO, ""));
+    pollUntil(
         session,
-        SHORT_WAIT,
+        SHORT_WAIT_POLLS,
         "SELECT NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver')");
   }
 
@@ -167,24 +169,29 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    * Makes a standby stream from the primary. In mode rpl_sync it also blocks commits, so that the
    * standby acknowledges none if it is promoted manually.
    */
-  private void follow(PostgresSession session, PostgresState state, String name, String primary)
+  private void followPrimary(
+      PostgresSession session, PostgresState state, String name, String primary)
       throws SQLException {
-    if (state.is(Flow.WRITES)) {
+    if (state.is(ReceiverState.PRIMARY)) {
       throw changed(name + " is a primary");
     }
-    session.run("SELECT pg_terminate_backend(active_pid, 1000)" + LEFT_OVER + " AND active");
-    session.run("SELECT pg_drop_replication_slot(slot_name)" + LEFT_OVER);
-    Participant source =
-        spec.members().stream().filter(one -> one.name().equals(primary)).findFirst().orElseThrow();
-    set(
+    session.run(
+        "SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
+    session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS);
+    Participant primaryMember =
+        spec.members().stream()
+            .filter(member -> member.name().equals(primary))
+            .findFirst()
+            .orElseThrow();
+    alterSystem(
         session,
         Map.of(
-            UPSTREAM,
-            new PostgresSteps(spec, epoch).upstream(name, source),
-            SLOT,
-            PostgresSteps.slot(name),
-            AWAITED,
-            spec.isSynchronous() ? CommitQuorum.NOBODY : ""));
+            PRIMARY_CONNINFO,
+            new PostgresSteps(spec, epoch).primaryConninfo(name, primaryMember),
+            PRIMARY_SLOT_NAME,
+            PostgresSteps.slotName(name),
+            SYNCHRONOUS_STANDBY_NAMES,
+            spec.isSynchronous() ? CommitQuorum.NO_STANDBY : ""));
   }
 
   /**
@@ -193,46 +200,46 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    */
   private void promote() {
     List<String> followers = names(PostgresSteps.NAMES);
-    try (ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
-      beside.execute(() -> redirect(followers));
-      open(followers);
+    try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+      executor.execute(() -> redirectFollowers(followers));
+      promoteServer(followers);
     }
   }
 
-  private void open(List<String> followers) {
+  private void promoteServer(List<String> followers) {
     alter((session, state) -> {
-      set(
+      alterSystem(
           session,
           Map.of(
-              UPSTREAM,
+              PRIMARY_CONNINFO,
               "",
-              AWAITED,
-              step.argument(PostgresSteps.AWAITED),
-              StandbyStart.STANDING,
-              whole()));
+              SYNCHRONOUS_STANDBY_NAMES,
+              step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS),
+              StandbyStart.DATA_MARKER,
+              inSyncMarker()));
       for (String follower : followers) {
-        createSlot(session, state, PostgresSteps.slot(follower));
+        createSlot(session, state, PostgresSteps.slotName(follower));
       }
-      if (!state.is(Flow.WRITES)) {
+      if (!state.is(ReceiverState.PRIMARY)) {
         skipTimelines(
             session,
             state.wal().timeline() + 1,
             Integer.parseInt(step.argument(PostgresSteps.TIMELINE)));
         session.run("SELECT pg_promote(false)");
-        awaitReplay(session, LONG_WAIT, "SELECT NOT pg_is_in_recovery()");
+        awaitReplay(session, LONG_WAIT_POLLS, "SELECT NOT pg_is_in_recovery()");
       }
     });
   }
 
-  private void redirect(List<String> followers) {
+  private void redirectFollowers(List<String> followers) {
     nodes.readAll(
-        ON_EACH,
+        PER_SERVER_TIMEOUT,
         node -> {
           if (followers.contains(node.name())) {
             try (PostgresSession session = connect(node)) {
-              follow(session, read(session), node.name(), step.node());
+              followPrimary(session, read(session), node.name(), step.node());
               // A standby connects to the new primary only after it has replayed its local WAL.
-              if (!step.argument(PostgresSteps.AWAITED).isEmpty()) {
+              if (!step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS).isEmpty()) {
                 session.run(TERMINATE_CONFLICTING);
               }
             }
@@ -245,9 +252,9 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    * Writes placeholder history files, because a promoted server takes the first timeline that has
    * no history file.
    */
-  private static void skipTimelines(PostgresSession session, int first, int taken)
+  private static void skipTimelines(PostgresSession session, int first, int chosen)
       throws SQLException {
-    for (int timeline = first; timeline < taken; timeline++) {
+    for (int timeline = first; timeline < chosen; timeline++) {
       String file =
           session.value("SHOW data_directory") + "/pg_wal/%08X.history".formatted(timeline);
       if (session
@@ -255,7 +262,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           .isEmpty()) {
         session.run(
             "COPY (SELECT %s) TO %s"
-                .formatted(Quoted.literal(StandbyStart.SKIPPED), Quoted.literal(file)));
+                .formatted(Quoted.literal(StandbyStart.SKIPPED_TIMELINE), Quoted.literal(file)));
       }
     }
   }
@@ -264,9 +271,9 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    * Blocks commits on a stale primary and kills it. The checkpoint of a clean shutdown would remove
    * WAL that pg_rewind needs.
    */
-  private void close() {
+  private void fenceStalePrimary() {
     alter((session, _) -> {
-      set(session, Map.of(AWAITED, CommitQuorum.NOBODY));
+      alterSystem(session, Map.of(SYNCHRONOUS_STANDBY_NAMES, CommitQuorum.NO_STANDBY));
       session.run(
           "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type IN ('client backend', 'walsender') AND pid <> pg_backend_pid()");
     });
@@ -275,7 +282,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     }
   }
 
-  private void keepSlots(PostgresSession session, PostgresState state) throws SQLException {
+  private void reconcileSlots(PostgresSession session, PostgresState state) throws SQLException {
     for (String slot : names(PostgresSteps.DROP)) {
       session.run(
           "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ?",
@@ -303,14 +310,15 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   }
 
   /** Applies the settings and the epoch, and returns when they are in effect. */
-  private void set(PostgresSession session, Map<String, String> settings) throws SQLException {
+  private void alterSystem(PostgresSession session, Map<String, String> settings)
+      throws SQLException {
     var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
     all.putAll(settings);
-    var inForce = new ArrayList<String>();
+    var effectiveChecks = new ArrayList<String>();
     for (Map.Entry<String, String> setting : all.entrySet()) {
       String value = Quoted.literal(setting.getValue());
-      inForce.add("current_setting('%s', true) = %s".formatted(setting.getKey(), value));
-      if (!session.value("SELECT " + inForce.getLast()).equals("t")) {
+      effectiveChecks.add("current_setting('%s', true) = %s".formatted(setting.getKey(), value));
+      if (!session.value("SELECT " + effectiveChecks.getLast()).equals("t")) {
         if (setting.getKey().contains(".")) {
           // Before PostgreSQL 17, ALTER SYSTEM accepts only custom settings that the session knows.
           session.run("RESET " + setting.getKey());
@@ -319,24 +327,24 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       }
     }
     session.run("SELECT pg_reload_conf()");
-    if (!await(session, LONG_WAIT, "SELECT " + String.join(" AND ", inForce))) {
+    if (!pollUntil(session, LONG_WAIT_POLLS, "SELECT " + String.join(" AND ", effectiveChecks))) {
       throw new SQLException(
           "the server did not apply its new settings. Check its log for configuration" + " errors");
     }
   }
 
-  private static boolean await(PostgresSession session, int moments, String condition)
+  private static boolean pollUntil(PostgresSession session, int maxPolls, String condition)
       throws SQLException {
-    for (int moment = 0; moment < moments; moment++) {
+    for (int poll = 0; poll < maxPolls; poll++) {
       if (session.value(condition).equals("t")) {
         return true;
       }
-      session.pause(MOMENT);
+      session.pause(POLL_INTERVAL);
     }
     return false;
   }
 
-  private String whole() {
-    return StandbyStart.whole(step.node());
+  private String inSyncMarker() {
+    return StandbyStart.inSyncMarker(step.node());
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.SourceWish;
-import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Nothing;
 import io.upm.spi.topology.Decision.Remember;
@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * primary. While the primary is writable, it maintains the standbys, the quorum and the slots.
  * Everything that changes the primary is in {@link PostgresFailover}.
  */
-record PostgresDecide(PostgresSight sight) {
+record PostgresDecide(PostgresSituation situation) {
 
   /** Key of the fact with the values that the primary was last restarted to lower. */
   private static final String LOWERED = "lowered";
@@ -31,38 +31,41 @@ record PostgresDecide(PostgresSight sight) {
    * The maximum lag of a standby at the start of a switchover to it. Writes pause while it replays
    * that lag.
    */
-  private static final long NEAR_SECONDS = 5;
+  private static final long MAX_SWITCHOVER_LAG_SECONDS = 5;
 
   Decision decide() {
-    return sight
+    return situation
         .twins(
             PostgresSteps.PROCESS,
             "they have the same start time, process id and cluster_name",
             "correct host or port in the spec")
-        .or(this::catchUp)
-        .or(this::noteHighestTimeline)
-        .orElseGet(this::onceSound);
+        .or(this::updateMemoryFromServers)
+        .or(this::recordHighestTimeline)
+        .orElseGet(this::decideRoles);
   }
 
-  private Decision onceSound() {
-    if (sight.memory().source().isEmpty()) {
-      return firstPrimary();
+  private Decision decideRoles() {
+    if (situation.memory().source().isEmpty()) {
+      return chooseFirstPrimary();
     }
-    if (sight.member(sight.source()).isEmpty()) {
-      return sight.awaitListed(sight.source());
+    if (situation.member(situation.primaryName()).isEmpty()) {
+      return situation.awaitListed(situation.primaryName());
     }
-    if (sight.serving().isEmpty() || sight.memory().intent().isPresent() || isOverruled()) {
-      return new Takeover(sight).decide();
+    if (situation.writablePrimary().isEmpty()
+        || situation.memory().intent().isPresent()
+        || isForcedPromotionRequested()) {
+      return new PostgresFailover(situation).decide();
     }
-    return keep(sight.serving().orElseThrow());
+    return maintainReplication(situation.writablePrimary().orElseThrow());
   }
 
-  private boolean isOverruled() {
-    return sight
-        .demand()
-        .filter(asked -> asked.acceptDataLoss() && !asked.to().equals(sight.source()))
-        .flatMap(asked -> sight.known(asked.to()))
-        .filter(one -> one.belongs() && one.isStranger())
+  private boolean isForcedPromotionRequested() {
+    return situation
+        .promotionRequest()
+        .filter(
+            request -> request.acceptDataLoss() && !request.to().equals(situation.primaryName()))
+        .flatMap(request -> situation.known(request.to()))
+        .filter(server -> server.belongs() && server.hasForeignData())
         .isPresent();
   }
 
@@ -70,179 +73,198 @@ record PostgresDecide(PostgresSight sight) {
    * The servers may be ahead of the status, if the status was lost or an upgrade has created a new
    * data directory.
    */
-  private Optional<Decision> catchUp() {
-    return sight
-        .first(one -> one.state().epoch() > sight.memory().epoch())
-        .<Decision>map(one ->
+  private Optional<Decision> updateMemoryFromServers() {
+    return situation
+        .first(server -> server.state().epoch() > situation.memory().epoch())
+        .<Decision>map(server ->
             new Remember(
-                sight.memory().withEpoch(one.state().epoch()),
-                one.name() + " has a later epoch than the status"))
+                situation.memory().withEpoch(server.state().epoch()),
+                server.name() + " has a later epoch than the status"))
         .or(() ->
-            sight
-                .known(sight.source())
-                .filter(one ->
-                    one.isWhole()
-                        && (one.isPrimary() || !sight.isKin(one))
-                        && !sight.withDataOf(one).equals(sight.memory()))
-                .map(one ->
+            situation
+                .known(situation.primaryName())
+                .filter(server ->
+                    server.hasAllAckedCommits()
+                        && (server.isPrimary() || !situation.isSameCluster(server))
+                        && !situation.adoptDataOf(server).equals(situation.memory()))
+                .map(server ->
                     new Remember(
-                        sight.withDataOf(one), "%s is at %s".formatted(one.name(), one.wal()))));
+                        situation.adoptDataOf(server),
+                        "%s is at %s".formatted(server.name(), server.wal()))));
   }
 
   /**
    * A manual promotion uses a timeline that no server knows any more once the promoted server is
    * re-cloned.
    */
-  private Optional<Decision> noteHighestTimeline() {
-    return sight
-        .first(one -> sight.isKin(one) && one.wal().newest() > sight.highestTimeline())
-        .filter(_ -> sight.memory().intent().isEmpty())
-        .map(one ->
+  private Optional<Decision> recordHighestTimeline() {
+    return situation
+        .first(server ->
+            situation.isSameCluster(server)
+                && server.wal().newestTimeline() > situation.highestTimeline())
+        .filter(_ -> situation.memory().intent().isEmpty())
+        .map(server ->
             new Remember(
-                sight
+                situation
                     .memory()
-                    .with(PostgresSight.HIGHEST_TIMELINE, Integer.toString(one.wal().newest())),
+                    .with(
+                        PostgresSituation.HIGHEST_TIMELINE,
+                        Integer.toString(server.wal().newestTimeline())),
                 "%s has seen timeline %d, so no promotion will reuse it"
-                    .formatted(one.name(), one.wal().newest())));
+                    .formatted(server.name(), server.wal().newestTimeline())));
   }
 
-  private Decision firstPrimary() {
-    if (!sight.unknown().isEmpty()) {
-      return new PostgresWaits(sight).firstContact();
+  private Decision chooseFirstPrimary() {
+    if (!situation.unknown().isEmpty()) {
+      return new PostgresWaits(situation).awaitFirstContact();
     }
-    Seen wished = sight.known(sight.wished()).orElseThrow();
-    List<Seen> filled =
-        sight.where(one ->
-            one.belongs()
-                && !one.isBlank()
-                && (wished.isBlank() || one.state().system().equals(wished.state().system())));
-    Seen best =
-        filled.stream()
+    ReachableServer preferred = situation.known(situation.preferredPrimary()).orElseThrow();
+    List<ReachableServer> withData =
+        situation.where(server ->
+            server.belongs()
+                && !server.isEmpty()
+                && (preferred.isEmpty()
+                    || server.state().systemId().equals(preferred.state().systemId())));
+    ReachableServer best =
+        withData.stream()
             .max(
-                Comparator.<Seen>comparingInt(one -> one.wal().timeline())
-                    .thenComparing(Seen::isPrimary)
-                    .thenComparing(Seen::wal, WalTrail.ORDER)
-                    .thenComparing(wished::equals))
-            .orElse(wished);
-    Optional<Seen> rival =
-        filled.stream()
-            .filter(one ->
-                !one.equals(best)
-                    && (!one.state().system().equals(best.state().system())
-                        || (one.isPrimary() && !best.isWhole())))
+                Comparator.<ReachableServer>comparingInt(server -> server.wal().timeline())
+                    .thenComparing(ReachableServer::isPrimary)
+                    .thenComparing(ReachableServer::wal, WalPosition.ORDER)
+                    .thenComparing(preferred::equals))
+            .orElse(preferred);
+    Optional<ReachableServer> conflicting =
+        withData.stream()
+            .filter(server ->
+                !server.equals(best)
+                    && (!server.state().systemId().equals(best.state().systemId())
+                        || (server.isPrimary() && !best.hasAllAckedCommits())))
             .findFirst();
-    if (rival.isPresent()) {
-      return sight.waitFor(
+    if (conflicting.isPresent()) {
+      return situation.waitFor(
           "it is clear whether %s or %s has the right data"
-              .formatted(best.name(), rival.get().name()),
+              .formatted(best.name(), conflicting.get().name()),
           "set isolated to true on the server whose data is not wanted");
     }
-    if (!best.isPrimary() && filled.stream().anyMatch(one -> !one.state().rests())) {
-      return bringToRest(filled);
+    if (!best.isPrimary()
+        && withData.stream().anyMatch(server -> !server.state().hasFinalWalPosition())) {
+      return stopCascadingStandbys(withData);
     }
-    return new Takeover(sight)
-        .choose(
+    return new PostgresFailover(situation)
+        .recordNewPrimary(
             best,
-            sight.intent(Takeover.PROMOTION, best.name(), Takeover.LIMIT, Map.of()),
-            sight.withDataOf(best));
+            situation.intent(
+                PostgresFailover.PROMOTION, best.name(), PostgresFailover.TIMEOUT, Map.of()),
+            situation.adoptDataOf(best));
   }
 
   /**
    * Standbys on the volumes of a deleted set still stream from its old primary, which has started
    * as a standby too.
    */
-  private Decision bringToRest(List<Seen> filled) {
-    List<Seen> cascading =
-        filled.stream()
-            .filter(one ->
-                !one.isPrimary()
-                    && filled.stream()
-                        .anyMatch(other -> !other.isPrimary() && sight.follows(one, other.name())))
+  private Decision stopCascadingStandbys(List<ReachableServer> withData) {
+    List<ReachableServer> cascading =
+        withData.stream()
+            .filter(server ->
+                !server.isPrimary()
+                    && withData.stream()
+                        .anyMatch(other ->
+                            !other.isPrimary()
+                                && situation.isConfiguredToFollow(server, other.name())))
             .toList();
     return cascading.isEmpty()
-        ? sight.waitShortly("every standby has reached the end of its WAL")
-        : sight.steps().fence(cascading, "the server is streaming from another standby");
+        ? situation.waitShortly("every standby has reached the end of its WAL")
+        : situation
+            .steps()
+            .stopReceiving(cascading, "the server is streaming from another standby");
   }
 
-  private Decision keep(Seen primary) {
-    var standbys = new StandbyCare(sight, primary);
-    return closeOthers(sight, primary.name())
+  private Decision maintainReplication(ReachableServer primary) {
+    var standbys = new StandbyMaintenance(situation, primary);
+    return fenceStalePrimaries(situation, primary.name())
         .or(() ->
-            sight
-                .demand()
+            situation
+                .promotionRequest()
                 .map(_ ->
                     new Remember(
-                        sight.memory().withEpoch(sight.memory().epoch() + 1),
+                        situation.memory().withEpoch(situation.memory().epoch() + 1),
                         "the promotion request has expired, because %s is writable"
                             .formatted(primary.name()))))
-        .or(standbys::step)
-        .or(() -> CommitQuorum.review(sight, primary))
+        .or(standbys::nextStep)
+        .or(() -> CommitQuorum.reconcile(situation, primary))
         .or(standbys::unblockReplay)
-        .or(new SlowShutdown(sight)::noteEnd)
-        .or(() -> sight.lagging().note(sight.memory()))
-        .or(() -> switchover(primary).filter(next -> !(next instanceof WaitFor)))
-        .or(standbys::slots)
+        .or(new SlowShutdown(situation)::recordEnd)
+        .or(() -> situation.lagging().note(situation.memory()))
+        .or(() -> startSwitchoverIfRequested(primary).filter(next -> !(next instanceof WaitFor)))
+        .or(standbys::reconcileSlots)
         .or(() -> new StandbyCalls(standbys).next())
-        .or(() -> lower(primary))
+        .or(() -> restartToLowerSettings(primary))
         .or(() -> standbys.awaitFreeSlot(primary))
-        .or(standbys::awaitUser)
-        .or(() -> switchover(primary))
-        .or(() -> new PostgresWaits(sight).unreachableStandby(primary))
+        .or(standbys::awaitManualFix)
+        .or(() -> startSwitchoverIfRequested(primary))
+        .or(() -> new PostgresWaits(situation).unreachableStandby(primary))
         .or(standbys::awaitFreeSlotOnStandbys)
         .orElseGet(Nothing::new);
   }
 
-  static Optional<Decision> closeOthers(PostgresSight sight, String primary) {
-    return sight
-        .first(one ->
-            !one.name().equals(primary)
-                && one.isPrimary()
-                && sight.isKin(one)
-                && !one.state().commits().awaited().equals(CommitQuorum.NOBODY))
-        .map(sight.steps()::close);
+  static Optional<Decision> fenceStalePrimaries(PostgresSituation situation, String primary) {
+    return situation
+        .first(server ->
+            !server.name().equals(primary)
+                && server.isPrimary()
+                && situation.isSameCluster(server)
+                && !server
+                    .state()
+                    .commits()
+                    .synchronousStandbyNames()
+                    .equals(CommitQuorum.NO_STANDBY))
+        .map(situation.steps()::fenceStalePrimary);
   }
 
-  private Optional<Decision> switchover(Seen primary) {
-    var wish = new SourceWish(sight.memory());
-    String wished = sight.wished();
-    if (wish.isContent(wished, primary.name())) {
-      Memory settled = wish.settled(wished);
-      return settled.equals(sight.memory())
+  private Optional<Decision> startSwitchoverIfRequested(ReachableServer primary) {
+    var preference = new SourceWish(situation.memory());
+    String preferred = situation.preferredPrimary();
+    if (preference.isContent(preferred, primary.name())) {
+      Memory settled = preference.settled(preferred);
+      return settled.equals(situation.memory())
           ? Optional.empty()
           : Optional.of(new Remember(settled, primary.name() + " stays the primary"));
     }
-    boolean fit =
-        sight
-            .known(wished)
-            .filter(one ->
-                one.isWhole()
-                    && sight.streams(one, primary)
-                    && PostgresSight.lag(one, primary) <= NEAR_SECONDS
-                    && one.state().intake().held().isEmpty())
+    boolean isCaughtUp =
+        situation
+            .known(preferred)
+            .filter(server ->
+                server.hasAllAckedCommits()
+                    && situation.isStreaming(server, primary)
+                    && PostgresSituation.lagSeconds(server, primary) <= MAX_SWITCHOVER_LAG_SECONDS
+                    && server.state().recovery().delayReason().isEmpty())
             .isPresent();
-    if (!fit) {
+    if (!isCaughtUp) {
       return Optional.of(
-          sight.waitFor(
-              "%s has caught up with %s for the switchover".formatted(wished, primary.name()),
+          situation.waitFor(
+              "%s has caught up with %s for the switchover".formatted(preferred, primary.name()),
               "fix its replication, or revert spec.primary"));
     }
-    Intent intent = sight.intent(Takeover.SWITCHOVER, wished, Takeover.LIMIT, Map.of());
-    return wish.pause(wished, sight.at())
+    Intent intent =
+        situation.intent(
+            PostgresFailover.SWITCHOVER, preferred, PostgresFailover.TIMEOUT, Map.of());
+    return preference
+        .pause(preferred, situation.at())
         .or(() ->
             Optional.of(
                 new Remember(
-                    sight.memory().withIntent(intent),
-                    "a switchover to " + wished + " is requested")));
+                    situation.memory().withIntent(intent),
+                    "a switchover to " + preferred + " is requested")));
   }
 
   /**
    * Restarts the primary with lowered settings, once all servers have them in their configuration.
    * The standbys must follow later.
    */
-  private Optional<Decision> lower(Seen primary) {
+  private Optional<Decision> restartToLowerSettings(ReachableServer primary) {
     PostgresState.Capacity capacity = primary.state().capacity();
-    Memory memory = sight.memory();
-    if (capacity.raised().isEmpty()) {
+    Memory memory = situation.memory();
+    if (capacity.overridden().isEmpty()) {
       return memory
           .fact(LOWERED)
           .map(_ ->
@@ -250,22 +272,28 @@ record PostgresDecide(PostgresSight sight) {
                   memory.without(LOWERED), "the primary runs with its configured settings"));
     }
     String values = new TreeMap<>(capacity.values()).values().toString();
-    boolean due =
-        sight.unknown().isEmpty()
-            && sight.isManaged(primary)
+    boolean canRestart =
+        situation.unknown().isEmpty()
+            && situation.isManaged(primary)
             && !memory.fact(LOWERED).equals(Optional.of(values))
-            && sight.others(primary).stream()
-                .filter(Seen::belongs)
-                .allMatch(one ->
-                    sight.streams(one, primary)
-                        && one.state().capacity().raised().containsAll(capacity.raised()));
-    Intent intent = sight.intent(Takeover.RESTART, primary.name(), Takeover.LIMIT, Map.of());
-    return due
+            && situation.others(primary).stream()
+                .filter(ReachableServer::belongs)
+                .allMatch(server ->
+                    situation.isStreaming(server, primary)
+                        && server
+                            .state()
+                            .capacity()
+                            .overridden()
+                            .containsAll(capacity.overridden()));
+    Intent intent =
+        situation.intent(
+            PostgresFailover.RESTART, primary.name(), PostgresFailover.TIMEOUT, Map.of());
+    return canRestart
         ? Optional.of(
             new Remember(
                 memory.with(LOWERED, values).withIntent(intent),
                 "%s must be lowered on the primary first"
-                    .formatted(String.join(", ", new TreeSet<>(capacity.raised())))))
+                    .formatted(String.join(", ", new TreeSet<>(capacity.overridden())))))
         : Optional.empty();
   }
 }

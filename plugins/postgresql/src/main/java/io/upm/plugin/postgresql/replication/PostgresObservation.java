@@ -16,5 +16,5 @@ record PostgresObservation(
     Instant at,
     Map<String, Reading<PostgresState>> servers,
     Set<String> managed,
-    Set<String> torn,
+    Set<String> interruptedRewinds,
     Map<String, LoginRefusal> refusals) {}

@@ -2,13 +2,13 @@ package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.client.SqlSession;
-import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.metric.ReplicationWarnings;
-import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
@@ -30,22 +30,22 @@ import java.util.stream.Collectors;
 /** Reads the replication state of the servers. */
 final class PostgresReader {
 
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
   /** Shorter than {@link #READ_TIMEOUT}, so that the actual error can still be reported. */
-  private static final Duration SESSION = Duration.ofSeconds(4);
+  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
 
   /**
    * Short timeouts for a server that its agent or its standbys can't reach either, because clients
    * wait during each observation.
    */
-  private static final Duration DOUBTFUL = Duration.ofMillis(800);
+  private static final Duration AGENT_SILENT_TIMEOUT = Duration.ofMillis(800);
 
-  private static final Duration MISSED = Duration.ofMillis(400);
+  private static final Duration PRIMARY_MISSED_TIMEOUT = Duration.ofMillis(400);
 
-  private static final int OLDEST_SERIES = 15;
+  private static final int MIN_MAJOR_VERSION = 15;
 
-  private static final int CATCH_UP_LOOKS = 5;
+  private static final int CATCH_UP_POLLS = 5;
   private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(10);
 
   private static final FirstPassword<SQLException> LOGIN =
@@ -85,22 +85,22 @@ final class PostgresReader {
         %s AS conflict
       """
           .formatted(
-              StandbyStart.HEARS,
+              StandbyStart.IS_STREAMING,
               StandbyStart.EPOCH,
-              StandbyStart.STANDING,
-              DatabaseLife.NOTE,
+              StandbyStart.DATA_MARKER,
+              ArchiveGeneration.RESTORE_ID_FILE,
               StandbyStart.REPLAY_CONFLICT);
 
-  private static final String OF_PRIMARY =
+  private static final String PRIMARY_POSITIONS =
       "SELECT pg_current_wal_flush_lsn() AS replayed, NULL AS received, 'f' AS paused";
-  private static final String OF_STANDBY =
+  private static final String STANDBY_POSITIONS =
       "SELECT pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received, pg_is_wal_replay_paused() AS paused";
 
   /**
    * Must run after the positions are read, so that the server doesn't appear to have diverged: a
    * later timeline with an earlier position is harmless.
    */
-  private static final String FILES =
+  private static final String WAL_FILES =
       """
       SELECT timeline, oldest, newest, pg_read_file('pg_wal/' || timeline || '.history', 0, 1000000, true) AS history
       FROM (SELECT max(left(name, 8)) FILTER (WHERE name ~ '^[0-9A-F]{24}$') AS timeline,
@@ -131,51 +131,52 @@ final class PostgresReader {
 
   static PostgresObservation observe(Nodes nodes) {
     Credential credential = nodes.credential(PostgresReplicationSpec.MANAGEMENT);
-    boolean missed =
-        nodes.all().stream().anyMatch(node -> node.fact(StandbyStart.DEAF).isPresent());
+    boolean primaryMissed =
+        nodes.all().stream()
+            .anyMatch(node -> node.fact(StandbyStart.PRIMARY_UNREACHABLE).isPresent());
     var refusals = new ConcurrentHashMap<String, LoginRefusal>();
     var readings =
         nodes.readAll(
-            LIMIT,
+            READ_TIMEOUT,
             node -> {
               try (PostgresSession session =
-                  connect(nodes, node, credential, patience(node, missed))) {
+                  connect(nodes, node, credential, connectTimeout(node, primaryMissed))) {
                 // A server that accepts the login is up, so it gets the full timeout.
-                session.within(SESSION);
+                session.within(SESSION_TIMEOUT);
                 if (!node.managed()) {
-                  checkSeries(session);
+                  checkMajorVersion(session);
                 }
                 return read(session, true);
               } catch (SQLException e) {
                 LoginRefusal.of(e).ifPresent(refusal -> refusals.put(node.name(), refusal));
-                throw PluginException.retryable(PostgresFailure.sentence(e), null);
+                throw PluginException.retryable(PostgresFailure.message(e), null);
               }
             });
     return new PostgresObservation(
         nodes.now(),
         readings,
         names(nodes, Node::managed),
-        names(nodes, node -> node.fact(StandbyStart.TORN).isPresent()),
+        names(nodes, node -> node.fact(StandbyStart.REWIND_INTERRUPTED).isPresent()),
         Map.copyOf(refusals));
   }
 
-  private static void checkSeries(PostgresSession session) throws SQLException {
-    int series = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
-    if (series < OLDEST_SERIES) {
+  private static void checkMajorVersion(PostgresSession session) throws SQLException {
+    int majorVersion = Integer.parseInt(session.value("SHOW server_version_num")) / 10_000;
+    if (majorVersion < MIN_MAJOR_VERSION) {
       throw PluginException.user(
           "the server runs PostgreSQL %d, but %d or later is required"
-              .formatted(series, OLDEST_SERIES));
+              .formatted(majorVersion, MIN_MAJOR_VERSION));
     }
   }
 
-  private static Duration patience(Node node, boolean missed) {
+  private static Duration connectTimeout(Node node, boolean primaryMissed) {
     Optional<Health> health = node.health().filter(Health::alive);
-    if (missed
+    if (primaryMissed
         && node.managed()
-        && health.filter(said -> said.role().equals("standby")).isEmpty()) {
-      return MISSED;
+        && health.filter(reported -> reported.role().equals("standby")).isEmpty()) {
+      return PRIMARY_MISSED_TIMEOUT;
     }
-    return node.managed() && health.isEmpty() ? DOUBTFUL : SESSION;
+    return node.managed() && health.isEmpty() ? AGENT_SILENT_TIMEOUT : SESSION_TIMEOUT;
   }
 
   private static Set<String> names(Nodes nodes, Predicate<Node> condition) {
@@ -184,7 +185,7 @@ final class PostgresReader {
 
   static PostgresSession connect(Nodes nodes, Node node, Credential credential, Duration limit)
       throws SQLException {
-    Endpoint at = node.endpoint();
+    Endpoint endpoint = node.endpoint();
     return SqlSession.shared(
         nodes,
         node,
@@ -196,7 +197,8 @@ final class PostgresReader {
                 all,
                 (password, left) ->
                     PostgresSession.open(
-                        new PostgresLogin(at.host(), at.port(), credential.user(), password),
+                        new PostgresLogin(
+                            endpoint.host(), endpoint.port(), credential.user(), password),
                         left)));
   }
 
@@ -206,18 +208,19 @@ final class PostgresReader {
    * @param awaitCatchUp whether to wait briefly for the standbys to receive what a primary has just
    *     written
    */
-  static PostgresState read(PostgresSession session, boolean patient) throws SQLException {
+  static PostgresState read(PostgresSession session, boolean awaitCatchUp) throws SQLException {
     Map<String, String> row = new HashMap<>(session.row(ROLE).orElseThrow());
-    row.putAll(session.row(is(row, "standby") ? OF_STANDBY : OF_PRIMARY).orElseThrow());
-    row.putAll(session.row(FILES).orElseThrow());
-    long replayed = WalTrail.position(text(row, "replayed"));
+    row.putAll(
+        session.row(isTrue(row, "standby") ? STANDBY_POSITIONS : PRIMARY_POSITIONS).orElseThrow());
+    row.putAll(session.row(WAL_FILES).orElseThrow());
+    long replayed = WalPosition.parseLsn(text(row, "replayed"));
     var wal =
-        new WalTrail(
+        new WalPosition(
             Integer.parseInt(text(row, "timeline"), 16),
-            WalTrail.forks(text(row, "history")),
-            Math.max(replayed, WalTrail.position(text(row, "received"))),
+            WalPosition.parseHistory(text(row, "history")),
+            Math.max(replayed, WalPosition.parseLsn(text(row, "received"))),
             replayed,
-            WalTrail.beginning(
+            WalPosition.segmentStart(
                 "0".repeat(8) + text(row, "oldest"),
                 Long.parseLong(text(row, "bytes_per_wal_segment"))),
             Integer.parseInt(text(row, "newest"), 16));
@@ -229,25 +232,25 @@ final class PostgresReader {
         Long.parseLong("0" + text(row, "epoch")),
         text(row, "standing"),
         wal,
-        intake(row),
-        commits(session, row, patient && !is(row, "standby") ? wal.end() : 0),
+        recoveryState(row),
+        commits(session, row, awaitCatchUp && !isTrue(row, "standby") ? wal.end() : 0),
         slots(session),
         Integer.parseInt(text(row, "free")),
         capacity(session));
   }
 
-  private static PostgresState.Intake intake(Map<String, String> row) {
-    String held =
-        is(row, "paused")
+  private static PostgresState.Recovery recoveryState(Map<String, String> row) {
+    String delayReason =
+        isTrue(row, "paused")
             ? "its WAL replay is paused"
             : text(row, "delay").equals("0")
                 ? ""
                 : "it has a recovery_min_apply_delay, and delayed standbys are not supported";
-    return new PostgresState.Intake(
-        flow(row),
+    return new PostgresState.Recovery(
+        receiverState(row),
         text(row, "upstream"),
-        held,
-        is(row, "paused") || is(row, "conflict"),
+        delayReason,
+        isTrue(row, "paused") || isTrue(row, "conflict"),
         Long.parseLong(text(row, "replayed_at")));
   }
 
@@ -258,9 +261,9 @@ final class PostgresReader {
       slots.put(
           text(slot, "slot_name"),
           new PostgresState.Slot(
-              WalTrail.position(text(slot, "restart_lsn")),
-              is(slot, "active"),
-              is(slot, "spoilt")));
+              WalPosition.parseLsn(text(slot, "restart_lsn")),
+              isTrue(slot, "active"),
+              isTrue(slot, "spoilt")));
     }
     return slots;
   }
@@ -269,37 +272,38 @@ final class PostgresReader {
    * The WAL receiver starts only after the local WAL is replayed, so a received position marks the
    * end of the WAL.
    */
-  private static Flow flow(Map<String, String> row) {
-    if (!is(row, "standby")) {
-      return Flow.WRITES;
+  private static ReceiverState receiverState(Map<String, String> row) {
+    if (!isTrue(row, "standby")) {
+      return ReceiverState.PRIMARY;
     }
-    if (is(row, "listens")) {
-      return is(row, "hears") ? Flow.HEARS : Flow.LISTENS;
+    if (isTrue(row, "listens")) {
+      return isTrue(row, "hears") ? ReceiverState.STREAMING : ReceiverState.SILENT;
     }
-    return is(row, "drained")
-        ? Flow.DRAINED
-        : text(row, "received").isEmpty() ? Flow.REPLAYS : Flow.RESTS;
+    return isTrue(row, "drained")
+        ? ReceiverState.FULLY_REPLAYED
+        : text(row, "received").isEmpty() ? ReceiverState.REPLAYING : ReceiverState.STOPPED;
   }
 
   private static PostgresState.Commits commits(
       PostgresSession session, Map<String, String> row, long written) throws SQLException {
     var lags = new HashMap<String, Long>();
-    var current = new HashSet<String>();
+    var caughtUp = new HashSet<String>();
     var backlogs = new HashMap<String, PostgresState.Backlog>();
-    for (int look = 0;
-        look == 0
-            || (look < CATCH_UP_LOOKS && (current.size() < lags.size() || !backlogs.isEmpty()));
-        look++) {
-      session.pause(look == 0 ? Duration.ZERO : CATCH_UP_PAUSE);
+    for (int poll = 0;
+        poll == 0
+            || (poll < CATCH_UP_POLLS && (caughtUp.size() < lags.size() || !backlogs.isEmpty()));
+        poll++) {
+      session.pause(poll == 0 ? Duration.ZERO : CATCH_UP_PAUSE);
       backlogs.clear();
       for (Map<String, String> sender : session.rows(SENDERS)) {
         String name = text(sender, "application_name");
         if (name.startsWith("upm_")) {
           lags.put(name, Long.valueOf(text(sender, "lag")));
-          if (WalTrail.position(text(sender, "flush_lsn")) >= written) {
-            current.add(name);
+          if (WalPosition.parseLsn(text(sender, "flush_lsn")) >= written) {
+            caughtUp.add(name);
           }
-          if (is(sender, "unsettled") && WalTrail.position(text(sender, "replay_lsn")) < written) {
+          if (isTrue(sender, "unsettled")
+              && WalPosition.parseLsn(text(sender, "replay_lsn")) < written) {
             backlogs.put(
                 name,
                 new PostgresState.Backlog(
@@ -309,8 +313,8 @@ final class PostgresReader {
         }
       }
     }
-    String weakened = is(row, "standby") ? "" : session.value(DURABILITY);
-    return new PostgresState.Commits(text(row, "awaited"), weakened, lags, current, backlogs);
+    String unsafeSetting = isTrue(row, "standby") ? "" : session.value(DURABILITY);
+    return new PostgresState.Commits(text(row, "awaited"), unsafeSetting, lags, caughtUp, backlogs);
   }
 
   private static PostgresState.Capacity capacity(PostgresSession session) throws SQLException {
@@ -329,7 +333,7 @@ final class PostgresReader {
     return Objects.requireNonNull(row.get(column), column);
   }
 
-  private static boolean is(Map<String, String> row, String column) {
+  private static boolean isTrue(Map<String, String> row, String column) {
     return text(row, column).equals("t");
   }
 }

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 public final class PostgresReplication
     implements TopologyManager<PostgresReplicationSpec, PostgresObservation> {
 
-  private static final int LONGEST_USER = 63;
+  private static final int MAX_USER_NAME_LENGTH = 63;
 
   @Override
   public TopologyDescriptor<PostgresReplicationSpec> descriptor() {
@@ -49,13 +49,16 @@ public final class PostgresReplication
   public List<Problem> validate(PostgresReplicationSpec spec) {
     var problems = new SpecProblems();
     problems.require(
-        PostgresEngine.replicates(spec.mode()), "spec.mode", spec.mode(), "rpl_async or rpl_sync");
+        PostgresEngine.isReplicated(spec.mode()),
+        "spec.mode",
+        spec.mode(),
+        "rpl_async or rpl_sync");
     problems.servers(
         spec.members(),
-        place -> place == 0 ? "spec.primary" : "spec.standby[%d]".formatted(place - 1));
+        index -> index == 0 ? "spec.primary" : "spec.standby[%d]".formatted(index - 1));
     String user = spec.secret().replication();
     problems.require(
-        user.length() <= LONGEST_USER && user.chars().noneMatch(Character::isISOControl),
+        user.length() <= MAX_USER_NAME_LENGTH && user.chars().noneMatch(Character::isISOControl),
         "spec.secret.replication",
         user,
         "a user name of at most 63 characters");
@@ -71,7 +74,7 @@ public final class PostgresReplication
   @Override
   public Decision decide(
       PostgresReplicationSpec spec, PostgresObservation observed, Memory memory) {
-    return new PostgresDecide(new PostgresSight(spec, observed, memory)).decide();
+    return new PostgresDecide(new PostgresSituation(spec, observed, memory)).decide();
   }
 
   @Override
@@ -82,7 +85,7 @@ public final class PostgresReplication
   @Override
   public TopologyReport report(
       PostgresReplicationSpec spec, PostgresObservation observed, Memory memory) {
-    return new PostgresReport(new PostgresSight(spec, observed, memory)).report();
+    return new PostgresReport(new PostgresSituation(spec, observed, memory)).report();
   }
 
   @Override
@@ -98,22 +101,23 @@ public final class PostgresReplication
   @Override
   public Optional<PostgresReplicationSpec> specFor(
       SetView set, Optional<PostgresReplicationSpec> current, Memory memory) {
-    if (!PostgresEngine.replicates(set.mode()) || set.units().isEmpty()) {
+    if (!PostgresEngine.isReplicated(set.mode()) || set.units().isEmpty()) {
       return Optional.empty();
     }
     List<Standby> members = current.map(PostgresReplicationSpec::members).orElse(List.of());
     Predicate<String> isolated =
-        name -> members.stream().anyMatch(one -> one.isolated() && one.name().equals(name));
+        name ->
+            members.stream().anyMatch(member -> member.isolated() && member.name().equals(name));
     // The preference doesn't change during an operation, because each change of the spec restarts
     // the observation.
     Optional<String> chosen =
         current
             .map(spec -> spec.primary().name())
-            .map(wished ->
+            .map(preferred ->
                 new SourceWish(memory)
-                    .standing(wished)
+                    .standing(preferred)
                     .filter(_ -> memory.intent().isEmpty())
-                    .orElse(wished));
+                    .orElse(preferred));
     Endpoint primary =
         SourceWish.preferred(
             set,
@@ -140,8 +144,10 @@ public final class PostgresReplication
                 .toList(),
             new Service(
                 set.serviceType(),
-                current.map(spec -> spec.service().maxLagSeconds()).orElse(Service.USUAL_LAG)),
-            current.map(PostgresReplicationSpec::failover).orElse(Failover.USUAL),
+                current
+                    .map(spec -> spec.service().maxLagSeconds())
+                    .orElse(Service.DEFAULT_MAX_LAG_SECONDS)),
+            current.map(PostgresReplicationSpec::failover).orElse(Failover.DEFAULT),
             current.flatMap(PostgresReplicationSpec::promotion)));
   }
 
@@ -163,8 +169,9 @@ public final class PostgresReplication
     return memory
         .intent()
         .filter(intent ->
-            intent.kind().equals(Takeover.SWITCHOVER) || intent.kind().equals(Takeover.RESTART))
-        .filter(intent -> !intent.notes().containsKey(Takeover.CHOSEN))
+            intent.kind().equals(PostgresFailover.SWITCHOVER)
+                || intent.kind().equals(PostgresFailover.RESTART))
+        .filter(intent -> !intent.notes().containsKey(PostgresFailover.CHOSEN))
         .isPresent();
   }
 }

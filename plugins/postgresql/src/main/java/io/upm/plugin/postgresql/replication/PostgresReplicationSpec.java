@@ -96,7 +96,7 @@ public record PostgresReplicationSpec(
           @Min(1)
           @Max(86_400)
           int maxLagSeconds) {
-    static final int USUAL_LAG = 30;
+    static final int DEFAULT_MAX_LAG_SECONDS = 30;
   }
 
   /** When a standby replaces a failed primary. */
@@ -119,7 +119,7 @@ public record PostgresReplicationSpec(
           @Min(1)
           @Max(16)
           int synchronousStandbys) {
-    static final Failover USUAL = new Failover(true, 0, 1);
+    static final Failover DEFAULT = new Failover(true, 0, 1);
   }
 
   /** A user's request for a promotion. */

@@ -4,7 +4,7 @@ import io.upm.plugin.kit.topology.Lagging;
 import io.upm.plugin.kit.topology.NodeReports;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.SourceWish;
-import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
@@ -15,98 +15,112 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Builds the status that users see, and the routes of the Services. Pure. */
-record PostgresReport(PostgresSight sight) {
+record PostgresReport(PostgresSituation situation) {
 
   static final String PRIMARY = "Primary";
   static final String STANDBY = "Standby";
 
   TopologyReport report() {
-    List<NodeReport> nodes = sight.reports(this::of);
+    List<NodeReport> nodes = situation.reports(this::reportFor);
     Optional<String> problem =
         NodeReports.firstProblem(nodes)
             .or(() ->
-                sight
+                situation
                     .memory()
                     .intent()
                     .map(intent -> "a %s is in progress".formatted(intent.kind())))
             .or(() ->
-                new SourceWish(sight.memory()).isContent(sight.wished(), sight.source())
+                new SourceWish(situation.memory())
+                        .isContent(situation.preferredPrimary(), situation.primaryName())
                     ? Optional.empty()
-                    : Optional.of("a switchover to " + sight.wished() + " is pending"));
+                    : Optional.of(
+                        "a switchover to " + situation.preferredPrimary() + " is pending"));
     return new TopologyReport(
-        nodes, problem.isEmpty(), problem.orElse(sight.source() + " is the primary"));
+        nodes, problem.isEmpty(), problem.orElse(situation.primaryName() + " is the primary"));
   }
 
-  private NodeReport of(Seen server) {
-    Optional<Seen> primary = sight.serving();
+  private NodeReport reportFor(ReachableServer server) {
+    Optional<ReachableServer> primary = situation.writablePrimary();
     if (primary.isEmpty()) {
       // Standbys keep serving reads with the data that they have.
-      boolean reads =
+      boolean servesReads =
           server.belongs()
-              && server.isWhole()
+              && server.hasAllAckedCommits()
               && !server.isPrimary()
-              && !server.name().equals(sight.source());
-      return told(
+              && !server.name().equals(situation.primaryName());
+      return nodeReport(
           server,
-          withoutPrimary(server),
+          problemWithoutPrimary(server),
           OptionalLong.empty(),
-          reads ? Optional.of(Route.READONLY) : Optional.empty());
+          servesReads ? Optional.of(Route.READONLY) : Optional.empty());
     }
     if (server.equals(primary.get())) {
-      return told(server, unsafe(server), OptionalLong.empty(), Optional.of(Route.READWRITE));
+      return nodeReport(
+          server, durabilityProblem(server), OptionalLong.empty(), Optional.of(Route.READWRITE));
     }
     if (!server.belongs()) {
-      return told(server, "", OptionalLong.empty(), Optional.empty());
+      return nodeReport(server, "", OptionalLong.empty(), Optional.empty());
     }
-    String problem = new StandbyCare(sight, primary.get()).problem(server);
+    String problem = new StandbyMaintenance(situation, primary.get()).problem(server);
     if (!problem.isEmpty()) {
-      return told(server, problem, OptionalLong.empty(), Optional.empty());
+      return nodeReport(server, problem, OptionalLong.empty(), Optional.empty());
     }
-    OptionalLong lag = OptionalLong.of(PostgresSight.lag(server, primary.get()));
-    Lagging lagging = sight.lagging();
-    return told(
+    OptionalLong lag = OptionalLong.of(PostgresSituation.lagSeconds(server, primary.get()));
+    Lagging lagging = situation.lagging();
+    return nodeReport(
         server,
         lagging.problem(server.name(), lag),
         lag,
         lagging.names().contains(server.name()) ? Optional.empty() : Optional.of(Route.READONLY));
   }
 
-  private String withoutPrimary(Seen server) {
+  private String problemWithoutPrimary(ReachableServer server) {
     Optional<Intent> promotion =
-        sight.memory().intent().filter(one -> one.notes().containsKey(Takeover.CHOSEN));
-    if (promotion.isPresent() && server.name().equals(sight.source()) && !server.isPrimary()) {
-      return sight.at().isBefore(promotion.get().deadline())
+        situation.memory().intent().filter(one -> one.notes().containsKey(PostgresFailover.CHOSEN));
+    if (promotion.isPresent()
+        && server.name().equals(situation.primaryName())
+        && !server.isPrimary()) {
+      return situation.at().isBefore(promotion.get().deadline())
           ? "it is being promoted, and is replaying its remaining WAL first"
-          : "its promotion is overdue. " + new PostgresWaits(sight).overduePromotion().unblock();
+          : "its promotion is overdue. "
+              + new PostgresWaits(situation).overduePromotion().unblock();
     }
-    return sight
-        .refusal(sight.source())
+    return situation
+        .refusal(situation.primaryName())
         .filter(refusal -> !refusal.isStartingOrStopping())
-        .map(_ -> "its primary %s is running, but UPM can't log in to it".formatted(sight.source()))
+        .map(_ ->
+            "its primary %s is running, but UPM can't log in to it"
+                .formatted(situation.primaryName()))
         .orElse("there is no primary");
   }
 
-  private String unsafe(Seen primary) {
-    if (!sight.wantsPromise()) {
+  private String durabilityProblem(ReachableServer primary) {
+    if (!situation.needsSynchronousQuorum()) {
       return "";
     }
-    CommitQuorum known = CommitQuorum.in(sight.memory());
-    CommitQuorum wanted =
-        CommitQuorum.wanted(
-            sight, sight.members().stream().map(Participant::name).toList(), primary.name());
+    CommitQuorum recorded = CommitQuorum.readFrom(situation.memory());
+    CommitQuorum desired =
+        CommitQuorum.desired(
+            situation,
+            situation.members().stream().map(Participant::name).toList(),
+            primary.name());
     if (!primary.state().commits().durable()) {
       return "its %s is not on, so acknowledged commits can be lost, and there is no automatic failover"
-          .formatted(primary.state().commits().weakened());
+          .formatted(primary.state().commits().unsafeSetting());
     }
-    if (sight.where(one -> sight.streams(one, primary)).size() < known.needed()) {
+    if (situation.where(one -> situation.isStreaming(one, primary)).size()
+        < recorded.requiredAcks()) {
       return "its commits are waiting for unavailable standbys";
     }
-    return known.equals(wanted) ? "" : "not all of its standbys are in the synchronous quorum yet";
+    return recorded.equals(desired)
+        ? ""
+        : "not all of its standbys are in the synchronous quorum yet";
   }
 
-  private NodeReport told(Seen server, String problem, OptionalLong lag, Optional<Route> route) {
-    long behind =
-        sight.serving().map(primary -> primary.wal().end()).orElse(server.wal().end())
+  private NodeReport nodeReport(
+      ReachableServer server, String problem, OptionalLong lag, Optional<Route> route) {
+    long bytesBehind =
+        situation.writablePrimary().map(primary -> primary.wal().end()).orElse(server.wal().end())
             - server.wal().replayed();
     return new NodeReport(
         server.name(),
@@ -114,8 +128,8 @@ record PostgresReport(PostgresSight sight) {
         problem.isEmpty(),
         problem,
         lag,
-        WalTrail.lsn(server.wal().end()),
+        WalPosition.formatLsn(server.wal().end()),
         route,
-        Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, behind)));
+        Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, bytesBehind)));
   }
 }

@@ -19,33 +19,33 @@ import java.util.Set;
  * @param freeSlots how many more replication slots it can have
  */
 record PostgresState(
-    String life,
+    String runId,
     String process,
-    String system,
-    String restore,
+    String systemId,
+    String restoreId,
     long epoch,
-    String standing,
-    WalTrail wal,
-    Intake intake,
+    String dataMarker,
+    WalPosition wal,
+    Recovery recovery,
     Commits commits,
     Map<String, Slot> slots,
     int freeSlots,
     Capacity capacity) {
 
   /** How a server gets its WAL. */
-  enum Flow {
+  enum ReceiverState {
     /** It is a primary, and writes its own WAL. */
-    WRITES,
+    PRIMARY,
     /** It has recently received a message from its upstream server. */
-    HEARS,
+    STREAMING,
     /** Its WAL receiver is running, but receives nothing. */
-    LISTENS,
+    SILENT,
     /** It has no WAL receiver, and may have more local WAL than it has reported so far. */
-    REPLAYS,
+    REPLAYING,
     /** It has no WAL receiver, and knows where its WAL ends. */
-    RESTS,
+    STOPPED,
     /** It has no WAL receiver, and has replayed all its WAL. */
-    DRAINED
+    FULLY_REPLAYED
   }
 
   /**
@@ -56,7 +56,12 @@ record PostgresState(
    * @param replayedAt time of the last commit or checkpoint that it has replayed, in epoch seconds
    *     of the primary's clock
    */
-  record Intake(Flow flow, String upstream, String held, boolean stalled, long replayedAt) {}
+  record Recovery(
+      ReceiverState receiverState,
+      String primaryConninfo,
+      String delayReason,
+      boolean stalled,
+      long replayedAt) {}
 
   /**
    * How a primary commits, and how far its standbys are.
@@ -69,17 +74,17 @@ record PostgresState(
    *     measured
    */
   record Commits(
-      String awaited,
-      String weakened,
+      String synchronousStandbyNames,
+      String unsafeSetting,
       Map<String, Long> lags,
-      Set<String> current,
+      Set<String> caughtUp,
       Map<String, Backlog> backlogs) {
 
     /**
      * Whether a commit is on the disks of the primary and the synchronous standbys when it returns.
      */
     boolean durable() {
-      return weakened.isEmpty();
+      return unsafeSetting.isEmpty();
     }
   }
 
@@ -94,33 +99,35 @@ record PostgresState(
    *
    * @param stale whether it no longer retains WAL, or retains dead rows for a standby that has left
    */
-  record Slot(long kept, boolean active, boolean spoilt) {}
+  record Slot(long restartLsn, boolean active, boolean stale) {}
 
   /**
    * The settings that must not be lower on a standby than on its primary.
    *
    * @param overridden the settings that the command line raises above their configured values
    */
-  record Capacity(Map<String, Integer> values, Set<String> raised) {
+  record Capacity(Map<String, Integer> values, Set<String> overridden) {
     boolean exceeds(Capacity other, Collection<String> names) {
       return names.stream()
           .anyMatch(name -> values.getOrDefault(name, 0) > other.values.getOrDefault(name, 0));
     }
   }
 
-  boolean is(Flow flow) {
-    return intake.flow() == flow;
+  boolean is(ReceiverState receiverState) {
+    return recovery.receiverState() == receiverState;
   }
 
   /**
    * Whether {@link WalPosition#end} is the end of all its WAL, and stays so until it receives more.
    */
-  boolean rests() {
-    return is(Flow.RESTS) || is(Flow.DRAINED);
+  boolean hasFinalWalPosition() {
+    return is(ReceiverState.STOPPED) || is(ReceiverState.FULLY_REPLAYED);
   }
 
   /** Whether it has WAL left to replay, and no query or setting blocks that. */
-  public boolean isReplayingUnhindered() {
-    return !is(Flow.DRAINED) && !intake().stalled() && intake().held().isEmpty();
+  public boolean isReplayProgressing() {
+    return !is(ReceiverState.FULLY_REPLAYED)
+        && !recovery().stalled()
+        && recovery().delayReason().isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.ServerIdentity;
 import io.upm.plugin.postgresql.client.Quoted;
-import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
@@ -18,37 +18,37 @@ import java.util.Map;
 record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
 
   static final ServerIdentity<PostgresState> IDENTITY =
-      new ServerIdentity<>("life", PostgresState::life, "the server was restarted");
+      new ServerIdentity<>("life", PostgresState::runId, "the server was restarted");
 
   /** Two servers have the same value only if two names in the spec lead to one process. */
   static final ServerIdentity<PostgresState> PROCESS =
       new ServerIdentity<>(
-          "process", state -> state.life() + "/" + state.process(), "the server was restarted");
+          "process", state -> state.runId() + "/" + state.process(), "the server was restarted");
 
-  static final String FENCE = "stop-receiving";
+  static final String STOP_RECEIVING = "stop-receiving";
   static final String PROMOTE = "promote";
   static final String FOLLOW = "follow";
-  static final String AWAIT = "await-standbys";
-  static final String VOUCH = "count-as-witness";
-  static final String CLOSE = "close";
-  static final String SLOTS = "keep-slots";
-  static final String UNBLOCK = "unblock-replay";
+  static final String SET_SYNCHRONOUS_STANDBYS = "await-standbys";
+  static final String MARK_IN_SYNC = "count-as-witness";
+  static final String FENCE_STALE_PRIMARY = "close";
+  static final String RECONCILE_SLOTS = "keep-slots";
+  static final String UNBLOCK_REPLAY = "unblock-replay";
 
   static final String EPOCH = "epoch";
   static final String NAMES = "names";
-  static final String AWAITED = "awaited";
+  static final String SYNCHRONOUS_STANDBYS = "awaited";
   static final String TIMELINE = "timeline";
   static final String UPSTREAM = "upstream";
   static final String DROP = "drop";
 
-  private static final int LONGEST_NAME = 50;
+  private static final int MAX_PLAIN_NAME_LENGTH = 50;
 
   /**
    * Returns the name of a server's slot on the other servers, which is also its application name.
    */
-  static String slot(String server) {
+  static String slotName(String server) {
     String plain = server.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
-    return plain.length() <= LONGEST_NAME && plain.replace('_', '-').equals(server)
+    return plain.length() <= MAX_PLAIN_NAME_LENGTH && plain.replace('_', '-').equals(server)
         ? "upm_" + plain
         : "upm_%.50s_%08x".formatted(plain, server.hashCode());
   }
@@ -57,27 +57,32 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
    * Returns a server's {@code primary_conninfo}. The password is in the password file, because the
    * server would log it.
    */
-  String upstream(String server, Participant primary) {
+  String primaryConninfo(String server, Participant primary) {
     // A primary that shuts down waits for a hung standby until wal_sender_timeout has passed.
     return "host=%s port=%d user=%s dbname=postgres application_name=%s options=--wal_sender_timeout=10s"
         .formatted(
             primary.host(),
             primary.port(),
             Quoted.connection(spec.secret().replication()),
-            slot(server));
+            slotName(server));
   }
 
-  Decision fence(List<Seen> servers, String reason) {
-    return step(FENCE, servers.getFirst(), Map.of(NAMES, Respondent.names(servers, ",")), reason);
+  Decision stopReceiving(List<ReachableServer> servers, String reason) {
+    return step(
+        STOP_RECEIVING, servers.getFirst(), Map.of(NAMES, Respondent.names(servers, ",")), reason);
   }
 
-  Decision promote(Seen server, int timeline, String awaited, List<Seen> followers) {
+  Decision promote(
+      ReachableServer server,
+      int timeline,
+      String synchronousStandbys,
+      List<ReachableServer> followers) {
     var arguments =
         Map.of(
             TIMELINE,
             Integer.toString(timeline),
-            AWAITED,
-            awaited,
+            SYNCHRONOUS_STANDBYS,
+            synchronousStandbys,
             NAMES,
             Respondent.names(followers, ","));
     return step(
@@ -87,34 +92,35 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
         "the server is being promoted to primary on timeline " + timeline);
   }
 
-  Decision follow(Seen server, String primary) {
+  Decision follow(ReachableServer server, String primary) {
     return step(
         FOLLOW, server, Map.of(UPSTREAM, primary), "the standby must stream from " + primary);
   }
 
-  Decision await(Seen primary, String setting) {
+  Decision setSynchronousStandbys(ReachableServer primary, String setting) {
     return step(
-        AWAIT,
+        SET_SYNCHRONOUS_STANDBYS,
         primary,
-        Map.of(AWAITED, setting),
+        Map.of(SYNCHRONOUS_STANDBYS, setting),
         "commits must wait for " + (setting.isEmpty() ? "no standby" : setting));
   }
 
-  Decision vouch(Seen server) {
-    return step(VOUCH, server, Map.of(), "the standby has caught up and now counts as in sync");
+  Decision markInSync(ReachableServer server) {
+    return step(
+        MARK_IN_SYNC, server, Map.of(), "the standby has caught up and now counts as in sync");
   }
 
-  Decision unblock(Seen server) {
+  Decision unblockReplay(ReachableServer server) {
     return step(
-        UNBLOCK,
+        UNBLOCK_REPLAY,
         server,
         Map.of(),
         "writes are waiting for its WAL replay, which is paused or blocked by a query");
   }
 
-  Decision close(Seen server) {
+  Decision fenceStalePrimary(ReachableServer server) {
     return step(
-        CLOSE,
+        FENCE_STALE_PRIMARY,
         server,
         Map.of(),
         "the server is writable but is not the primary, so it must be fenced");
@@ -126,13 +132,19 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
    * @param restartPositions the slots that must exist, each with the oldest position that it must
    *     retain
    */
-  Decision slots(Seen server, Map<String, Long> kept, List<String> dropped) {
+  Decision reconcileSlots(
+      ReachableServer server, Map<String, Long> restartPositions, List<String> dropped) {
     var arguments =
         new HashMap<>(
-            Map.of(NAMES, String.join(",", kept.keySet()), DROP, String.join(",", dropped)));
-    kept.forEach((slot, position) -> arguments.put(slot, WalTrail.lsn(position)));
+            Map.of(
+                NAMES,
+                String.join(",", restartPositions.keySet()),
+                DROP,
+                String.join(",", dropped)));
+    restartPositions.forEach(
+        (slot, position) -> arguments.put(slot, WalPosition.formatLsn(position)));
     return step(
-        SLOTS,
+        RECONCILE_SLOTS,
         server,
         arguments,
         "its replication slots must retain exactly the WAL that the other servers need");
@@ -143,12 +155,12 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
    *
    * @param lowerSettings whether it also applies the lowered settings of its configuration
    */
-  Call restart(Seen server, boolean lower, String reason) {
+  Call restartAsStandby(ReachableServer server, boolean lowerSettings, String reason) {
     return new Call(
         server.name(),
         RestartAsStandby.NAME,
-        Map.of("lower", Boolean.toString(lower)),
-        "restart-" + server.state().life(),
+        Map.of("lower", Boolean.toString(lowerSettings)),
+        "restart-" + server.state().runId(),
         reason);
   }
 
@@ -157,8 +169,12 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
    *
    * @param attemptId the call runs once for each value
    */
-  Call refill(
-      String server, String occasion, Seen primary, CloneStandby.Former former, String reason) {
+  Call reclone(
+      String server,
+      String attemptId,
+      ReachableServer primary,
+      CloneStandby.OldDataPolicy oldData,
+      String reason) {
     var parameters =
         Map.of(
             ActionDescriptor.DONOR,
@@ -170,14 +186,19 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             "port",
             Integer.toString(primary.member().port()),
             "former",
-            former.word(),
+            oldData.parameterValue(),
             EPOCH,
             Long.toString(epoch));
     return new Call(
-        server, ActionDescriptor.CLONE, parameters, former.word() + "-" + occasion, reason);
+        server,
+        ActionDescriptor.CLONE,
+        parameters,
+        oldData.parameterValue() + "-" + attemptId,
+        reason);
   }
 
-  private Decision step(String kind, Seen server, Map<String, String> arguments, String reason) {
+  private Decision step(
+      String kind, ReachableServer server, Map<String, String> arguments, String reason) {
     var all = new HashMap<>(arguments);
     all.put(EPOCH, Long.toString(epoch));
     return new Perform(IDENTITY.step(kind, server, all, reason));

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.WriteQuorum;
-import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.WaitFor;
 import java.time.Duration;
@@ -19,36 +19,37 @@ import java.util.stream.Collectors;
  * <p>A server that responds with an error is running. The hint is then about that error, and never
  * offers a promotion that loses data.
  */
-record PostgresWaits(PostgresSight sight) {
+record PostgresWaits(PostgresSituation situation) {
 
   /**
    * Agents report only once a second that a standby has lost its primary, and servers without an
    * agent never do.
    */
-  private static final Duration AGAIN = Duration.ofMillis(300);
+  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(300);
 
   /** No primary is chosen before each server has been read once. */
-  Decision firstContact() {
-    return refusalOfAny(sight.unknown(), _ -> true)
-        .orElseGet(() -> sight.awaitFirstSight("make it reachable, or set isolated to true on it"));
+  Decision awaitFirstContact() {
+    return awaitFirstRefusingServer(situation.unknown(), _ -> true)
+        .orElseGet(
+            () -> situation.awaitFirstSight("make it reachable, or set isolated to true on it"));
   }
 
   /** UPM can't read the primary, but this standby still streams from it. */
-  Decision primaryStillStreams(Seen standby) {
-    String primary = sight.source();
-    Optional<LoginRefusal> refusal = sight.refusal(primary);
+  Decision primaryStillStreams(ReachableServer standby) {
+    String primary = situation.primaryName();
+    Optional<LoginRefusal> refusal = situation.refusal(primary);
     if (refusal.isPresent()) {
-      WaitFor wait = refused(primary, refusal.get());
+      WaitFor wait = awaitLogin(primary, refusal.get());
       return refusal.get().isStartingOrStopping()
-          ? new WaitFor(wait.predicate(), sight.at().plus(AGAIN), wait.unblock())
+          ? new WaitFor(wait.predicate(), situation.at().plus(RECHECK_INTERVAL), wait.unblock())
           : wait;
     }
     return new WaitFor(
         "UPM can reach %s. There is no failover, because %s is still streaming from it"
             .formatted(primary, standby.name()),
-        sight.at().plus(AGAIN),
+        situation.at().plus(RECHECK_INTERVAL),
         "%s is running. Check that the runtime can reach it on port %d"
-            .formatted(primary, sight.member(primary).orElseThrow().port()));
+            .formatted(primary, situation.member(primary).orElseThrow().port()));
   }
 
   /**
@@ -57,59 +58,68 @@ record PostgresWaits(PostgresSight sight) {
    * @param inSyncStandbys the standbys that still have every commit that they acknowledged
    * @param hasAllCommits whether it is proven that one of them has every acknowledged commit
    */
-  Decision noFailover(List<Seen> witnesses, boolean proven) {
-    String primary = sight.source();
-    String why = proven ? "spec.failover.automatic is false" : whyUnproven(witnesses);
-    Optional<Seen> lossless =
-        witnesses.stream()
-            .filter(one -> proven && one.belongs())
-            .max(Comparator.comparing(Seen::wal, WalTrail.ORDER));
-    return refusalOfAny(List.of(primary), one -> lossless.isEmpty() || !one.isStartingOrStopping())
+  Decision failoverBlocked(List<ReachableServer> inSyncStandbys, boolean hasAllCommits) {
+    String primary = situation.primaryName();
+    String reason =
+        hasAllCommits ? "spec.failover.automatic is false" : dataLossRisk(inSyncStandbys);
+    Optional<ReachableServer> lossless =
+        inSyncStandbys.stream()
+            .filter(candidate -> hasAllCommits && candidate.belongs())
+            .max(Comparator.comparing(ReachableServer::wal, WalPosition.ORDER));
+    return awaitFirstRefusingServer(
+            List.of(primary), candidate -> lossless.isEmpty() || !candidate.isStartingOrStopping())
         .or(() ->
-            refusalOfAny(sight.unknown(), one -> lossless.isEmpty() && !one.isStartingOrStopping()))
+            awaitFirstRefusingServer(
+                situation.unknown(),
+                candidate -> lossless.isEmpty() && !candidate.isStartingOrStopping()))
         .orElseGet(() ->
-            sight.waitFor(
-                "%s is back with its data. Failover is blocked because %s".formatted(primary, why),
+            situation.waitFor(
+                "%s is back with its data. Failover is blocked because %s"
+                    .formatted(primary, reason),
                 lossless
-                    .map(one ->
+                    .map(candidate ->
                         "Bring %s back, or promote %s without data loss: upm promote --to %<s"
-                            .formatted(primary, one.name()))
-                    .orElseGet(this::lossyPromotion)));
+                            .formatted(primary, candidate.name()))
+                    .orElseGet(this::forcedPromotionHint)));
   }
 
   /** The chosen standby is still in recovery after the promotion's deadline. */
   WaitFor overduePromotion() {
-    String chosen = sight.source();
-    boolean managed = sight.known(chosen).filter(sight::isManaged).isPresent();
+    String chosen = situation.primaryName();
+    boolean managed = situation.known(chosen).filter(situation::isManaged).isPresent();
     return WaitFor.forUser(
         "%s has replayed its WAL. Its promotion has taken more than %d s"
-            .formatted(chosen, Takeover.LIMIT.toSeconds()),
+            .formatted(chosen, PostgresFailover.TIMEOUT.toSeconds()),
         "Wait while pg_last_wal_replay_lsn() advances on %s. Otherwise check its log and its disk,"
                 .formatted(chosen)
             + (managed ? " and delete Pod " + chosen : " and restart it")
             + ". UPM then chooses the primary again");
   }
 
-  private String whyUnproven(List<Seen> witnesses) {
-    WriteQuorum quorum = CommitQuorum.in(sight.memory()).of(sight.source());
-    Set<String> unheard = quorum.unheard(witnesses.stream().map(Seen::name).toList());
+  private String dataLossRisk(List<ReachableServer> inSyncStandbys) {
+    WriteQuorum quorum =
+        CommitQuorum.readFrom(situation.memory()).forPrimary(situation.primaryName());
+    Set<String> missing =
+        quorum.unheard(inSyncStandbys.stream().map(ReachableServer::name).toList());
     return quorum.needed() == 0
         ? "it may have commits that no standby has"
-        : "only %s may have its last commits".formatted(String.join(", ", unheard));
+        : "only %s may have its last commits".formatted(String.join(", ", missing));
   }
 
   /** The hint names only a server with the set's data or a restored backup, never an empty one. */
-  private String lossyPromotion() {
-    String primary = sight.source();
-    return sight
-        .where(one ->
-            one.belongs()
-                && (sight.isKin(one)
-                    || !one.state().restore().isEmpty()
-                    || (one.name().equals(primary) && !one.isBlank())))
+  private String forcedPromotionHint() {
+    String primary = situation.primaryName();
+    return situation
+        .where(candidate ->
+            candidate.belongs()
+                && (situation.isSameCluster(candidate)
+                    || !candidate.state().restoreId().isEmpty()
+                    || (candidate.name().equals(primary) && !candidate.isEmpty())))
         .stream()
-        .max(Comparator.comparing(sight::isKin).thenComparing(Seen::wal, WalTrail.ORDER))
-        .map(Seen::name)
+        .max(
+            Comparator.comparing(situation::isSameCluster)
+                .thenComparing(ReachableServer::wal, WalPosition.ORDER))
+        .map(ReachableServer::name)
         .map(name ->
             (name.equals(primary)
                     ? "If the current data of %s is the right data, run: ".formatted(primary)
@@ -123,32 +133,37 @@ record PostgresWaits(PostgresSight sight) {
   }
 
   /** The primary is writable, but a standby can't be read. */
-  Optional<Decision> unreachableStandby(Seen primary) {
-    List<String> missing = CommitQuorum.in(sight.memory()).blockedBy(primary);
-    if (missing.isEmpty() || sight.unknown().isEmpty()) {
-      return refusalOfAny(sight.unknown(), _ -> true).or(sight::awaitUnknown);
+  Optional<Decision> unreachableStandby(ReachableServer primary) {
+    List<String> missing = CommitQuorum.readFrom(situation.memory()).missingStandbys(primary);
+    if (missing.isEmpty() || situation.unknown().isEmpty()) {
+      return awaitFirstRefusingServer(situation.unknown(), _ -> true).or(situation::awaitUnknown);
     }
-    String fence =
+    String fenceCommands =
         missing.stream().map(name -> "upm fence " + name).collect(Collectors.joining("; "));
     return Optional.of(
-        sight.waitFor(
+        situation.waitFor(
             "%s is reachable. Commits on %s are waiting for a synchronous standby"
-                .formatted(String.join(" or ", sight.unknown()), primary.name()),
+                .formatted(String.join(" or ", situation.unknown()), primary.name()),
             "Bring a standby back. To let commits continue with fewer synchronous"
                 + " standbys until you unfence, run: "
-                + fence));
+                + fenceCommands));
   }
 
-  private Optional<Decision> refusalOfAny(List<String> servers, Predicate<LoginRefusal> counts) {
+  private Optional<Decision> awaitFirstRefusingServer(
+      List<String> servers, Predicate<LoginRefusal> isRelevant) {
     return servers.stream()
         .flatMap(name ->
-            sight.refusal(name).filter(counts).<Decision>map(one -> refused(name, one)).stream())
+            situation
+                .refusal(name)
+                .filter(isRelevant)
+                .<Decision>map(candidate -> awaitLogin(name, candidate))
+                .stream())
         .findFirst();
   }
 
-  private WaitFor refused(String server, LoginRefusal refusal) {
+  private WaitFor awaitLogin(String server, LoginRefusal refusal) {
     return WaitFor.forUser(
         "UPM can log in to %s, which responds: %s".formatted(server, refusal.message()),
-        refusal.advice(server, sight));
+        refusal.advice(server, situation));
   }
 }

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * Restarts a server as a standby. The agent shuts the server down cleanly for this action, and that
  * sends a primary's last WAL to its standbys.
  */
-public final class RestartAsStandby implements AgentAction<RestartAsStandby.Wanted> {
+public final class RestartAsStandby implements AgentAction<RestartAsStandby.Parameters> {
 
   static final String NAME = "restart-as-standby";
 
-  private static final Duration CHECKPOINT = Duration.ofSeconds(30);
+  private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(30);
 
   /** Parameters of the action. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription(
               "If true, a primary applies the lowered values of max_connections and"
                   + " similar settings from its configuration.")
@@ -37,9 +37,9 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Want
           @Nullable String lower) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
+  public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        NAME, Wanted.class, false, ActionDescriptor.Engine.STOPPED, false);
+        NAME, Parameters.class, false, ActionDescriptor.Engine.STOPPED, false);
   }
 
   @Override
@@ -53,27 +53,28 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Want
    * checkpoint.
    */
   @Override
-  public void precheck(Wanted wanted, ActionContext context) {
-    if (!PostgresEngine.replicates(context.instance().mode())
+  public void precheck(Parameters parameters, ActionContext context) {
+    if (!PostgresEngine.isReplicated(context.instance().mode())
         && StandbyStart.epoch(PostgresLayout.of(context.instance()).data()) == 0) {
       throw PluginException.user(
           "%s is not part of a PostgresReplication, so nothing would promote it again"
               .formatted(context.instance().identity().unit()));
     }
-    try (var session = PostgresSession.beside(context.instance(), context.accounts(), CHECKPOINT)) {
+    try (var session =
+        PostgresSession.openLocal(context.instance(), context.accounts(), CHECKPOINT_TIMEOUT)) {
       session.run("CHECKPOINT");
     } catch (SQLException e) {
-      context.log("the checkpoint before the shutdown failed: " + PostgresFailure.sentence(e));
+      context.log("the checkpoint before the shutdown failed: " + PostgresFailure.message(e));
     }
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     var start = new StandbyStart(context.instance(), context.processes());
-    if ("true".equals(wanted.lower())) {
-      start.lower();
+    if ("true".equals(parameters.lower())) {
+      start.applyLoweredSettings();
     }
-    StandbyStart.signal(PostgresLayout.of(context.instance()).data());
+    StandbyStart.createStandbySignal(PostgresLayout.of(context.instance()).data());
     return new ActionResult("the server is starting as a standby", Map.of());
   }
 }

@@ -34,61 +34,63 @@ import java.util.stream.Stream;
  *
  * @param primaryConninfo the setting with which the server starts afterwards
  */
-record Rewind(ActionContext context, PostgresLogin primary, String upstream, InstantSource clock) {
+record Rewind(
+    ActionContext context, PostgresLogin primary, String primaryConninfo, InstantSource clock) {
 
   /** Options of a connection string that make a program exit when it loses its server. */
-  static final String BOUNDS =
+  static final String CONNECTION_TIMEOUTS =
       " connect_timeout=10 keepalives_idle=10 keepalives_interval=5 keepalives_count=4";
 
-  private static final Duration CHECKPOINT = Duration.ofMinutes(15);
-  private static final Duration REPLAY = Duration.ofMinutes(30);
+  private static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(30);
 
   /** The offset of the page's WAL position in a page header. */
-  private static final int PAGE_ADDRESS = 8;
+  private static final int PAGE_ADDRESS_OFFSET = 8;
 
   ActionResult run() {
     PostgresLayout layout = PostgresLayout.of(context.instance());
-    WalTrail theirs = checkpoint();
+    WalPosition primaryWal = checkpointPrimary();
     return FileWork.get(
         "the data directory can't be rewound",
         () -> {
           List<Path> segments = segments(layout.data().resolve("pg_wal"));
           int timeline = Integer.parseInt(segments.getLast().getFileName().toString(), 0, 8, 16);
-          if (timeline >= theirs.timeline()) {
+          if (timeline >= primaryWal.timeline()) {
             throw PluginException.user(
                 "its timeline %d is not older than the primary's".formatted(timeline));
           }
           Path history = segments.getLast().resolveSibling("%08X.history".formatted(timeline));
           Map<Integer, Long> forks =
-              WalTrail.forks(Files.exists(history) ? Files.readString(history) : "");
-          long parting =
-              new WalTrail(timeline, forks, Long.MAX_VALUE, 0, 0, timeline).parting(theirs);
-          if (parting < theirs.oldest()) {
+              WalPosition.parseHistory(Files.exists(history) ? Files.readString(history) : "");
+          long divergence =
+              new WalPosition(timeline, forks, Long.MAX_VALUE, 0, 0, timeline)
+                  .divergencePoint(primaryWal);
+          if (divergence < primaryWal.oldest()) {
             throw PluginException.user(
-                "the primary no longer has the WAL from " + WalTrail.lsn(parting));
+                "the primary no longer has the WAL from " + WalPosition.formatLsn(divergence));
           }
-          String kept = keep(segments, parting, layout.data());
-          Directories.write(StandbyStart.torn(layout), kept + "\n");
+          String saved = saveDivergedWal(segments, divergence, layout.data());
+          Directories.write(StandbyStart.rewindMarker(layout), saved + "\n");
           rewind(layout);
-          Files.delete(StandbyStart.torn(layout));
+          Files.delete(StandbyStart.rewindMarker(layout));
           return new ActionResult(
               ("the server was rewound to %s. Its diverged WAL, up to timeline %d, is kept"
                       + " in %s until discard-replaced")
-                  .formatted(WalTrail.lsn(parting), timeline, kept),
-              Map.of("replaced", kept, "divergedAt", WalTrail.lsn(parting)));
+                  .formatted(WalPosition.formatLsn(divergence), timeline, saved),
+              Map.of("replaced", saved, "divergedAt", WalPosition.formatLsn(divergence)));
         });
   }
 
   /** Before PostgreSQL 16, pg_rewind reads the primary's timeline from its last checkpoint. */
-  private WalTrail checkpoint() {
-    try (var session = PostgresSession.open(primary, CHECKPOINT)) {
+  private WalPosition checkpointPrimary() {
+    try (var session = PostgresSession.open(primary, CHECKPOINT_TIMEOUT)) {
       if (session.inRecovery()) {
         throw PluginException.user("the donor is not a primary");
       }
       session.run("CHECKPOINT");
       return PostgresReader.read(session, false).wal();
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
   }
 
@@ -101,55 +103,57 @@ record Rewind(ActionContext context, PostgresLogin primary, String upstream, Ins
     }
   }
 
-  private String keep(List<Path> segments, long parting, Path data) throws IOException {
+  private String saveDivergedWal(List<Path> segments, long divergence, Path data)
+      throws IOException {
     String name = DataExchange.asideName(DataExchange.REPLACED, clock.instant()) + "-wal";
-    Path kept = Files.createDirectories(data.resolveSibling(name));
+    Path saved = Files.createDirectories(data.resolveSibling(name));
     // pg_rewind deletes or overwrites unarchived files, and the primary may not have them.
-    new ReadyWal(data).copyInto(kept);
+    new ReadyWal(data).copyInto(saved);
     for (Path segment : segments) {
       long bytes = Files.size(segment);
-      long begins = WalTrail.beginning(segment.getFileName().toString(), bytes);
+      long start = WalPosition.segmentStart(segment.getFileName().toString(), bytes);
       // Recycled segments still contain the pages of their previous use.
-      if (begins + bytes > parting && address(segment) == begins) {
+      if (start + bytes > divergence && firstPageAddress(segment) == start) {
         Files.copy(
-            segment, kept.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            segment, saved.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
-    Directories.flushFiles(kept);
-    Directories.flush(kept);
+    Directories.flushFiles(saved);
+    Directories.flush(saved);
     return name;
   }
 
-  private static long address(Path segment) throws IOException {
+  private static long firstPageAddress(Path segment) throws IOException {
     try (var in = Files.newInputStream(segment)) {
       byte[] head =
-          Arrays.copyOf(in.readNBytes(PAGE_ADDRESS + Long.BYTES), PAGE_ADDRESS + Long.BYTES);
-      return ByteBuffer.wrap(head).order(ByteOrder.nativeOrder()).getLong(PAGE_ADDRESS);
+          Arrays.copyOf(
+              in.readNBytes(PAGE_ADDRESS_OFFSET + Long.BYTES), PAGE_ADDRESS_OFFSET + Long.BYTES);
+      return ByteBuffer.wrap(head).order(ByteOrder.nativeOrder()).getLong(PAGE_ADDRESS_OFFSET);
     }
   }
 
   private void rewind(PostgresLayout layout) throws IOException {
     PostgresPrograms programs = PostgresPrograms.of(context.instance());
     // After a crash, pg_rewind runs recovery in single-user mode, which a standby refuses.
-    Files.deleteIfExists(layout.data().resolve(StandbyStart.SIGNAL));
+    Files.deleteIfExists(layout.data().resolve(StandbyStart.STANDBY_SIGNAL));
     ServerStart.prepare(context.instance(), context.accounts());
-    String said =
+    String output =
         programs.run(
             context.processes(),
             "pg_rewind",
             List.of(
                 "--target-pgdata=" + layout.data(),
-                "--source-server=" + primary.conninfo(layout.passfile()) + BOUNDS,
+                "--source-server=" + primary.conninfo(layout.passfile()) + CONNECTION_TIMEOUTS,
                 "--config-file=" + layout.configuration()),
             "",
-            CloneStandby.LONGEST);
+            CloneStandby.COPY_TIMEOUT);
     if (!Files.exists(layout.data().resolve("backup_label"))) {
       throw PluginException.user(
-          "pg_rewind found nothing to do: " + PostgresPrograms.lastWords(said));
+          "pg_rewind found nothing to do: " + PostgresPrograms.lastLines(output));
     }
-    StandbyStart.copied(layout.data(), upstream);
+    StandbyStart.markCloned(layout.data(), primaryConninfo);
     // The data becomes consistent at a position that the primary may not have flushed yet.
-    checkpoint();
+    checkpointPrimary();
     // Recover to consistency here. Until then the server accepts no connections, so the topology
     // couldn't redirect it.
     programs.run(
@@ -163,8 +167,8 @@ record Rewind(ActionContext context, PostgresLogin primary, String upstream, Ins
             "--logging_collector=off",
             "--recovery_target=immediate",
             "--recovery_target_action=shutdown",
-            "--primary_conninfo=" + CloneStandby.streaming(context, primary)),
+            "--primary_conninfo=" + CloneStandby.replicationConninfo(context, primary)),
         "",
-        REPLAY);
+        REPLAY_TIMEOUT);
   }
 }

@@ -11,42 +11,47 @@ import java.util.Optional;
  * refuses all clients, so after a grace period their connection no longer prevents a failover.
  * Pure.
  */
-record SlowShutdown(PostgresSight sight) {
+record SlowShutdown(PostgresSituation situation) {
 
   /** Key of the fact with the time when the primary was first seen shutting down. */
   private static final String SINCE = "shutdownSince";
 
   /** A primary that exits in time sends all its WAL to the standbys, and needs no rewind. */
-  private static final Duration GRACE = Duration.ofSeconds(10);
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
   /** Starts the clock. Call it only while a standby still streams from the primary. */
-  Optional<Decision> noteStart() {
-    return isStopping() && sight.memory().fact(SINCE).isEmpty()
+  Optional<Decision> recordStart() {
+    return isStopping() && situation.memory().fact(SINCE).isEmpty()
         ? Optional.of(
             new Remember(
-                sight.memory().with(SINCE, sight.at().toString()),
-                sight.source() + " is shutting down"))
+                situation.memory().with(SINCE, situation.at().toString()),
+                situation.primaryName() + " is shutting down"))
         : Optional.empty();
   }
 
   /** Resets the clock. Call it while the primary is writable. */
-  Optional<Decision> noteEnd() {
-    return sight
+  Optional<Decision> recordEnd() {
+    return situation
         .memory()
         .fact(SINCE)
-        .map(_ -> new Remember(sight.memory().without(SINCE), sight.source() + " is writable"));
+        .map(_ ->
+            new Remember(
+                situation.memory().without(SINCE), situation.primaryName() + " is writable"));
   }
 
   boolean isOverdue() {
     return isStopping()
-        && sight
+        && situation
             .memory()
             .fact(SINCE)
-            .filter(since -> !sight.at().isBefore(Instant.parse(since).plus(GRACE)))
+            .filter(since -> !situation.at().isBefore(Instant.parse(since).plus(GRACE_PERIOD)))
             .isPresent();
   }
 
   private boolean isStopping() {
-    return sight.refusal(sight.source()).filter(LoginRefusal::isStartingOrStopping).isPresent();
+    return situation
+        .refusal(situation.primaryName())
+        .filter(LoginRefusal::isStartingOrStopping)
+        .isPresent();
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.Participant;
-import io.upm.plugin.postgresql.replication.PostgresSight.Seen;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Remember;
@@ -28,33 +28,38 @@ final class StandbyCalls {
   static final String SINCE = "fillingSince";
 
   /** Longer than the runtime's interval between two reconciliations of an unhealthy set. */
-  private static final long TURN_SECONDS = 10;
+  private static final long ROTATION_SECONDS = 10;
 
-  private final StandbyCare care;
-  private final PostgresSight sight;
-  private final Seen primary;
+  private final StandbyMaintenance maintenance;
+  private final PostgresSituation situation;
+  private final ReachableServer primary;
 
-  StandbyCalls(StandbyCare care) {
-    this.care = care;
-    this.sight = care.sight();
-    this.primary = care.primary();
+  StandbyCalls(StandbyMaintenance maintenance) {
+    this.maintenance = maintenance;
+    this.situation = maintenance.situation();
+    this.primary = maintenance.primary();
   }
 
   Optional<Decision> next() {
-    Memory memory = sight.memory();
-    List<Call> calls = refills();
-    Memory noted = noteWhoNeedsData(calls);
-    if (!noted.equals(memory)) {
+    Memory memory = situation.memory();
+    List<Call> calls = reclones();
+    Memory updated = recordPendingReclones(calls);
+    if (!updated.equals(memory)) {
       return Optional.of(
           new Remember(
-              noted, calls.isEmpty() ? "a standby has been cloned" : "a standby must be cloned"));
+              updated, calls.isEmpty() ? "a standby has been cloned" : "a standby must be cloned"));
     }
     // Restart one standby at a time, because commits may be waiting for the others.
-    care.standbys().flatMap(one -> restart(one).stream()).findFirst().ifPresent(calls::add);
+    maintenance
+        .standbys()
+        .flatMap(standby -> restartIfNecessary(standby).stream())
+        .findFirst()
+        .ifPresent(calls::add);
     return calls.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            calls.get(Math.floorMod(sight.at().getEpochSecond() / TURN_SECONDS, calls.size())));
+            calls.get(
+                Math.floorMod(situation.at().getEpochSecond() / ROTATION_SECONDS, calls.size())));
   }
 
   static String sinceFact(String server) {
@@ -64,43 +69,47 @@ final class StandbyCalls {
   /**
    * A failed clone restarts the server, so a re-clone stays pending until the standby is streaming.
    */
-  private Memory noteWhoNeedsData(List<Call> refills) {
-    List<String> unsettled =
-        sight.members().stream()
+  private Memory recordPendingReclones(List<Call> reclones) {
+    List<String> unhealthy =
+        situation.members().stream()
             .filter(Participant::belongs)
             .map(Participant::name)
-            .filter(name -> sight.known(name).filter(this::isSettled).isEmpty())
+            .filter(name -> situation.known(name).filter(this::isHealthy).isEmpty())
             .map(StandbyCalls::sinceFact)
             .toList();
-    var facts = new HashMap<>(sight.memory().facts());
-    facts.keySet().removeIf(fact -> fact.startsWith(SINCE) && !unsettled.contains(fact));
-    refills.forEach(call -> facts.putIfAbsent(sinceFact(call.node()), sight.at().toString()));
-    return sight.memory().withFacts(facts);
+    var facts = new HashMap<>(situation.memory().facts());
+    facts.keySet().removeIf(fact -> fact.startsWith(SINCE) && !unhealthy.contains(fact));
+    reclones.forEach(call -> facts.putIfAbsent(sinceFact(call.node()), situation.at().toString()));
+    return situation.memory().withFacts(facts);
   }
 
-  private boolean isSettled(Seen server) {
+  private boolean isHealthy(ReachableServer server) {
     return server.equals(primary)
-        || (care.flaw(server).isEmpty() && sight.streams(server, primary));
+        || (maintenance.dataProblem(server).isEmpty() && situation.isStreaming(server, primary));
   }
 
-  private List<Call> refills() {
+  private List<Call> reclones() {
     var calls = new ArrayList<Call>();
-    for (Seen server : care.standbys().toList()) {
-      care.flaw(server)
-          .filter(flaw -> care.isMended(server, flaw))
-          .map(flaw -> refill(server.name(), dataHash(server), flaw.former, flaw.words))
+    for (ReachableServer server : maintenance.standbys().toList()) {
+      maintenance
+          .dataProblem(server)
+          .filter(dataProblem -> maintenance.isReclonedAutomatically(server, dataProblem))
+          .map(dataProblem ->
+              reclone(
+                  server.name(), dataHash(server), dataProblem.oldData, dataProblem.description))
           .ifPresent(calls::add);
     }
-    sight.unknown().stream()
-        .filter(sight.seen().torn()::contains)
-        .map(name -> refill(name, 0, CloneStandby.Former.KEEP, "its rewind was interrupted"))
+    situation.unknown().stream()
+        .filter(situation.observation().interruptedRewinds()::contains)
+        .map(
+            name -> reclone(name, 0, CloneStandby.OldDataPolicy.KEEP, "its rewind was interrupted"))
         .forEach(calls::add);
     return calls;
   }
 
   /** Changes with a new volume or a new clone, but not with a restart. */
-  private static int dataHash(Seen server) {
-    return Objects.hash(server.state().system(), server.wal().oldest());
+  private static int dataHash(ReachableServer server) {
+    return Objects.hash(server.state().systemId(), server.wal().oldest());
   }
 
   /**
@@ -109,19 +118,20 @@ final class StandbyCalls {
    * @param data is part of the call's id, so that a server that loses its new data is re-cloned at
    *     once
    */
-  private Call refill(String server, int data, CloneStandby.Former former, String reason) {
-    Instant since = sight.memory().fact(sinceFact(server)).map(Instant::parse).orElse(sight.at());
-    long minutes = Math.max(0, Duration.between(since, sight.at()).toMinutes());
+  private Call reclone(String server, int data, CloneStandby.OldDataPolicy oldData, String reason) {
+    Instant since =
+        situation.memory().fact(sinceFact(server)).map(Instant::parse).orElse(situation.at());
+    long minutes = Math.max(0, Duration.between(since, situation.at()).toMinutes());
     int attempt = Long.SIZE - Long.numberOfLeadingZeros(minutes);
-    String occasion = "%x-%x-%d".formatted(since.getEpochSecond(), data, attempt);
-    return sight.steps().refill(server, occasion, primary, former, reason);
+    String attemptId = "%x-%x-%d".formatted(since.getEpochSecond(), data, attempt);
+    return situation.steps().reclone(server, attemptId, primary, oldData, reason);
   }
 
-  private Optional<Call> restart(Seen server) {
-    if (!sight.isManaged(server) || care.flaw(server).isPresent()) {
+  private Optional<Call> restartIfNecessary(ReachableServer server) {
+    if (!situation.isManaged(server) || maintenance.dataProblem(server).isPresent()) {
       return Optional.empty();
     }
-    if (care.isAstray(server)) {
+    if (maintenance.isOnAbandonedTimeline(server)) {
       // Restart only once per timeline, because something else may keep it from streaming.
       return Optional.of(
           new Call(
@@ -131,18 +141,21 @@ final class StandbyCalls {
               "timeline-" + primary.wal().timeline(),
               "the standby may be waiting for an abandoned timeline"));
     }
-    PostgresState.Capacity own = server.state().capacity();
-    PostgresState.Capacity needed = primary.state().capacity();
+    PostgresState.Capacity current = server.state().capacity();
+    PostgresState.Capacity primaryCapacity = primary.state().capacity();
     boolean paused =
-        !server.state().intake().held().isEmpty() && needed.exceeds(own, needed.values().keySet());
-    boolean spare =
-        own.exceeds(needed, own.raised())
-            && PostgresSight.lag(server, primary) == 0
-            && sight.unknown().isEmpty()
-            && care.standbys().allMatch(one -> sight.isCurrent(one, primary));
-    return paused || spare
+        !server.state().recovery().delayReason().isEmpty()
+            && primaryCapacity.exceeds(current, primaryCapacity.values().keySet());
+    boolean hasUnneededOverrides =
+        current.exceeds(primaryCapacity, current.overridden())
+            && PostgresSituation.lagSeconds(server, primary) == 0
+            && situation.unknown().isEmpty()
+            && maintenance.standbys().allMatch(standby -> situation.isCaughtUp(standby, primary));
+    return paused || hasUnneededOverrides
         ? Optional.of(
-            sight.steps().restart(server, false, "the standby must apply the primary's settings"))
+            situation
+                .steps()
+                .restartAsStandby(server, false, "the standby must apply the primary's settings"))
         : Optional.empty();
   }
 }

@@ -27,22 +27,22 @@ import java.util.stream.Collectors;
 record ImageTools(Instance instance, ProcessRunner processes, Map<String, String> environment)
     implements ProcessRunner {
   /** Copying data or building an index takes time in proportion to the size of the data. */
-  private static final Duration LIMIT = Duration.ofDays(7);
+  private static final Duration TIMEOUT = Duration.ofDays(7);
 
   ImageTools(Instance instance, ProcessRunner processes) {
     this(instance, processes, Map.of());
   }
 
   @Override
-  public Result run(ProcessSpec spec, byte[] input, Duration limit) {
+  public Result run(ProcessSpec spec, byte[] input, Duration timeout) {
     var all = new HashMap<>(spec.environment());
     all.putAll(environment);
-    return processes.run(new ProcessSpec(spec.command(), all, spec.directory()), input, limit);
+    return processes.run(new ProcessSpec(spec.command(), all, spec.directory()), input, timeout);
   }
 
   /** Returns the program's output. If it fails, throws with the last lines of its output. */
   String run(List<String> command) {
-    return succeeded(Path.of(command.getFirst()).getFileName().toString(), attempt(command));
+    return requireSuccess(Path.of(command.getFirst()).getFileName().toString(), attempt(command));
   }
 
   Result attempt(List<String> command) {
@@ -50,9 +50,9 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
   }
 
   private Result attempt(List<String> command, String input) {
-    ProcessSpec usual = PostgresPrograms.of(instance).spec("postgres", List.of());
-    var spec = new ProcessSpec(command, usual.environment(), usual.directory());
-    return run(spec, input.getBytes(StandardCharsets.UTF_8), LIMIT);
+    ProcessSpec postgres = PostgresPrograms.of(instance).spec("postgres", List.of());
+    var spec = new ProcessSpec(command, postgres.environment(), postgres.directory());
+    return run(spec, input.getBytes(StandardCharsets.UTF_8), TIMEOUT);
   }
 
   /**
@@ -62,7 +62,7 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
    * @param name the database's name as the server stores it. It is passed in a file, because Java
    *     corrupts arguments that aren't in the agent's own character set.
    */
-  void alone(Server server, byte[] name, List<String> statements) throws IOException {
+  void runSingleUser(Server server, byte[] name, List<String> statements) throws IOException {
     Path file = Files.write(instance.layout().run().resolve("database"), name);
     var command = new ArrayList<>(List.of("xargs", "-0", "-a", file.toString()));
     command.addAll(List.of(server.programs().resolve("postgres").toString(), "--single"));
@@ -74,28 +74,31 @@ record ImageTools(Instance instance, ProcessRunner processes, Map<String, String
     command.addAll(List.of("--synchronous_standby_names=", "--log_min_error_statement=panic"));
     command.add("--");
     String lines =
-        statements.stream().map(one -> one.replace('\n', ' ') + "\n").collect(Collectors.joining());
-    succeeded("database " + new String(name, StandardCharsets.UTF_8), attempt(command, lines));
+        statements.stream()
+            .map(statement -> statement.replace('\n', ' ') + "\n")
+            .collect(Collectors.joining());
+    requireSuccess("database " + new String(name, StandardCharsets.UTF_8), attempt(command, lines));
   }
 
   /**
    * Runs a query like {@link #runSingleUser}, and returns its only column, which must be of type
    * bytea.
    */
-  List<byte[]> ask(Server server, byte[] name, String query) throws IOException {
-    Path answer = instance.layout().run().resolve("answer");
+  List<byte[]> querySingleUser(Server server, byte[] name, String query) throws IOException {
+    Path outputFile = instance.layout().run().resolve("answer");
     String copy = "COPY (SELECT encode(one, 'hex') FROM (%s) asked(one)) TO %s";
-    alone(server, name, List.of(copy.formatted(query, Quoted.literal(answer.toString()))));
-    return Files.readAllLines(answer).stream().map(HexFormat.of()::parseHex).toList();
+    runSingleUser(
+        server, name, List.of(copy.formatted(query, Quoted.literal(outputFile.toString()))));
+    return Files.readAllLines(outputFile).stream().map(HexFormat.of()::parseHex).toList();
   }
 
   /** A data directory, with the folder of its programs and its configuration file. */
   record Server(Path programs, Path data, Path settings) {}
 
-  private static String succeeded(String what, Result result) {
+  private static String requireSuccess(String what, Result result) {
     if (!result.succeeded()) {
-      String words = PostgresPrograms.lastWords(result.output().replace("backend> ", ""));
-      throw PluginException.retryable(what + ": " + words, null);
+      String error = PostgresPrograms.lastLines(result.output().replace("backend> ", ""));
+      throw PluginException.retryable(what + ": " + error, null);
     }
     return result.output();
   }

@@ -44,13 +44,13 @@ final class MajorUpgrade {
    * A file in the new data directory, with the digests of the new and the old control file at the
    * time of the upgrade.
    */
-  private static final String UNSERVED = "upm_unserved";
+  private static final String NEVER_STARTED_MARKER = "upm_unserved";
 
   /**
    * Overrides all configuration files. The old generation's WAL is kept for its archive, and
    * nothing is sent.
    */
-  private static final String PRIVATE =
+  private static final String ISOLATED_OPTIONS =
       "-c config_file='%s' -c hba_file='%s' -c ssl=off -c synchronous_standby_names="
           + " -c archive_command= -c archive_library= -c default_transaction_read_only=off"
           + " -c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0";
@@ -63,7 +63,7 @@ final class MajorUpgrade {
   private final ImageTools tools;
   private final InstantSource clock;
   private final PostgresLayout layout;
-  private final Preparation preparation;
+  private final UpgradePreparation preparation;
   private final Path programs;
   private final Path sockets;
 
@@ -72,26 +72,27 @@ final class MajorUpgrade {
     this.tools = tools;
     this.clock = clock;
     this.layout = PostgresLayout.of(instance);
-    this.preparation = new Preparation(instance);
+    this.preparation = new UpgradePreparation(instance);
     this.programs = PostgresPrograms.of(instance).folder();
     this.sockets = instance.layout().run().resolve("upgrade");
   }
 
   /** Whether the file system can copy files without using more space. */
-  static boolean clones(ImageTools tools) throws IOException {
-    Path trial = tools.instance().layout().data().resolve(Preparation.FOLDERS + "trial");
+  static boolean supportsReflinks(ImageTools tools) throws IOException {
+    Path probe =
+        tools.instance().layout().data().resolve(UpgradePreparation.FOLDER_PREFIX + "trial");
     Path file = PostgresLayout.of(tools.instance()).data().resolve("PG_VERSION");
     try {
       return tools
-          .attempt(List.of("cp", "--reflink=always", file.toString(), trial.toString()))
+          .attempt(List.of("cp", "--reflink=always", file.toString(), probe.toString()))
           .succeeded();
     } finally {
-      Files.deleteIfExists(trial);
+      Files.deleteIfExists(probe);
     }
   }
 
   void run() throws IOException {
-    stopLeftover();
+    stopLeftoverServer();
     LOG.info("upgrading the data to PostgreSQL {}", instance.version());
     ActionResult result =
         layout
@@ -100,31 +101,33 @@ final class MajorUpgrade {
                 DataExchange.REPLACED,
                 0,
                 clock,
-                (made, staging) -> {
-                  convert(made, staging);
-                  prove(made);
+                (newData, staging) -> {
+                  convert(newData, staging);
+                  verifyAndAnalyze(newData);
                   Directories.write(
-                      made.resolve(UNSERVED), digest(made) + "\n" + digest(layout.data()) + "\n");
+                      newData.resolve(NEVER_STARTED_MARKER),
+                      digest(newData) + "\n" + digest(layout.data()) + "\n");
                   return new ActionResult("the data was upgraded", Map.of());
                 });
     LOG.info("{}", result.message());
   }
 
-  private void convert(Path made, Path staging) throws IOException {
-    ImageTools both = preparation.tools(staging, tools.processes());
-    Path former = settings(staging.resolve("former.conf"), preparation.settings(), true);
-    Path later =
+  private void convert(Path newData, Path staging) throws IOException {
+    ImageTools bothVersions = preparation.tools(staging, tools.processes());
+    Path old = settings(staging.resolve("former.conf"), preparation.settings(), true);
+    Path newSettings =
         settings(staging.resolve("later.conf"), SettingsFile.read(layout.configuration()), false);
     Path hba = Files.writeString(staging.resolve("hba.conf"), "local all all trust\n");
     // This runs crash recovery if the server was killed. pg_upgrade accepts only data that was shut
     // down cleanly.
-    both.alone(
-        new ImageTools.Server(preparation.programs(), layout.data(), former),
+    bothVersions.runSingleUser(
+        new ImageTools.Server(preparation.programs(), layout.data(), old),
         PostgresLogin.MAINTENANCE.getBytes(StandardCharsets.UTF_8),
         List.of());
     initdb(
-        made,
-        new PostgresPrograms(instance, preparation.programs()).controlData(both, layout.data()));
+        newData,
+        new PostgresPrograms(instance, preparation.programs())
+            .controlData(bothVersions, layout.data()));
     Files.createDirectories(
         sockets,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -133,20 +136,25 @@ final class MajorUpgrade {
     var command =
         new ArrayList<>(List.of("env", "-C", staging.toString(), programs + "/pg_upgrade"));
     command.addAll(List.of("-b", preparation.programs().toString(), "-B", programs.toString()));
-    command.addAll(List.of("-d", layout.data().toString(), "-D", made.toString(), "--no-sync"));
+    command.addAll(List.of("-d", layout.data().toString(), "-D", newData.toString(), "--no-sync"));
     command.addAll(
-        List.of("-o", PRIVATE.formatted(former, hba), "-O", PRIVATE.formatted(later, hba)));
-    command.addAll(List.of("-U", preparation.noted("superuser"), "-s", sockets.toString()));
-    command.addAll(clones(tools) ? List.of("--clone") : List.of());
-    ProcessRunner.Result result = both.attempt(command);
-    stopLeftover();
+        List.of(
+            "-o",
+            ISOLATED_OPTIONS.formatted(old, hba),
+            "-O",
+            ISOLATED_OPTIONS.formatted(newSettings, hba)));
+    command.addAll(List.of("-U", preparation.infoValue("superuser"), "-s", sockets.toString()));
+    command.addAll(supportsReflinks(tools) ? List.of("--clone") : List.of());
+    ProcessRunner.Result result = bothVersions.attempt(command);
+    stopLeftoverServer();
     if (!result.succeeded()) {
       LOG.warn("output of pg_upgrade:\n{}", result.output());
-      throw PluginException.user("pg_upgrade failed: " + reasons(result.output(), made));
+      throw PluginException.user("pg_upgrade failed: " + failureReasons(result.output(), newData));
     }
-    Path altered = layout.data().resolve("postgresql.auto.conf");
-    if (Files.exists(altered)) {
-      Files.copy(altered, made.resolve(altered.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+    Path autoConf = layout.data().resolve("postgresql.auto.conf");
+    if (Files.exists(autoConf)) {
+      Files.copy(
+          autoConf, newData.resolve(autoConf.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
@@ -164,15 +172,15 @@ final class MajorUpgrade {
    * Encoding and locale come with the databases. The superuser, the WAL segment size and checksums
    * must match beforehand.
    */
-  private void initdb(Path made, Map<String, String> control) {
+  private void initdb(Path newData, Map<String, String> control) {
     var command =
-        new ArrayList<>(List.of(programs.resolve("initdb").toString(), "-D", made.toString()));
-    command.addAll(List.of("-U", preparation.noted("superuser"), "--auth=reject", "--no-sync"));
+        new ArrayList<>(List.of(programs.resolve("initdb").toString(), "-D", newData.toString()));
+    command.addAll(List.of("-U", preparation.infoValue("superuser"), "--auth=reject", "--no-sync"));
     long segment = Long.parseLong(control.getOrDefault("Bytes per WAL segment", "0"));
     command.addAll(List.of("--encoding=UTF8", "--locale=C", "--wal-segsize=" + (segment >> 20)));
     if (!"0".equals(control.get("Data page checksum version"))) {
       command.add("--data-checksums");
-    } else if (PostgresEngine.major(instance) >= 18) {
+    } else if (PostgresEngine.majorVersion(instance) >= 18) {
       command.add("--no-data-checksums");
     }
     tools.run(command);
@@ -182,12 +190,12 @@ final class MajorUpgrade {
    * pg_upgrade's output names the failed check, and files with the details. Those files are deleted
    * with the new data, so they are quoted.
    */
-  private static String reasons(String output, Path made) throws IOException {
+  private static String failureReasons(String output, Path newData) throws IOException {
     var reasons = new LinkedHashSet<String>();
     output.lines().filter(line -> line.endsWith(" fatal")).forEach(reasons::add);
-    try (Stream<Path> all = Files.walk(made)) {
+    try (Stream<Path> all = Files.walk(newData)) {
       for (Path file :
-          all.filter(one -> one.toString().matches(".*pg_upgrade_output.*\\.(txt|log)"))
+          all.filter(path -> path.toString().matches(".*pg_upgrade_output.*\\.(txt|log)"))
               .sorted()
               .toList()) {
         new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
@@ -198,7 +206,7 @@ final class MajorUpgrade {
       }
     }
     return reasons.isEmpty()
-        ? PostgresPrograms.lastWords(output)
+        ? PostgresPrograms.lastLines(output)
         : reasons.stream().limit(6).collect(Collectors.joining("; ")).replaceAll("\\s+", " ");
   }
 
@@ -206,15 +214,16 @@ final class MajorUpgrade {
    * A failure of ANALYZE doesn't fail the upgrade, but without statistics the first queries are
    * slow.
    */
-  private void prove(Path made) throws IOException {
-    var server = new ImageTools.Server(programs, made, layout.configuration());
-    SortRules present = SortRules.present(tools);
-    present.rebuild(SortRules.of(layout.data()).orElse(SortRules.UNKNOWN), tools, server);
-    for (byte[] database : SortRules.databases(tools, server)) {
-      tools.alone(
+  private void verifyAndAnalyze(Path newData) throws IOException {
+    var server = new ImageTools.Server(programs, newData, layout.configuration());
+    CollationVersions present = CollationVersions.ofImage(tools);
+    present.rebuild(
+        CollationVersions.of(layout.data()).orElse(CollationVersions.UNKNOWN), tools, server);
+    for (byte[] database : CollationVersions.databases(tools, server)) {
+      tools.runSingleUser(
           server,
           database,
-          List.of(SortRules.each(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
+          List.of(CollationVersions.executeEach(EXTENSIONS), "SET exit_on_error = off", "ANALYZE"));
     }
   }
 
@@ -222,7 +231,7 @@ final class MajorUpgrade {
    * pg_upgrade's servers keep running when it is killed. In a new container the socket folder is
    * empty.
    */
-  private void stopLeftover() throws IOException {
+  private void stopLeftoverServer() throws IOException {
     Path lock = sockets.resolve(".s.PGSQL.50432.lock");
     if (Files.exists(lock)) {
       String data = Files.readAllLines(lock).get(1);
@@ -238,24 +247,24 @@ final class MajorUpgrade {
    * so that a crash leaves them intact.
    */
   boolean undo() throws IOException {
-    Path note = layout.data().resolve(UNSERVED);
-    List<String> digests = Files.exists(note) ? Files.readAllLines(note) : List.of();
+    Path marker = layout.data().resolve(NEVER_STARTED_MARKER);
+    List<String> digests = Files.exists(marker) ? Files.readAllLines(marker) : List.of();
     if (digests.size() != 2 || !digests.getFirst().equals(digest(layout.data()))) {
       return false;
     }
     try (DirectoryStream<Path> all =
         Files.newDirectoryStream(instance.layout().data(), DataExchange.REPLACED + "*")) {
       for (Path aside : all) {
-        Path former = aside.resolve(layout.data().getFileName());
-        if (digest(former).equals(digests.getLast())) {
+        Path old = aside.resolve(layout.data().getFileName());
+        if (digest(old).equals(digests.getLast())) {
           layout
               .exchange()
               .replace(
                   DataExchange.REPLACED,
                   0,
                   clock,
-                  (made, _) -> {
-                    tools.run(List.of("cp", "-al", former.toString(), made.toString()));
+                  (newData, _) -> {
+                    tools.run(List.of("cp", "-al", old.toString(), newData.toString()));
                     return new ActionResult("the old data was restored", Map.of());
                   });
           Directories.delete(aside);

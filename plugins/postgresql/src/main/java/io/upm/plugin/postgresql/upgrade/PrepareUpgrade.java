@@ -29,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks on a running primary that it can be upgraded, and creates an {@link UpgradePreparation}.
  */
-public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> {
+public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Parameters> {
   static final String NAME = "prepare-upgrade";
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Space for the old programs, the new system catalogs and their WAL. */
-  private static final long RESERVE = 512L << 20;
+  private static final long RESERVED_BYTES = 512L << 20;
 
   /** Parameters of the action. */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("The future spec.version, such as \"18.6\".") @NotBlank
           String version,
       @JsonPropertyDescription(
@@ -46,8 +46,8 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
           @Nullable String extensions) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -57,56 +57,62 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
-    int major = PostgresEngine.major(instance);
+    int major = PostgresEngine.majorVersion(instance);
     EngineVersion to =
-        EngineVersion.tryParse(wanted.version().strip())
-            .filter(one -> PostgresEngine.DESCRIPTOR.serves(one) && one.at(0) >= major)
-            .filter(one -> !one.equals(instance.version()))
+        EngineVersion.tryParse(parameters.version().strip())
+            .filter(candidate ->
+                PostgresEngine.DESCRIPTOR.serves(candidate) && candidate.at(0) >= major)
+            .filter(candidate -> !candidate.equals(instance.version()))
             .orElseThrow(() ->
                 PluginException.user(
                     new Problem(
                             "spec.parameters.version",
-                            wanted.version(),
+                            parameters.version(),
                             "a supported version other than %s, with the same or a later major version"
                                 .formatted(instance.version()))
                         .sentence()));
     PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
-    try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
+    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
       if (session.inRecovery()) {
         throw PluginException.user("this unit is a standby. Run the action on the primary");
       }
-      var note =
+      var info =
           new HashMap<>(
               session.pairs(
                   "SELECT name, setting FROM pg_config WHERE name ~ '^(BIN|PKGLIB|SHARE)DIR$'"));
-      note.put("superuser", session.value("SELECT pg_get_userbyid(10)"));
-      note.put("version", to.toString());
+      info.put("superuser", session.value("SELECT pg_get_userbyid(10)"));
+      info.put("version", to.toString());
       long bytes =
           Long.parseLong(session.value("SELECT sum(pg_database_size(oid)) FROM pg_database"));
       if (to.at(0) > major) {
-        FileWork.run("the volume can't be inspected", () -> new Preparation(instance).discard());
-        refuse(UpgradeChecks.absent(instance, login));
-        refuse(
+        FileWork.run(
+            "the volume can't be inspected", () -> new UpgradePreparation(instance).discard());
+        refuseIfAny(UpgradeChecks.unreachableStandbys(instance, login));
+        refuseIfAny(
             UpgradeChecks.obstacles(
-                login, to.at(0), Objects.requireNonNullElse(wanted.extensions(), "")));
-        refuse(FileWork.get("the volume can't be inspected", () -> room(context, bytes)));
+                login, to.at(0), Objects.requireNonNullElse(parameters.extensions(), "")));
+        refuseIfAny(
+            FileWork.get("the volume can't be inspected", () -> checkDiskSpace(context, bytes)));
       }
       List<String> indexes =
-          UpgradeChecks.everywhere(login, SortRules.UNKNOWN.indexes(new SortRules("", "")));
+          UpgradeChecks.queryAllDatabases(
+              login, CollationVersions.UNKNOWN.affectedIndexesQuery(new CollationVersions("", "")));
       FileWork.run(
           "the current version's programs can't be saved",
-          () -> new Preparation(instance).make(note, to.at(0) > major, context.processes()));
+          () ->
+              new UpgradePreparation(instance).create(info, to.at(0) > major, context.processes()));
       return result(to, indexes);
     } catch (SQLException e) {
-      throw PostgresFailure.unanswered(e);
+      throw PostgresFailure.queryFailed(e);
     }
   }
 
-  private static List<String> room(ActionContext context, long bytes) throws IOException {
-    boolean clones = MajorUpgrade.clones(new ImageTools(context.instance(), context.processes()));
-    long needed = RESERVE + (clones ? 0 : bytes);
+  private static List<String> checkDiskSpace(ActionContext context, long bytes) throws IOException {
+    boolean hasReflinks =
+        MajorUpgrade.supportsReflinks(new ImageTools(context.instance(), context.processes()));
+    long needed = RESERVED_BYTES + (hasReflinks ? 0 : bytes);
     long free = Files.getFileStore(context.instance().layout().data()).getUsableSpace();
     return free >= needed
         ? List.of()
@@ -116,7 +122,7 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
                 .formatted(free >> 20, needed >> 20));
   }
 
-  private static void refuse(List<String> obstacles) {
+  private static void refuseIfAny(List<String> obstacles) {
     if (!obstacles.isEmpty()) {
       throw PluginException.user(String.join("; ", obstacles));
     }
@@ -128,7 +134,7 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Wanted> 
             ? ""
             : "; if the new image has other collation versions, these indexes are rebuilt"
                 + " before the server starts: "
-                + UpgradeChecks.some(indexes);
+                + UpgradeChecks.abbreviate(indexes);
     return new ActionResult(
         "spec.version can now be changed to %s%s".formatted(to, rebuilt),
         Map.of("version", to.toString(), "sortedIndexes", Integer.toString(indexes.size())));

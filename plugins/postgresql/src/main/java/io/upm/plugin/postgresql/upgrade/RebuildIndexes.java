@@ -26,21 +26,21 @@ import java.util.Map;
  * from a server outside of UPM needs that. If it starts as a standby and is promoted, {@link
  * DataCompatibility} has no chance to do it before the start.
  */
-public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> {
+public final class RebuildIndexes implements AgentAction<RebuildIndexes.Parameters> {
   static final String NAME = "rebuild-indexes";
   static final String FACT = Health.ADVICE + "collation";
 
   private static final Duration TIMEOUT = Duration.ofDays(7);
 
   /** The action has no parameters. */
-  public record Wanted() {}
+  public record Parameters() {}
 
   /**
    * Recommends this action on a primary whose indexes were built with unknown collation libraries.
    */
   public static Health report(Instance instance, Health health) {
-    Path note = PostgresLayout.of(instance).data().resolve(SortRules.NOTE);
-    return health.ready() && health.role().equals("primary") && !Files.exists(note)
+    Path versionsFile = PostgresLayout.of(instance).data().resolve(CollationVersions.FILE);
+    return health.ready() && health.role().equals("primary") && !Files.exists(versionsFile)
         ? health.withFact(
             FACT,
             ("the data comes from a server whose collation libraries are unknown, so"
@@ -50,8 +50,8 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, false, Engine.RUNNING, true);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override
@@ -61,29 +61,31 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
     PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
     var tools = new ImageTools(instance, context.processes());
-    SortRules present = FileWork.get("the image can't be examined", () -> SortRules.present(tools));
+    CollationVersions current =
+        FileWork.get("the image can't be examined", () -> CollationVersions.ofImage(tools));
     int rebuilt = 0;
     try {
       for (Map<String, String> database : databases(login)) {
-        rebuilt += rebuild(login.in(database.getOrDefault("datname", "")), present, context);
+        rebuilt +=
+            rebuild(login.withDatabase(database.getOrDefault("datname", "")), current, context);
       }
     } catch (SQLException e) {
-      throw PluginException.user("the indexes were not rebuilt: " + PostgresFailure.sentence(e), e);
+      throw PluginException.user("the indexes were not rebuilt: " + PostgresFailure.message(e), e);
     }
     FileWork.run(
         "the collation libraries can't be recorded",
-        () -> present.note(PostgresLayout.of(instance).data()));
+        () -> current.writeTo(PostgresLayout.of(instance).data()));
     return new ActionResult(
-        "%d indexes were rebuilt with %s".formatted(rebuilt, present),
+        "%d indexes were rebuilt with %s".formatted(rebuilt, current),
         Map.of("indexes", String.valueOf(rebuilt)));
   }
 
   private static List<Map<String, String>> databases(PostgresLogin login) throws SQLException {
-    try (PostgresSession session = PostgresSession.open(login, DataFitting.ASKING)) {
+    try (PostgresSession session = PostgresSession.open(login, DataCompatibility.PEER_TIMEOUT)) {
       if (session.inRecovery()) {
         throw PluginException.user("this unit is a standby: run %s on the primary".formatted(NAME));
       }
@@ -92,22 +94,23 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Wanted> 
     }
   }
 
-  private static int rebuild(PostgresLogin login, SortRules present, ActionContext context)
+  private static int rebuild(PostgresLogin login, CollationVersions current, ActionContext context)
       throws SQLException {
     try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
       List<Map<String, String>> indexes =
           session.rows(
-              "SELECT name::oid AS id FROM (%s) i".formatted(present.indexes(SortRules.UNKNOWN)));
+              "SELECT name::oid AS id FROM (%s) i"
+                  .formatted(current.affectedIndexesQuery(CollationVersions.UNKNOWN)));
       // Before PostgreSQL 17, the functions of an index expression use the session's search path.
       session.run("SET search_path = pg_catalog, public");
       long done = 0;
       for (Map<String, String> index : indexes) {
         context.progress(
             new Progress(done++, indexes.size(), "rebuilding indexes of " + login.database()));
-        session.run(SortRules.reindex(Long.parseLong(index.get("id"))));
+        session.run(CollationVersions.reindex(Long.parseLong(index.get("id"))));
       }
       session.run("SET search_path = pg_catalog");
-      session.run(SortRules.each(SortRules.REFRESH));
+      session.run(CollationVersions.executeEach(CollationVersions.REFRESH));
       return indexes.size();
     }
   }

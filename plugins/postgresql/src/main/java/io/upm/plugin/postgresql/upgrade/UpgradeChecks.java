@@ -17,8 +17,8 @@ import java.util.List;
  * run there.
  */
 final class UpgradeChecks {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final int NAMED = 8;
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int MAX_LISTED_NAMES = 8;
 
   /** The extensions that the official image has in all major versions. */
   private static final String CONTRIB =
@@ -35,7 +35,7 @@ final class UpgradeChecks {
    * types that contain one at any depth. The row types of the system catalogs differ in each major
    * version, and aclitem has a new format from 16.
    */
-  private static final String COLUMNS =
+  private static final String INCOMPATIBLE_COLUMNS =
       """
       WITH RECURSIVE holds(whole, part) AS (
         SELECT oid, unnest(ARRAY[typbasetype, typelem]) FROM pg_type
@@ -55,7 +55,7 @@ final class UpgradeChecks {
    * A server that shuts down sends all changes to connected consumers. Changes that remain in a
    * slot make pg_upgrade fail.
    */
-  private static final String UNREAD =
+  private static final String INACTIVE_LOGICAL_SLOTS =
       """
       SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT active
         AND current_setting('server_version_num')::int >= 170000\
@@ -64,7 +64,7 @@ final class UpgradeChecks {
   /**
    * Consumers of these slots receive nothing that the standbys lack, and the standbys stop first.
    */
-  private static final String HELD =
+  private static final String BLOCKED_FAILOVER_SLOTS =
       """
       SELECT slot_name AS name FROM pg_replication_slots s WHERE to_jsonb(s) ->> 'failover' = 'true'
         AND current_setting('synchronized_standby_slots', true) <> ''
@@ -84,67 +84,69 @@ final class UpgradeChecks {
    *
    * @param extraExtensions comma-separated extensions that the new image has, according to the user
    */
-  static List<String> obstacles(PostgresLogin login, int major, String promised)
+  static List<String> obstacles(PostgresLogin login, int major, String extraExtensions)
       throws SQLException {
     String known =
-        CONTRIB + (major < 17 ? " adminpack old_snapshot " : " ") + promised.replace(',', ' ');
+        CONTRIB
+            + (major < 17 ? " adminpack old_snapshot " : " ")
+            + extraExtensions.replace(',', ' ');
     String extensions =
         "SELECT extname AS name FROM pg_extension WHERE extname <> ALL (regexp_split_to_array(%s, '\\s+'))";
     var found = new ArrayList<String>();
-    add(
+    addIfAny(
         found,
         ("the official image of %d lacks the extensions %%s. Drop them, or list them"
                 + " in the parameter extensions if your image has them")
             .formatted(major),
-        everywhere(login, extensions.formatted(Quoted.literal(known))));
-    add(
+        queryAllDatabases(login, extensions.formatted(Quoted.literal(known))));
+    addIfAny(
         found,
         "pg_upgrade can't upgrade the columns %s. Change their type to text",
-        everywhere(login, COLUMNS));
-    add(
+        queryAllDatabases(login, INCOMPATIBLE_COLUMNS));
+    addIfAny(
         found,
         "the subscriptions %s would lose their state, because pg_upgrade keeps it"
             + " only from 17 on. Drop them, and recreate them afterwards",
-        everywhere(login, SUBSCRIPTIONS));
-    found.addAll(ofTheServer(login));
+        queryAllDatabases(login, SUBSCRIPTIONS));
+    found.addAll(serverObstacles(login));
     return found;
   }
 
-  private static List<String> ofTheServer(PostgresLogin login) throws SQLException {
+  private static List<String> serverObstacles(PostgresLogin login) throws SQLException {
     var found = new ArrayList<String>();
-    try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
-      add(
+    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
+      addIfAny(
           found,
           "the transactions %s are prepared. Commit them, or roll them back",
           names(session, "SELECT gid AS name FROM pg_prepared_xacts"));
-      add(
+      addIfAny(
           found,
           "the databases %s don't allow connections. Allow connections, or drop them",
           names(
               session,
               "SELECT datname AS name FROM pg_database WHERE datname <> 'template0' AND (NOT datallowconn OR datconnlimit = -2)"));
-      add(
+      addIfAny(
           found,
           "the tablespaces %s are outside of the data directory. Move their tables,"
               + " and drop them",
           names(session, "SELECT spcname AS name FROM pg_tablespace WHERE oid >= 16384"));
-      add(
+      addIfAny(
           found,
           "the logical slots %s would be lost, because pg_upgrade keeps them only"
               + " from 17 on. Drop them once they are fully consumed",
           names(
               session,
               "SELECT slot_name AS name FROM pg_replication_slots WHERE slot_type = 'logical' AND current_setting('server_version_num')::int < 170000"));
-      add(
+      addIfAny(
           found,
           "the logical slots %s have no consumer, and pg_upgrade accepts only fully"
               + " consumed slots. Connect their consumers, or drop them",
-          names(session, UNREAD));
-      add(
+          names(session, INACTIVE_LOGICAL_SLOTS));
+      addIfAny(
           found,
           "the failover slots %s can't be fully consumed once the standbys have"
               + " stopped. Set sync_replication_slots to off for the upgrade",
-          names(session, HELD));
+          names(session, BLOCKED_FAILOVER_SLOTS));
     }
     return found;
   }
@@ -154,13 +156,13 @@ final class UpgradeChecks {
    * prepared too. It would upgrade its stale data if it came back while the new primary can't be
    * queried.
    */
-  static List<String> absent(Instance instance, PostgresLogin own) {
+  static List<String> unreachableStandbys(Instance instance, PostgresLogin own) {
     var found = new ArrayList<String>();
-    add(
+    addIfAny(
         found,
         "the units %s don't respond as standbys. Bring them back first",
         instance.peers().stream()
-            .filter(peer -> PostgresEngine.replicates(instance.mode()))
+            .filter(peer -> PostgresEngine.isReplicated(instance.mode()))
             .filter(peer -> peer.ordinal() != instance.identity().ordinal())
             .filter(peer ->
                 !isStandby(new PostgresLogin(peer.host(), own.port(), own.user(), own.password())))
@@ -170,16 +172,16 @@ final class UpgradeChecks {
   }
 
   private static boolean isStandby(PostgresLogin login) {
-    try (PostgresSession session = PostgresSession.open(login, DataFitting.ASKING)) {
+    try (PostgresSession session = PostgresSession.open(login, DataCompatibility.PEER_TIMEOUT)) {
       return session.inRecovery();
     } catch (SQLException e) {
       return false;
     }
   }
 
-  private static void add(List<String> found, String sentence, List<String> names) {
+  private static void addIfAny(List<String> found, String template, List<String> names) {
     if (!names.isEmpty()) {
-      found.add(sentence.formatted(some(names)));
+      found.add(template.formatted(abbreviate(names)));
     }
   }
 
@@ -187,9 +189,9 @@ final class UpgradeChecks {
    * Runs a query in all databases, and returns its column {@code name}, each value with its
    * database.
    */
-  static List<String> everywhere(PostgresLogin login, String query) throws SQLException {
+  static List<String> queryAllDatabases(PostgresLogin login, String query) throws SQLException {
     List<String> databases;
-    try (PostgresSession session = PostgresSession.open(login, LIMIT)) {
+    try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
       databases =
           names(
               session,
@@ -197,7 +199,7 @@ final class UpgradeChecks {
     }
     var all = new ArrayList<String>();
     for (String database : databases) {
-      try (PostgresSession session = PostgresSession.open(login.in(database), LIMIT)) {
+      try (PostgresSession session = PostgresSession.open(login.withDatabase(database), TIMEOUT)) {
         names(session, query).forEach(name -> all.add(name + " in " + database));
       }
     }
@@ -209,8 +211,10 @@ final class UpgradeChecks {
   }
 
   /** Lists as many names as fit into a message. */
-  static String some(List<String> names) {
-    return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
-        + (names.size() > NAMED ? " and %d more".formatted(names.size() - NAMED) : "");
+  static String abbreviate(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(MAX_LISTED_NAMES, names.size())))
+        + (names.size() > MAX_LISTED_NAMES
+            ? " and %d more".formatted(names.size() - MAX_LISTED_NAMES)
+            : "");
   }
 }

@@ -3,7 +3,7 @@ package io.upm.plugin.postgresql.assumption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.postgresql.archive.DatabaseLife;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class ArchiveAssumptionsIT {
       Path wal = unit.layout().data().resolve("pg_wal");
       String[] later = {"INSERT INTO t VALUES (1)", "SELECT pg_switch_wal()", "CHECKPOINT"};
 
-      assertThat(DatabaseLife.of(unit.layout().data()))
+      assertThat(ArchiveGeneration.of(unit.layout().data()))
           .isEqualTo(unit.value("SELECT system_identifier FROM pg_control_system()"));
       unit.sql(later);
       // Nothing holds up its end.

@@ -32,7 +32,7 @@ class PostgresAssumptionsIT {
   static void start() {
     for (String image : PostgresUnit.IMAGES.all()) {
       var unit = new PostgresUnit(image);
-      SERVERS.put(PostgresEngine.major(unit.instance()), unit);
+      SERVERS.put(PostgresEngine.majorVersion(unit.instance()), unit);
       // Their settings are in pg_settings only when they are loaded.
       unit.parameters().put("shared_preload_libraries", "pg_stat_statements,auto_explain");
     }
@@ -97,7 +97,7 @@ class PostgresAssumptionsIT {
   @ParameterizedTest
   @MethodSource("series")
   void answersAnUnknownRoleAsAWrongPassword(int major) {
-    var login = PostgresLogin.beside(SERVERS.get(major).instance(), "nobody", Password.of("x"));
+    var login = PostgresLogin.local(SERVERS.get(major).instance(), "nobody", Password.of("x"));
 
     assertThatThrownBy(() -> PostgresSession.open(login, PostgresUnit.PATIENCE).close())
         .isInstanceOfSatisfying(

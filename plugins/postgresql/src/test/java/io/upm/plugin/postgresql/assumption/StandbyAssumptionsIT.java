@@ -69,7 +69,7 @@ class StandbyAssumptionsIT {
     var commit = waitingCommit(unit);
     unit.stop();
     assertThat(commit).failsWithin(PostgresUnit.PATIENCE);
-    StandbyStart.signal(unit.layout().data());
+    StandbyStart.createStandbySignal(unit.layout().data());
     assertThat(unit.start().value("SELECT count(*) FROM t"))
         .as("it is there nevertheless")
         .isEqualTo("2");
@@ -85,7 +85,7 @@ class StandbyAssumptionsIT {
     assertThat(unit.value("SELECT pg_last_wal_receive_lsn()")).isEmpty();
     unit.sql(
         "COPY (SELECT '%s') TO '%s/pg_wal/00000002.history'"
-            .formatted(StandbyStart.SKIPPED, unit.layout().data()),
+            .formatted(StandbyStart.SKIPPED_TIMELINE, unit.layout().data()),
         "SELECT pg_promote()");
     assertThat(unit.value("SELECT pg_walfile_name(pg_current_wal_lsn())")).startsWith("00000003");
   }

@@ -74,7 +74,7 @@ class PostgresPointInTimeIT {
         kept = "0,1,2,3,4,5".substring(0, 2 * points.indexOf(point) + 1);
         assertRestoredRows(copy.start(), "the target '%s'".formatted(point), kept);
       }
-      assertThat(copy.run("check-data", new CheckRelations.Wanted()).values())
+      assertThat(copy.run("check-data", new CheckRelations.Parameters()).values())
           .containsOnlyKeys("relations", "pages");
 
       if (LONG) {
@@ -96,12 +96,12 @@ class PostgresPointInTimeIT {
       assertThatThrownBy(() -> bench.restore(copy, full, time)).hasMessageContaining(gap);
       assertRestoredRows(copy.start(), "the last successful target", kept);
       try (var archiver = new WalArchiver(source.agent())) {
-        archiver.follow(source.instance());
+        archiver.update(source.instance());
         await()
             .atMost(PostgresUnit.PATIENCE)
-            .until(() -> archiver.figures(source.instance()).containsKey("restorable"));
-        assertThat(archiver.figures(source.instance())).containsEntry("restorable", "0");
-        assertThat(archiver.tell(source.probe()).facts().get(WalArchiver.FACT)).contains(gap);
+            .until(() -> archiver.metricValues(source.instance()).containsKey("restorable"));
+        assertThat(archiver.metricValues(source.instance())).containsEntry("restorable", "0");
+        assertThat(archiver.report(source.probe()).facts().get(WalArchiver.FACT)).contains(gap);
       }
     }
   }
@@ -168,7 +168,8 @@ class PostgresPointInTimeIT {
       // As the topology does: the archive then has timeline 4, and neither 2 nor 3.
       for (String skipped : List.of("00000002.history", "00000003.history")) {
         Files.writeString(
-            replica.layout().data().resolve("pg_wal").resolve(skipped), StandbyStart.SKIPPED);
+            replica.layout().data().resolve("pg_wal").resolve(skipped),
+            StandbyStart.SKIPPED_TIMELINE);
       }
       replica.sql("SELECT pg_promote()", "INSERT INTO t VALUES (3)");
       assertThat(replica.value("SELECT pg_walfile_name(pg_current_wal_lsn())"))
@@ -195,7 +196,7 @@ class PostgresPointInTimeIT {
   private static void rewindKeepsWhatIsOwed(
       StoreBench bench, PostgresUnit former, PostgresUnit primary, String owed) {
     var wanted =
-        new CloneStandby.Wanted(
+        new CloneStandby.Parameters(
             "pg-1",
             "true",
             primary.box().address(),
@@ -203,9 +204,11 @@ class PostgresPointInTimeIT {
             "rewind",
             null);
     assertThat(former.run("clone", wanted).values()).containsKey("divergedAt");
-    assertThat(ReadyWal.aside(former.instance()).getFirst().names()).contains(owed);
+    assertThat(ReadyWal.pendingInReplacedData(former.instance()).getFirst().names()).contains(owed);
     bench.mount(former, "secretKey", requireNonNull(S3Server.KEYS.get("secretKey")));
-    await().atMost(PostgresUnit.PATIENCE).until(() -> ReadyWal.aside(former.instance()).isEmpty());
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .until(() -> ReadyWal.pendingInReplacedData(former.instance()).isEmpty());
   }
 
   static PostgresUnit replica(PostgresUnit unit, PostgresUnit primary) {
@@ -230,7 +233,7 @@ class PostgresPointInTimeIT {
           "CREATE TABLE t (n int)",
           "CREATE SUBSCRIPTION s CONNECTION 'host=/nowhere' PUBLICATION p WITH (connect = false)",
           "ALTER SUBSCRIPTION s ENABLE");
-      boolean increments = PostgresEngine.major(unit.instance()) >= 17;
+      boolean increments = PostgresEngine.majorVersion(unit.instance()) >= 17;
       Map<String, String> full = bench.backUp(unit, increments ? "incremental" : "full");
       assertThat(full).containsEntry("backupType", "full");
       Map<String, String> last = full;
@@ -300,7 +303,7 @@ class PostgresPointInTimeIT {
           unit.layout().data().resolve(unit.value("SELECT pg_relation_filepath('t_pkey')"));
       unit.stop();
       Files.write(index, new byte[(int) Files.size(index)]);
-      assertThatThrownBy(() -> unit.start().run("check-data", new CheckRelations.Wanted()))
+      assertThatThrownBy(() -> unit.start().run("check-data", new CheckRelations.Parameters()))
           .hasMessageContainingAll("pg_amcheck failed", "t_pkey");
     }
   }
@@ -319,7 +322,7 @@ class PostgresPointInTimeIT {
             "CREATE TABLE public.t AS SELECT unnest('{z,ä,a}'::text[]) w; GRANT SELECT ON public.t TO reader");
       }
       var wanted =
-          new DatabaseDump.Wanted(
+          new DatabaseDump.Parameters(
               StoreBench.DESTINATION, bench.endpoint(unit), null, null, "AES256", "a=b \"c\"");
       String dump =
           requireNonNull(
@@ -328,7 +331,7 @@ class PostgresPointInTimeIT {
           name ->
               unit.run(
                   "restore-database",
-                  new DumpRestore.Wanted(dump, bench.endpoint(unit), null, name),
+                  new DumpRestore.Parameters(dump, bench.endpoint(unit), null, name),
                   bench.context(unit));
 
       assertThatThrownBy(() -> restore.apply("")).hasMessageContaining("an unused database name");

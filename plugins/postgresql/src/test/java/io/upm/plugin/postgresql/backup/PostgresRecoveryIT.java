@@ -42,7 +42,7 @@ class PostgresRecoveryIT {
     try (var bench = new StoreBench(image, directory)) {
       PostgresUnit unit = bench.archiving(bench.unit());
       String origins =
-          PostgresEngine.major(unit.instance()) >= 18
+          PostgresEngine.majorVersion(unit.instance()) >= 18
               ? "max_active_replication_origins"
               : "max_replication_slots";
       unit.parameters().putAll(Map.of(origins, "20", "track_commit_timestamp", "on"));
@@ -171,13 +171,13 @@ class PostgresRecoveryIT {
       String written = primary.value("SELECT pg_current_wal_flush_lsn()");
       awaitTrue(standby, "SELECT pg_last_wal_receive_lsn() >= '%s'".formatted(written));
       var dump =
-          new DatabaseDump.Wanted(
+          new DatabaseDump.Parameters(
               StoreBench.DESTINATION, bench.endpoint(standby), null, null, null, "postgres");
       assertThat(standby.run("logical-backup", dump, bench.context(standby)).values())
           .containsEntry("emptyUnloggedTables", "1");
 
       standby.sql("ALTER SYSTEM SET primary_conninfo = ''", "SELECT pg_reload_conf()");
-      awaitTrue(standby, "SELECT NOT " + StandbyStart.HEARS);
+      awaitTrue(standby, "SELECT NOT " + StandbyStart.IS_STREAMING);
       assertThatThrownBy(() -> standby.run("logical-backup", dump, bench.context(standby)))
           .hasMessageContaining("is not streaming");
     }
@@ -186,12 +186,12 @@ class PostgresRecoveryIT {
   private static void startNewTimeline(PostgresUnit unit) {
     unit.stop();
     awaitArchived(unit);
-    StandbyStart.signal(unit.layout().data());
+    StandbyStart.createStandbySignal(unit.layout().data());
     unit.start().sql("SELECT pg_promote()");
   }
 
   private static void awaitSummarizer(PostgresUnit unit, String timeline) {
-    if (PostgresEngine.major(unit.instance()) < 17) {
+    if (PostgresEngine.majorVersion(unit.instance()) < 17) {
       return;
     }
     awaitTrue(
@@ -209,10 +209,10 @@ class PostgresRecoveryIT {
 
   /** Returns the advice, once the metric has a value. */
   private static String awaitAudit(WalArchiver archiver, PostgresUnit unit, String restorable) {
-    archiver.follow(unit.instance());
+    archiver.update(unit.instance());
     await()
         .atMost(PostgresUnit.PATIENCE)
-        .until(() -> restorable.equals(archiver.figures(unit.instance()).get("restorable")));
-    return archiver.tell(Health.down("")).facts().getOrDefault(WalArchiver.FACT, "");
+        .until(() -> restorable.equals(archiver.metricValues(unit.instance()).get("restorable")));
+    return archiver.report(Health.down("")).facts().getOrDefault(WalArchiver.FACT, "");
   }
 }

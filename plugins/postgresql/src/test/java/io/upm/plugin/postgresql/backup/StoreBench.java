@@ -125,13 +125,13 @@ final class StoreBench implements AutoCloseable {
   }
 
   Map<String, String> backUp(PostgresUnit unit, String type, Runnable beforePublishing) {
-    var wanted = new BaseBackup.Wanted(DESTINATION, endpoint(unit), null, null, "AES256", type);
+    var wanted = new BaseBackup.Parameters(DESTINATION, endpoint(unit), null, null, "AES256", type);
     return unit.run("physical-backup", wanted, context(unit, beforePublishing)).values();
   }
 
   ActionResult restore(PostgresUnit unit, Map<String, String> backup, String until) {
     var wanted =
-        new PostgresRestore.Wanted(
+        new PostgresRestore.Parameters(
             requireNonNull(backup.get("backup")), endpoint(unit), null, "true", until);
     return unit.run("restore", wanted, context(unit));
   }

@@ -101,9 +101,9 @@ class PostgresInUseIT {
     return CompletableFuture.runAsync(() -> unit.sql(statement), Thread::startVirtualThread);
   }
 
-  private CloneStandby.Wanted copyOfPrimary() {
+  private CloneStandby.Parameters copyOfPrimary() {
     var at = loop.primary().endpoint();
-    return new CloneStandby.Wanted(
+    return new CloneStandby.Parameters(
         at.name(), "true", at.host(), "" + at.port(), "delete", "" + loop.memory().epoch());
   }
 
@@ -113,7 +113,8 @@ class PostgresInUseIT {
     try (var metrics = new PostgresMetrics(primary.agent(), _ -> Map.of())) {
       return patiently()
           .until(
-              () -> metrics.advise(primary.instance(), ready).facts().get(Health.ADVICE + topic),
+              () ->
+                  metrics.addWarnings(primary.instance(), ready).facts().get(Health.ADVICE + topic),
               Objects::nonNull);
     }
   }

@@ -168,7 +168,7 @@ class PostgresLockoutIT {
               () -> {
                 while (true) {
                   sessions.add(
-                      PostgresSession.beside(
+                      PostgresSession.openLocal(
                           unit.instance(), unit.agent().accounts(), PostgresUnit.PATIENCE));
                 }
               })
@@ -255,7 +255,7 @@ class PostgresLockoutIT {
 
       var at = primary.endpoint();
       var wanted =
-          new CloneStandby.Wanted(at.name(), "true", at.host(), "" + at.port(), "rewind", null);
+          new CloneStandby.Parameters(at.name(), "true", at.host(), "" + at.port(), "rewind", null);
       assertThat(diverged.run("clone", wanted, withSecret(diverged, secret)).values())
           .containsKey("divergedAt");
       diverged.launch();
@@ -317,7 +317,7 @@ class PostgresLockoutIT {
   private void logIn(String user) throws SQLException {
     Password password = PostgresLogin.password(unit.agent().accounts(), user);
     PostgresSession.open(
-            PostgresLogin.beside(unit.instance(), user, password), PostgresUnit.PATIENCE)
+            PostgresLogin.local(unit.instance(), user, password), PostgresUnit.PATIENCE)
         .close();
   }
 

@@ -79,7 +79,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
 
   /** A unit without a mode stands for a host outside of Kubernetes, which has no agent. */
   private static Node node(PostgresUnit unit) {
-    if (!PostgresEngine.replicates(unit.instance().mode())) {
+    if (!PostgresEngine.isReplicated(unit.instance().mode())) {
       return new Node(unit.endpoint(), false, Optional.empty());
     }
     Health health = unit.lifecycle().awaits(unit.instance()).orElseGet(unit::probe);
@@ -92,14 +92,14 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     Map<String, String> given = call.parameters();
     Record wanted =
         call.action().equals(ActionDescriptor.CLONE)
-            ? new CloneStandby.Wanted(
+            ? new CloneStandby.Parameters(
                 given.get("donor"),
                 given.get("overwrite"),
                 given.get("host"),
                 given.get("port"),
                 given.get("former"),
                 given.get("epoch"))
-            : new RestartAsStandby.Wanted(given.get("lower"));
+            : new RestartAsStandby.Parameters(given.get("lower"));
     try {
       results.add(unit.run(call.action(), wanted));
     } catch (PluginException e) {

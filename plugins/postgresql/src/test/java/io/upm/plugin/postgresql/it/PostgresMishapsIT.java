@@ -204,7 +204,7 @@ class PostgresMishapsIT {
     old.stop();
     var at = loop.primary().endpoint();
     var wanted =
-        new CloneStandby.Wanted(at.name(), "true", at.host(), "" + at.port(), "rewind", null);
+        new CloneStandby.Parameters(at.name(), "true", at.host(), "" + at.port(), "rewind", null);
     var context = new BenchContext(old.instance(), old.passwords(), dyingInRewind(old));
     assertThatThrownBy(() -> old.run("clone", wanted, context))
         .isInstanceOf(CancellationException.class);

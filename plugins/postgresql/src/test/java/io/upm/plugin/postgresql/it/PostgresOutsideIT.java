@@ -60,15 +60,15 @@ class PostgresOutsideIT {
     host.configure();
     host.run(
         "clone",
-        new CloneStandby.Wanted(at.name(), "true", at.host(), "" + at.port(), "keep", null));
-    StandbyStart.signal(host.layout().data());
+        new CloneStandby.Parameters(at.name(), "true", at.host(), "" + at.port(), "keep", null));
+    StandbyStart.createStandbySignal(host.layout().data());
     host.start();
   }
 
   private void switchesOver(PostgresUnit old) {
     loop.follow(set().withRestarting("pg-0"));
     assertThat(loop.settleWaiting("pg-0 is a standby").unblock()).contains("standby.signal");
-    StandbyStart.signal(old.layout().data());
+    StandbyStart.createStandbySignal(old.layout().data());
     old.stop();
     old.start();
     loop.settle();

@@ -216,9 +216,9 @@ class PostgresReplicationIT {
     isWell("WAL gone");
   }
 
-  private CloneStandby.Wanted dataOf(PostgresUnit donor) {
+  private CloneStandby.Parameters dataOf(PostgresUnit donor) {
     var at = donor.endpoint();
-    return new CloneStandby.Wanted(
+    return new CloneStandby.Parameters(
         at.name(), "true", at.host(), "" + at.port(), "delete", "" + loop.memory().epoch());
   }
 

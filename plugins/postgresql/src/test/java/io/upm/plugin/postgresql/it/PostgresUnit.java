@@ -221,7 +221,7 @@ public final class PostgresUnit implements AutoCloseable {
   /** The superuser's. */
   public PostgresSession session(String database) throws SQLException {
     return PostgresSession.open(
-        PostgresLogin.administrator(instance, agent.accounts()).in(database), PATIENCE);
+        PostgresLogin.administrator(instance, agent.accounts()).withDatabase(database), PATIENCE);
   }
 
   /** Runs statements in the database postgres, each by itself; tables are in the schema public. */

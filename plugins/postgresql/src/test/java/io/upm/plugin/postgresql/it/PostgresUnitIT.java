@@ -122,7 +122,7 @@ class PostgresUnitIT {
     unit.passwords().replaceAll((user, _) -> "new: \\'" + user);
 
     String monitor =
-        PostgresLogin.beside(unit.instance(), "monitor", Password.of(""))
+        PostgresLogin.local(unit.instance(), "monitor", Password.of(""))
             .conninfo(unit.layout().passfile());
     assertThat(
             PostgresPrograms.of(unit.instance())
@@ -219,13 +219,14 @@ class PostgresUnitIT {
     try (var metrics = new PostgresMetrics(unit.agent(), _ -> Map.of());
         PostgresSession obstacle = unit.session("postgres")) {
       obstacle.run("BEGIN; LOCK pg_prepared_xacts");
-      assertThat(metrics.advise(unit.instance(), ready).facts()).doesNotContainKey("advice.slot");
+      assertThat(metrics.addWarnings(unit.instance(), ready).facts())
+          .doesNotContainKey("advice.slot");
       obstacle.run("ROLLBACK");
       // Before the next round: it is the look that was held up.
       await()
           .atMost(Duration.ofSeconds(25))
           .untilAsserted(() -> {
-            assertThat(metrics.advise(unit.instance(), ready).facts().get("advice.slot"))
+            assertThat(metrics.addWarnings(unit.instance(), ready).facts().get("advice.slot"))
                 .contains("pg_drop_replication_slot('forgotten')");
             assertThat(metrics.collect(unit.instance(), PostgresUnit.PATIENCE))
                 .filteredOn(sample -> sample.family().name().equals("postgresql_table_bloat_bytes"))

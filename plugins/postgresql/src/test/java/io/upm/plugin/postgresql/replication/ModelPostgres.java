@@ -3,7 +3,7 @@ package io.upm.plugin.postgresql.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.upm.plugin.postgresql.engine.StandbyStart;
-import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -59,7 +59,7 @@ final class ModelPostgres {
     forks = Map.of();
     slots.clear();
     system = name + life;
-    standing = StandbyStart.BLANK;
+    standing = StandbyStart.EMPTY;
     upstream = "";
     awaited = "";
     timeline = 1;
@@ -82,7 +82,7 @@ final class ModelPostgres {
     log.addAll(donor.log);
     forks = donor.forks;
     system = donor.system;
-    standing = StandbyStart.COPY;
+    standing = StandbyStart.CLONED;
     timeline = donor.timeline;
     epoch = donor.epoch;
     oldest = log.size();
@@ -134,10 +134,13 @@ final class ModelPostgres {
 
   PostgresState state(Instant now) {
     boolean hears = !upstream.isEmpty() && heard.plusMillis(1500).isAfter(now);
-    Flow resting = replayed == log.size() ? Flow.DRAINED : received ? Flow.RESTS : Flow.REPLAYS;
+    ReceiverState resting =
+        replayed == log.size()
+            ? ReceiverState.FULLY_REPLAYED
+            : received ? ReceiverState.STOPPED : ReceiverState.REPLAYING;
     long done = primary ? log.size() : replayed;
     var wal =
-        new WalTrail(
+        new WalPosition(
             timeline,
             forks,
             received ? log.size() : done,
@@ -152,8 +155,12 @@ final class ModelPostgres {
         epoch,
         standing,
         wal,
-        new PostgresState.Intake(
-            primary ? Flow.WRITES : hears ? Flow.HEARS : resting, upstream, "", stalled, 0),
+        new PostgresState.Recovery(
+            primary ? ReceiverState.PRIMARY : hears ? ReceiverState.STREAMING : resting,
+            upstream,
+            "",
+            stalled,
+            0),
         new PostgresState.Commits(
             awaited,
             "",

@@ -97,9 +97,9 @@ final class ModelPostgresSet
           < wanted) {
         return false;
       }
-      promised |= wanted > 0 && CommitQuorum.in(memory).needed() > 0;
+      promised |= wanted > 0 && CommitQuorum.readFrom(memory).requiredAcks() > 0;
       require(
-          wanted > 0 || !promised || CommitQuorum.in(memory).needed() == 0,
+          wanted > 0 || !promised || CommitQuorum.readFrom(memory).requiredAcks() == 0,
           server.name + " acknowledges by itself");
       int row = server.log.get(position);
       if (promised) {
@@ -158,7 +158,7 @@ final class ModelPostgresSet
 
   @Override
   public void act(Step step) {
-    if (step.kind().equals(PostgresSteps.FENCE)) {
+    if (step.kind().equals(PostgresSteps.STOP_RECEIVING)) {
       others(step).forEach(one -> one.upstream = "");
       return;
     }
@@ -172,13 +172,13 @@ final class ModelPostgresSet
     switch (step.kind()) {
       case PostgresSteps.PROMOTE -> promote(server, step);
       case PostgresSteps.FOLLOW -> follow(server, step.argument(PostgresSteps.UPSTREAM));
-      case PostgresSteps.AWAIT -> {
-        server.awaited = step.argument(PostgresSteps.AWAITED);
-        server.standing = StandbyStart.whole(server.name);
+      case PostgresSteps.SET_SYNCHRONOUS_STANDBYS -> {
+        server.awaited = step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS);
+        server.standing = StandbyStart.inSyncMarker(server.name);
         acknowledge(server);
       }
-      case PostgresSteps.VOUCH -> server.standing = StandbyStart.whole(server.name);
-      case PostgresSteps.CLOSE -> server.restart();
+      case PostgresSteps.MARK_IN_SYNC -> server.standing = StandbyStart.inSyncMarker(server.name);
+      case PostgresSteps.FENCE_STALE_PRIMARY -> server.restart();
       default -> server.slots.addAll(NamesFact.split(step.argument(PostgresSteps.NAMES)));
     }
   }
@@ -199,14 +199,15 @@ final class ModelPostgresSet
   private void follow(ModelPostgres server, String primary) {
     if (!server.primary) {
       server.upstream =
-          new PostgresSteps(spec(), 0).upstream(server.name, new ListedServer(primary, primary, 1));
+          new PostgresSteps(spec(), 0)
+              .primaryConninfo(server.name, new ListedServer(primary, primary, 1));
     }
   }
 
   private void promote(ModelPostgres server, Step step) {
     server.upstream = "";
-    server.awaited = step.argument(PostgresSteps.AWAITED);
-    server.standing = StandbyStart.whole(server.name);
+    server.awaited = step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS);
+    server.standing = StandbyStart.inSyncMarker(server.name);
     if (!server.primary) {
       server.promote(
           Math.max(server.timeline + 1, Integer.parseInt(step.argument(PostgresSteps.TIMELINE))));
@@ -222,7 +223,7 @@ final class ModelPostgresSet
           world.writes().missingIn(inherited).isEmpty(),
           server.name + " is promoted without acknowledged rows");
     }
-    others(step).forEach(one -> server.slots.add(PostgresSteps.slot(one.name)));
+    others(step).forEach(one -> server.slots.add(PostgresSteps.slotName(one.name)));
   }
 
   @Override
@@ -234,7 +235,7 @@ final class ModelPostgresSet
     if (call.action().equals(RestartAsStandby.NAME)) {
       servers.values().stream()
           .filter(one ->
-              server.flushed.containsKey(PostgresSteps.slot(one.name))
+              server.flushed.containsKey(PostgresSteps.slotName(one.name))
                   && !one.upstream.isEmpty()
                   && world.network().connects(one.name, server.name)
                   && one.canReceiveFrom(server))
@@ -267,7 +268,7 @@ final class ModelPostgresSet
     return promised
         && mode.equals(PostgresEngine.SYNC)
         && servers.values().stream()
-            .allMatch(one -> one.standing.equals(StandbyStart.whole(one.name)))
+            .allMatch(one -> one.standing.equals(StandbyStart.inSyncMarker(one.name)))
         && servers.values().stream()
             .anyMatch(
                 one -> !one.name.equals(node) && world.writes().missingIn(one.rows()).isEmpty());
@@ -308,7 +309,7 @@ final class ModelPostgresSet
                 .allMatch(one ->
                     one.log.equals(source.log)
                         && one.primary == (one == source)
-                        && one.standing.equals(StandbyStart.whole(one.name)));
+                        && one.standing.equals(StandbyStart.inSyncMarker(one.name)));
     return well
         ? Optional.empty()
         : Optional.of("not all are standbys of %s with its rows".formatted(source.name));
@@ -322,7 +323,7 @@ final class ModelPostgresSet
       promotion =
           servers.values().stream()
               .filter(one ->
-                  !one.standing.equals(StandbyStart.BLANK)
+                  !one.standing.equals(StandbyStart.EMPTY)
                       && world.writes().missingIn(one.rows()).isEmpty())
               .findFirst()
               .map(one -> new Promotion(one.name, memory.epoch(), true));

@@ -35,7 +35,7 @@ class PostgresDecideTest {
   void replicate() {
     primary.log.add(1);
     primary.promote(2);
-    primary.standing = StandbyStart.whole("a");
+    primary.standing = StandbyStart.inSyncMarker("a");
     primary.slots.add("upm_b");
     other.copy(primary);
     other.replayed = 1;
@@ -50,7 +50,7 @@ class PostgresDecideTest {
         new ListedServer("a", "a", 1),
         List.of(new Standby("b", "b", 1, isolated)),
         new PostgresReplicationSpec.Service("ClusterIP", 30),
-        PostgresReplicationSpec.Failover.USUAL,
+        PostgresReplicationSpec.Failover.DEFAULT,
         promotion);
   }
 
@@ -78,7 +78,7 @@ class PostgresDecideTest {
             "a",
             "acknowledgers",
             "a",
-            PostgresSight.HIGHEST_TIMELINE,
+            PostgresSituation.HIGHEST_TIMELINE,
             "9",
             StandbyCalls.sinceFact("b"),
             Instant.EPOCH.toString());
@@ -101,7 +101,7 @@ class PostgresDecideTest {
   @Test
   void leavesAnotherSetsServerAloneThatIsNamedByMistake() {
     other.system = "another";
-    other.standing = StandbyStart.whole("b");
+    other.standing = StandbyStart.inSyncMarker("b");
     other.primary = true;
 
     assertThat(settled().predicate()).contains("another database");
@@ -141,7 +141,7 @@ class PostgresDecideTest {
 
   @Test
   void restartsAStandbyThatWaitsForALostTimeline() {
-    other.upstream = new PostgresSteps(spec(), 0).upstream("b", spec().members().getFirst());
+    other.upstream = new PostgresSteps(spec(), 0).primaryConninfo("b", spec().members().getFirst());
     primary.promote(4);
     assertThat(settled().predicate()).contains("it is not streaming from a");
 
@@ -183,7 +183,7 @@ class PostgresDecideTest {
   void keepsNoWalForAFencedStandbyAndHasItReceiveNone() {
     isolated = true;
     other.upstream = "host=a";
-    assertThat(((Perform) decide()).step().kind()).isEqualTo(PostgresSteps.FENCE);
+    assertThat(((Perform) decide()).step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
 
     other.upstream = "";
     assertThat(((Perform) decide()).step().arguments()).containsEntry(PostgresSteps.DROP, "upm_b");
@@ -193,7 +193,7 @@ class PostgresDecideTest {
   void givesEachNameASlotOfItsOwn() {
     assertThat(
             Stream.of("a-b", "a.b", "A-b", "a_b", "x".repeat(60) + 1, "x".repeat(60) + 2)
-                .map(PostgresSteps::slot))
+                .map(PostgresSteps::slotName))
         .startsWith("upm_a_b")
         .doesNotHaveDuplicates()
         .allMatch(slot -> slot.matches("[a-z0-9_]{1,63}"));

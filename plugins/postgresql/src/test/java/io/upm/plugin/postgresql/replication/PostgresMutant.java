@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;
-import io.upm.plugin.postgresql.replication.PostgresState.Flow;
+import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Nothing;
@@ -52,27 +52,28 @@ enum PostgresMutant {
             .map(state -> Reading.of(misread(name, state, memory), reading.at()))
             .orElse(reading));
     var observed =
-        new PostgresObservation(seen.at(), readings, seen.managed(), seen.torn(), seen.refusals());
+        new PostgresObservation(
+            seen.at(), readings, seen.managed(), seen.interruptedRewinds(), seen.refusals());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);
       case Call _ when this == NEVER_FILLS -> new Nothing();
       case Remember(Memory next, String why) when !misremember(memory, seen).equals(memory) ->
-          new Remember(CommitQuorum.in(memory).into(next), why);
+          new Remember(CommitQuorum.readFrom(memory).writeTo(next), why);
       default -> decision;
     };
   }
 
   private Memory misremember(Memory memory, PostgresObservation seen) {
-    CommitQuorum quorum = CommitQuorum.in(memory);
+    CommitQuorum quorum = CommitQuorum.readFrom(memory);
     if (this == FAILS_OVER_IN_ASYNC
         && memory
             .source()
             .filter(name -> !requireNonNull(seen.servers().get(name)).known())
             .isPresent()) {
-      return new CommitQuorum(quorum.group(), 1).into(memory);
+      return new CommitQuorum(quorum.group(), 1).writeTo(memory);
     }
-    if (quorum.needed() == 0
+    if (quorum.requiredAcks() == 0
         || requireNonNull(seen.servers().get(memory.source().orElseThrow())).known()) {
       return memory;
     }
@@ -82,50 +83,54 @@ enum PostgresMutant {
             .collect(Collectors.toSet());
     return switch (this) {
       case ONE_WITNESS_TOO_FEW ->
-          new CommitQuorum(quorum.group(), quorum.needed() + 1).into(memory);
-      case FORGETS_WHO_IS_AWAY -> new CommitQuorum(heard, quorum.needed()).into(memory);
+          new CommitQuorum(quorum.group(), quorum.requiredAcks() + 1).writeTo(memory);
+      case FORGETS_WHO_IS_AWAY -> new CommitQuorum(heard, quorum.requiredAcks()).writeTo(memory);
       default -> memory;
     };
   }
 
   private PostgresState misread(String name, PostgresState state, Memory memory) {
-    boolean electing = memory.intent().isPresent() && !state.is(Flow.WRITES);
-    WalTrail wal = state.wal();
+    boolean electing = memory.intent().isPresent() && !state.is(ReceiverState.PRIMARY);
+    WalPosition wal = state.wal();
     var forks = new HashMap<>(wal.forks());
     if (this == OVERLOOKS_DIVERGED_WAL) {
       forks.replaceAll((_, _) -> Long.MAX_VALUE);
     }
     boolean unfenced = this == DOES_NOT_FENCE && electing;
-    boolean early = this == TRUSTS_ONE_THAT_STILL_REPLAYS && state.is(Flow.REPLAYS);
+    boolean early = this == TRUSTS_ONE_THAT_STILL_REPLAYS && state.is(ReceiverState.REPLAYING);
     boolean copy =
         this == TRUSTS_A_COPY
-            && state.standing().equals(StandbyStart.COPY)
+            && state.dataMarker().equals(StandbyStart.CLONED)
             && !memory.source().equals(Optional.of(name))
-            && state.intake().upstream().isEmpty();
+            && state.recovery().primaryConninfo().isEmpty();
     boolean fresh =
         this == TRUSTS_A_NEW_VOLUME
-            && state.standing().equals(StandbyStart.BLANK)
+            && state.dataMarker().equals(StandbyStart.EMPTY)
             && memory.source().equals(Optional.of(name));
     long end = this == PREFERS_THE_LEAST && electing ? -wal.end() : wal.end();
     boolean level = this == IGNORES_POSITIONS && electing;
     return new PostgresState(
-        state.life(),
+        state.runId(),
         state.process(),
-        state.system(),
-        state.restore(),
+        state.systemId(),
+        state.restoreId(),
         unfenced ? memory.epoch() : state.epoch(),
-        copy || fresh ? StandbyStart.whole(name) : state.standing(),
-        new WalTrail(
+        copy || fresh ? StandbyStart.inSyncMarker(name) : state.dataMarker(),
+        new WalPosition(
             wal.timeline(),
             forks,
             level ? 0 : end,
             level ? 0 : wal.replayed(),
             this == OVERLOOKS_THAT_WAL_IS_GONE ? 0 : wal.oldest(),
-            wal.newest()),
+            wal.newestTimeline()),
         unfenced || early
-            ? new PostgresState.Intake(
-                Flow.DRAINED, unfenced ? "" : state.intake().upstream(), "", false, 0)
-            : state.intake(),
+            ? new PostgresState.Recovery(
+                ReceiverState.FULLY_REPLAYED,
+                unfenced ? "" : state.recovery().primaryConninfo(),
+                "",
+                false,
+                0)
+            : state.recovery(),
         state.commits(),
         state.slots(),
         state.freeSlots(),
@@ -135,7 +140,7 @@ enum PostgresMutant {
   private Decision misdo(Step step) {
     var arguments = new HashMap<>(step.arguments());
     if (step.kind().equals(PostgresSteps.PROMOTE) && this == OPENS_WITHOUT_WAITING_FOR_STANDBYS) {
-      arguments.put(PostgresSteps.AWAITED, "");
+      arguments.put(PostgresSteps.SYNCHRONOUS_STANDBYS, "");
     }
     if (this == TAKES_THE_NEXT_TIMELINE) {
       arguments.put(PostgresSteps.TIMELINE, "0");
@@ -143,11 +148,11 @@ enum PostgresMutant {
     String omitted =
         Map.of(
                 NEVER_AWAITS_STANDBYS,
-                PostgresSteps.AWAIT,
+                PostgresSteps.SET_SYNCHRONOUS_STANDBYS,
                 NEVER_VOUCHES,
-                PostgresSteps.VOUCH,
+                PostgresSteps.MARK_IN_SYNC,
                 MAKES_NO_SLOTS,
-                PostgresSteps.SLOTS,
+                PostgresSteps.RECONCILE_SLOTS,
                 NEVER_REDIRECTS,
                 PostgresSteps.FOLLOW)
             .get(this);

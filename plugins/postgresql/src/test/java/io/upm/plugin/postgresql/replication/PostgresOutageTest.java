@@ -50,11 +50,11 @@ class PostgresOutageTest {
       standby.replayed = 1;
       standby.received = true;
       standby.upstream =
-          new PostgresSteps(spec(), 0).upstream(standby.name, spec().members().getFirst());
+          new PostgresSteps(spec(), 0).primaryConninfo(standby.name, spec().members().getFirst());
       a.flushed.put("upm_" + standby.name, 1);
     }
     for (ModelPostgres server : servers) {
-      server.standing = StandbyStart.whole(server.name);
+      server.standing = StandbyStart.inSyncMarker(server.name);
       server.slots.addAll(List.of("upm_a", "upm_b", "upm_c"));
       server.slots.remove("upm_" + server.name);
     }
@@ -80,7 +80,7 @@ class PostgresOutageTest {
             .map(name -> new Standby(name, name, 1, false))
             .toList(),
         new PostgresReplicationSpec.Service("ClusterIP", 30),
-        PostgresReplicationSpec.Failover.USUAL,
+        PostgresReplicationSpec.Failover.DEFAULT,
         Optional.empty());
   }
 
@@ -115,7 +115,7 @@ class PostgresOutageTest {
   }
 
   private void fenceStandbys() {
-    assertThat(step().kind()).isEqualTo(PostgresSteps.FENCE);
+    assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
     for (ModelPostgres standby : List.of(b, c)) {
       standby.upstream = "";
       standby.epoch = memory.epoch();
@@ -189,7 +189,7 @@ class PostgresOutageTest {
 
     now = now.plusSeconds(1);
     standbysStillStream();
-    assertThat(step().kind()).isEqualTo(PostgresSteps.FENCE);
+    assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
   }
 
   @Test
@@ -199,7 +199,8 @@ class PostgresOutageTest {
     assertThat(decide()).isInstanceOf(WaitFor.class);
 
     a.flushed.remove("upm_c");
-    assertThat(List.of(step().kind(), step().node())).containsExactly(PostgresSteps.UNBLOCK, "b");
+    assertThat(List.of(step().kind(), step().node()))
+        .containsExactly(PostgresSteps.UNBLOCK_REPLAY, "b");
   }
 
   @Test
@@ -209,7 +210,8 @@ class PostgresOutageTest {
     c.stalled = true;
     fenceStandbys();
 
-    assertThat(List.of(step().kind(), step().node())).containsExactly(PostgresSteps.UNBLOCK, "c");
+    assertThat(List.of(step().kind(), step().node()))
+        .containsExactly(PostgresSteps.UNBLOCK_REPLAY, "c");
   }
 
   @Test
@@ -218,18 +220,20 @@ class PostgresOutageTest {
     b.epoch = memory.epoch();
     assertThat(step().kind()).isEqualTo(PostgresSteps.PROMOTE);
 
-    now = now.plus(Takeover.LIMIT);
+    now = now.plus(PostgresFailover.TIMEOUT);
     assertThat(decide()).isInstanceOf(WaitFor.class);
     assertThat(advice()).contains("delete Pod b").doesNotContain("accept-data-loss");
 
     b.restart();
-    assertThat(step().kind()).as("the advice starts an election").isEqualTo(PostgresSteps.FENCE);
+    assertThat(step().kind())
+        .as("the advice starts an election")
+        .isEqualTo(PostgresSteps.STOP_RECEIVING);
   }
 
   @Test
   void repeatsAnOverduePromotionWhileThatCanHelp() {
     promoteWithWalToReplay();
-    now = now.plus(Takeover.LIMIT);
+    now = now.plus(PostgresFailover.TIMEOUT);
     assertThat(step().kind()).as("the step never arrived").isEqualTo(PostgresSteps.PROMOTE);
 
     b.epoch = memory.epoch();
@@ -277,7 +281,7 @@ class PostgresOutageTest {
     c.promote(3);
     decide();
     c.copy(a);
-    c.standing = StandbyStart.whole("c");
+    c.standing = StandbyStart.inSyncMarker("c");
     c.replayed = 1;
     unreachable.add("a");
     fenceStandbys();

@@ -51,7 +51,11 @@ class PostgresSimulationTest {
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.tally())
         .containsKeys(
-            PostgresSteps.FENCE, PostgresSteps.CLOSE, RestartAsStandby.NAME, "rewind", "data lost");
+            PostgresSteps.STOP_RECEIVING,
+            PostgresSteps.FENCE_STALE_PRIMARY,
+            RestartAsStandby.NAME,
+            "rewind",
+            "data lost");
   }
 
   @ParameterizedTest

@@ -37,7 +37,7 @@ class PostgresWitnessTest {
           new ListedServer("a", "a", 1),
           List.of(new Standby("b", "b", 1, false), new Standby("c", "c", 1, false)),
           new PostgresReplicationSpec.Service("ClusterIP", 30),
-          PostgresReplicationSpec.Failover.USUAL,
+          PostgresReplicationSpec.Failover.DEFAULT,
           Optional.empty());
 
   /** Timeline 2 was given out, and no standby has heard of it. */
@@ -46,7 +46,8 @@ class PostgresWitnessTest {
           4,
           Optional.of("a"),
           Optional.of(
-              new Intent(Takeover.FAILOVER, "", 4, Instant.EPOCH, NOW.plusSeconds(30), Map.of())),
+              new Intent(
+                  PostgresFailover.FAILOVER, "", 4, Instant.EPOCH, NOW.plusSeconds(30), Map.of())),
           Map.of(
               "system",
               "set",
@@ -65,7 +66,7 @@ class PostgresWitnessTest {
   private static ModelPostgres fenced(String name, List<Integer> rows) {
     var server = new ModelPostgres(name);
     server.system = "set";
-    server.standing = StandbyStart.whole(name);
+    server.standing = StandbyStart.inSyncMarker(name);
     server.epoch = ELECTING.epoch();
     server.log.addAll(rows);
     server.replayed = rows.size();
@@ -126,9 +127,10 @@ class PostgresWitnessTest {
     ahead.primary = true;
     ahead.awaited = "ANY 1 (upm_a,upm_c)";
     Step step = ((Perform) topology.decide(SPEC, seen(), quiet)).step();
-    assertThat(List.of(step.kind(), step.node())).containsExactly(PostgresSteps.CLOSE, "b");
+    assertThat(List.of(step.kind(), step.node()))
+        .containsExactly(PostgresSteps.FENCE_STALE_PRIMARY, "b");
 
-    ahead.awaited = CommitQuorum.NOBODY;
+    ahead.awaited = CommitQuorum.NO_STANDBY;
     assertThat(topology.decide(SPEC, seen(), quiet)).isInstanceOf(WaitFor.class);
 
     ahead.restart();
@@ -142,7 +144,7 @@ class PostgresWitnessTest {
     assertThat(awaitedAfterLoss("b", seen())).isEqualTo("ANY 1 (upm_c)");
 
     behind.promote(3);
-    behind.awaited = CommitQuorum.NOBODY;
+    behind.awaited = CommitQuorum.NO_STANDBY;
     assertThat(awaitedAfterLoss("c", seen(Reading.unknown(NOW, "away")))).isEmpty();
   }
 
@@ -150,9 +152,16 @@ class PostgresWitnessTest {
     var topology = new PostgresReplication();
     var intent =
         new Intent(
-            Takeover.PROMOTION, target, 4, NOW, NOW.plusSeconds(30), Map.of(Intent.LOSS, "some"));
+            PostgresFailover.PROMOTION,
+            target,
+            4,
+            NOW,
+            NOW.plusSeconds(30),
+            Map.of(Intent.LOSS, "some"));
     Memory chosen = remembered(topology.decide(SPEC, seen, ELECTING.withIntent(intent)));
-    return ((Perform) topology.decide(SPEC, seen, chosen)).step().argument(PostgresSteps.AWAITED);
+    return ((Perform) topology.decide(SPEC, seen, chosen))
+        .step()
+        .argument(PostgresSteps.SYNCHRONOUS_STANDBYS);
   }
 
   @Test
@@ -190,6 +199,6 @@ class PostgresWitnessTest {
     assertThat(chosen.source()).contains("b");
     assertThat(((Perform) topology.decide(SPEC, seen(), chosen)).step().arguments())
         .containsEntry(PostgresSteps.TIMELINE, "3")
-        .containsEntry(PostgresSteps.AWAITED, "ANY 1 (upm_a,upm_c)");
+        .containsEntry(PostgresSteps.SYNCHRONOUS_STANDBYS, "ANY 1 (upm_a,upm_c)");
   }
 }

@@ -118,7 +118,7 @@ class PostgresUpgradeIT {
    */
   private static void leadToCopy(PostgresUnit former, PostgresUnit later) {
     Path home = requireNonNull(PostgresPrograms.of(former.instance()).folder().getParent());
-    Path copy = requireNonNull(new Preparation(later.instance()).programs().getParent());
+    Path copy = requireNonNull(new UpgradePreparation(later.instance()).programs().getParent());
     later.box().exec("0:0", List.of("ln", "-s", copy.toString(), home.toString()));
   }
 
@@ -179,7 +179,7 @@ class PostgresUpgradeIT {
     // A unit that is added meanwhile has the later series, and none of the data.
     primary.configure();
     primary.lifecycle().initialize(primary.instance());
-    StandbyStart.signal(primary.layout().data());
+    StandbyStart.createStandbySignal(primary.layout().data());
     primary.start();
     assertThatThrownBy(fit::run).hasMessageContaining("It is re-cloned once the primary runs");
     primary.sql("SELECT pg_promote()");
@@ -187,8 +187,8 @@ class PostgresUpgradeIT {
     hasGivenWay(later);
 
     Files.createFile(later.layout().data().resolve("standby.signal"));
-    SortRules present = SortRules.of(primary.layout().data()).orElseThrow();
-    SortRules.UNKNOWN.note(later.layout().data());
+    CollationVersions present = CollationVersions.of(primary.layout().data()).orElseThrow();
+    CollationVersions.UNKNOWN.writeTo(later.layout().data());
     primary.sql("CREATE EXTENSION amcheck");
     missort(primary);
     assertThatThrownBy(fit::run)
@@ -196,7 +196,7 @@ class PostgresUpgradeIT {
     primary.stop();
     primary.start();
     fit.run();
-    assertThat(SortRules.of(later.layout().data())).contains(present);
+    assertThat(CollationVersions.of(later.layout().data())).contains(present);
   }
 
   @Test
@@ -256,7 +256,7 @@ class PostgresUpgradeIT {
   /** It has data of its own making: without any, its agent would wait for spec.restoreFrom. */
   private static void hasGivenWay(PostgresUnit unit) {
     assertThat(unit.lifecycle().isInitialized(unit.instance())).isTrue();
-    assertThat(unit.layout().dataMajor()).contains(PostgresEngine.major(unit.instance()));
+    assertThat(unit.layout().dataMajor()).contains(PostgresEngine.majorVersion(unit.instance()));
     assertThat(unit.layout().data().resolve("upm_unserved")).doesNotExist();
     assertThat(unit.instance().layout().data()).isDirectoryContaining("glob:**/replaced-*");
   }
@@ -277,7 +277,7 @@ class PostgresUpgradeIT {
             "CREATE VIEW harmless AS TABLE t");
 
     var login = PostgresLogin.administrator(unit.instance(), unit.agent().accounts());
-    assertThat(UpgradeChecks.obstacles(login, PostgresEngine.major(unit.instance()) + 1, ""))
+    assertThat(UpgradeChecks.obstacles(login, PostgresEngine.majorVersion(unit.instance()) + 1, ""))
         .satisfiesExactly(
             columns ->
                 assertThat(columns.replaceAll("public.t.| in postgres", ""))
@@ -292,7 +292,8 @@ class PostgresUpgradeIT {
         .atMost(PostgresUnit.PATIENCE)
         .untilAsserted(() ->
             assertThat(
-                    UpgradeChecks.obstacles(login, PostgresEngine.major(unit.instance()) + 1, "")
+                    UpgradeChecks.obstacles(
+                            login, PostgresEngine.majorVersion(unit.instance()) + 1, "")
                         .getLast())
                 .startsWith("the failover slots feed can't be fully consumed"));
   }
@@ -301,11 +302,11 @@ class PostgresUpgradeIT {
   void indexesOfForeignDataAreRebuiltOnlineOrBeforeTheStart() throws IOException {
     PostgresUnit unit = unit(PostgresUnit.IMAGES.all().getFirst()).start();
     unit.sql("CREATE EXTENSION amcheck");
-    Path note = unit.layout().data().resolve(SortRules.NOTE);
+    Path note = unit.layout().data().resolve(CollationVersions.FILE);
     missort(unit);
     Files.delete(note);
     assertThat(unit.probe().facts().get(RebuildIndexes.FACT)).contains(RebuildIndexes.NAME);
-    unit.run(RebuildIndexes.NAME, new RebuildIndexes.Wanted());
+    unit.run(RebuildIndexes.NAME, new RebuildIndexes.Parameters());
     assertThat(unit.value(CHECK)).isEmpty();
     assertThat(unit.probe().facts()).doesNotContainKey(RebuildIndexes.FACT);
 
@@ -345,14 +346,15 @@ class PostgresUpgradeIT {
         "UPDATE pg_collation SET collcollate = 'en_US.utf8', collctype = 'en_US.utf8', collversion = '2.17' WHERE collname = 'shifting'");
     assertThatThrownBy(() -> unit.value(CHECK)).hasMessageContaining("invariant violated");
     Path data = unit.layout().data();
-    new SortRules("glibc 2.17", SortRules.of(data).orElseThrow().icu()).note(data);
+    new CollationVersions("glibc 2.17", CollationVersions.of(data).orElseThrow().icu())
+        .writeTo(data);
     unit.box().own();
   }
 
   private static String prepare(PostgresUnit unit, String image) {
     return unit.run(
             "prepare-upgrade",
-            new PrepareUpgrade.Wanted(LocalImages.version(image).toString(), null))
+            new PrepareUpgrade.Parameters(LocalImages.version(image).toString(), null))
         .message();
   }
 

@@ -33,11 +33,11 @@ import java.util.TreeMap;
  */
 public final class RedisSetVariable implements AgentAction<VariableParameters> {
   private static final String PATH = "spec.parameters.";
-  private static final String DATA = "maxmemory";
+  private static final String MAXMEMORY = "maxmemory";
   private static final String BACKLOG = "repl-backlog-size";
 
   /** The settings that share the server's memory limit. */
-  private static final Set<String> SHARES = Set.of(DATA, BACKLOG);
+  private static final Set<String> MEMORY_SETTINGS = Set.of(MAXMEMORY, BACKLOG);
 
   @Override
   public ActionDescriptor<VariableParameters> descriptor() {
@@ -53,10 +53,10 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
 
   @Override
   public ActionResult run(VariableParameters parameters, ActionContext context) {
-    Map<String, String> wanted = parameters.texts("yes", "no");
+    Map<String, String> requested = parameters.texts("yes", "no");
     var live = new LiveSettings(context.accounts());
-    Map<String, String> present = live.now(context.instance(), SHARES);
-    List<ParameterChange> changes = changes(context.instance(), wanted, present);
+    Map<String, String> current = live.currentValues(context.instance(), MEMORY_SETTINGS);
+    List<ParameterChange> changes = changes(context.instance(), requested, current);
     live.apply(context.instance(), changes);
     var all = new TreeMap<String, String>();
     changes.forEach(change -> all.put(change.name(), change.after()));
@@ -71,22 +71,22 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
    * @param current the server's values of {@link #MEMORY_SETTINGS}
    */
   static List<ParameterChange> changes(
-      Instance instance, Map<String, String> wanted, Map<String, String> present) {
+      Instance instance, Map<String, String> requested, Map<String, String> current) {
     ParameterCatalog catalog = RedisParameters.of(instance.version());
-    Map<String, String> all = NormalValues.normalize(catalog, wanted);
-    if (all.size() < wanted.size()) {
-      throw Place.wrong("variables", String.join(", ", wanted.keySet()), "each setting once");
+    Map<String, String> all = NormalValues.normalize(catalog, requested);
+    if (all.size() < requested.size()) {
+      throw Place.wrong("variables", String.join(", ", requested.keySet()), "each setting once");
     }
     var changes = new ArrayList<ParameterChange>();
     all.forEach((name, value) -> changes.add(change(catalog, name, value)));
     // Without a memory limit, there is nothing to check against.
     if (instance.limits().memoryBytes() > 0) {
       new RedisConfig()
-          .check(new ConfigInput(instance, judged(catalog, all, present))).stream()
+          .check(new ConfigInput(instance, valuesToCheck(catalog, all, current))).stream()
               .filter(problem -> problem.field().startsWith(PATH))
               .findFirst()
               .ifPresent(problem -> {
-                throw refused(problem, all);
+                throw rejection(problem, all);
               });
     }
     return changes;
@@ -96,29 +96,30 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
    * An increase is checked together with the other memory setting's current value. A decrease is
    * always allowed.
    */
-  private static Map<String, String> judged(
-      ParameterCatalog catalog, Map<String, String> all, Map<String, String> present) {
-    var judged = new TreeMap<>(all);
-    if (SHARES.stream().anyMatch(name -> bytes(all, name).compareTo(bytes(present, name)) > 0)) {
+  private static Map<String, String> valuesToCheck(
+      ParameterCatalog catalog, Map<String, String> all, Map<String, String> current) {
+    var valuesToCheck = new TreeMap<>(all);
+    if (MEMORY_SETTINGS.stream()
+        .anyMatch(name -> bytes(all, name).compareTo(bytes(current, name)) > 0)) {
       // The server may have a value that UPM would not allow, such as no limit.
-      present.forEach((name, value) ->
+      current.forEach((name, value) ->
           catalog
               .find(name)
               .filter(parameter -> parameter.check(value).isEmpty())
-              .ifPresent(parameter -> judged.putIfAbsent(name, value)));
+              .ifPresent(parameter -> valuesToCheck.putIfAbsent(name, value)));
     } else {
-      judged.keySet().removeAll(SHARES);
+      valuesToCheck.keySet().removeAll(MEMORY_SETTINGS);
     }
-    return judged;
+    return valuesToCheck;
   }
 
   private static BigDecimal bytes(Map<String, String> values, String name) {
     return Parameter.bytes(values.getOrDefault(name, "")).orElse(BigDecimal.ZERO);
   }
 
-  private static PluginException refused(Problem problem, Map<String, String> all) {
+  private static PluginException rejection(Problem problem, Map<String, String> all) {
     String name = problem.field().substring(PATH.length());
-    return name.equals(DATA) && !all.containsKey(DATA)
+    return name.equals(MAXMEMORY) && !all.containsKey(MAXMEMORY)
         ? Place.wrong(
             "variables." + BACKLOG,
             all.getOrDefault(BACKLOG, ""),

@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.action;
 
-import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.PluginException;
@@ -15,17 +15,17 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Runs BGSAVE and waits for it to finish. */
-public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
-  private static final String STOPS = "stop-writes-on-bgsave-error";
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+public final class RedisSnapshot implements AgentAction<RedisSnapshot.Parameters> {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final String STOP_WRITES_ON_ERROR = "stop-writes-on-bgsave-error";
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** The action has no parameters. */
-  public record Wanted() {}
+  public record Parameters() {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("bgsave", Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("bgsave", Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -34,8 +34,8 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    Info info = write(context);
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    RedisInfo info = write(context);
     return new ActionResult(
         "the snapshot is written",
         Map.of(
@@ -47,18 +47,19 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
    *
    * @return the server's INFO afterwards
    */
-  public static Info write(ActionContext context) {
+  public static RedisInfo write(ActionContext context) {
     RedisLogin login = RedisLogin.administrator(context.instance(), context.accounts());
-    try (RedisSession session = RedisSession.open(login, LIMIT)) {
-      long before = begin(session, context);
-      Info info = written(session, context);
+    try (RedisSession session = RedisSession.open(login, TIMEOUT)) {
+      long before = startBgsave(session, context);
+      RedisInfo info = awaitIdle(session, context);
       if (!info.is("rdb_last_bgsave_status", "ok") || info.number("rdb_saves") == before) {
         throw PluginException.retryable(
-            "the snapshot failed; see the server's log for the cause" + consequence(session), null);
+            "the snapshot failed; see the server's log for the cause" + writeRefusalHint(session),
+            null);
       }
       return info;
     } catch (RedisFailure e) {
-      throw e.unanswered("server");
+      throw e.toRetryable("server");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw PluginException.retryable(
@@ -72,15 +73,15 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
    *
    * @return the number of snapshots written before
    */
-  private static long begin(RedisSession session, ActionContext context)
+  private static long startBgsave(RedisSession session, ActionContext context)
       throws RedisFailure, InterruptedException {
     while (true) {
-      long before = written(session, context).number("rdb_saves");
+      long before = awaitIdle(session, context).number("rdb_saves");
       try {
         session.call("BGSAVE", "SCHEDULE");
         return before;
       } catch (RedisFailure e) {
-        if (!e.sentence().contains("already in progress")) {
+        if (!e.message().contains("already in progress")) {
           throw e;
         }
       }
@@ -88,33 +89,36 @@ public final class RedisSnapshot implements AgentAction<RedisSnapshot.Wanted> {
   }
 
   /** Waits until no snapshot or AOF rewrite is in progress. */
-  private static Info written(RedisSession session, ActionContext context)
+  private static RedisInfo awaitIdle(RedisSession session, ActionContext context)
       throws RedisFailure, InterruptedException {
-    Info info = session.info();
+    RedisInfo info = session.info();
     while (isWriting(info)) {
       context.progress(
           new Progress(
               info.number("current_save_keys_processed"),
               info.number("current_save_keys_total"),
               "writing keys"));
-      Thread.sleep(BETWEEN_LOOKS);
+      Thread.sleep(POLL_INTERVAL);
       info = session.info();
     }
     return info;
   }
 
   /** A server with save points rejects writes after a failed snapshot. */
-  private static String consequence(RedisSession session) throws RedisFailure {
+  private static String writeRefusalHint(RedisSession session) throws RedisFailure {
     boolean refuses =
         !session.pairs("CONFIG", "GET", "save").getOrDefault("save", "").isEmpty()
-            && session.pairs("CONFIG", "GET", STOPS).getOrDefault(STOPS, "yes").equals("yes");
+            && session
+                .pairs("CONFIG", "GET", STOP_WRITES_ON_ERROR)
+                .getOrDefault(STOP_WRITES_ON_ERROR, "yes")
+                .equals("yes");
     return refuses
         ? ". It rejects writes until a snapshot succeeds: free disk space on its"
             + " volume, then run bgsave"
         : "";
   }
 
-  private static boolean isWriting(Info info) {
+  private static boolean isWriting(RedisInfo info) {
     return info.is("rdb_bgsave_in_progress", "1") || info.is("aof_rewrite_in_progress", "1");
   }
 }

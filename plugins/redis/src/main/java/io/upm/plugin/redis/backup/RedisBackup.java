@@ -7,8 +7,8 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.action.RedisSnapshot;
-import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.config.ConfFile;
@@ -31,8 +31,8 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
   /** The name of the backup's only object. */
   public static final String DATA = "dump.rdb";
 
-  private static final String OWN = ".backup.rdb";
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final String LINK_NAME = ".backup.rdb";
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   public RedisBackup(InstantSource clock) {
     super(RedisEngine.DESCRIPTOR, "backup", BackupParameters.class, clock);
@@ -44,11 +44,11 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
   }
 
   @Override
-  public ActionResult run(BackupParameters wanted, ActionContext context) {
-    refuseBlankReplica(context);
-    try (NewBackup backup = begin(wanted, context)) {
-      Info info = RedisSnapshot.write(context);
-      FileWork.run("the snapshot can't be read", () -> store(backup, context.instance()));
+  public ActionResult run(BackupParameters parameters, ActionContext context) {
+    refuseEmptyReplica(context);
+    try (NewBackup backup = begin(parameters, context)) {
+      RedisInfo info = RedisSnapshot.write(context);
+      FileWork.run("the snapshot can't be read", () -> upload(backup, context.instance()));
       String keys = String.valueOf(info.keys());
       backup.publish(
           Map.of(
@@ -60,33 +60,33 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
   }
 
   /** Its backup would pass verification, be the newest one, and restore an empty database. */
-  private static void refuseBlankReplica(ActionContext context) {
+  private static void refuseEmptyReplica(ActionContext context) {
     RedisLogin login = RedisLogin.administrator(context.instance(), context.accounts());
-    try (RedisSession session = RedisSession.open(login, LIMIT)) {
-      Info info = session.info();
-      if (!info.isPlaced() && info.keys() == 0) {
+    try (RedisSession session = RedisSession.open(login, TIMEOUT)) {
+      RedisInfo info = session.info();
+      if (!info.hasRole() && info.keys() == 0) {
         throw PluginException.user(
             "unit %s has no keys and isn't connected to a source, so its backup would be empty: back up another unit"
                 .formatted(context.instance().identity().unit()));
       }
     } catch (RedisFailure e) {
-      throw e.unanswered("server");
+      throw e.toRetryable("server");
     }
   }
 
   /** Uploads the snapshot through a hard link, because the next snapshot replaces the file. */
-  private static void store(NewBackup backup, Instance instance) throws IOException {
-    Path written = RedisDataLayout.of(instance).server().resolve(RedisDataLayout.SNAPSHOT);
-    Path own = written.resolveSibling(OWN);
-    Files.deleteIfExists(own);
-    Files.createLink(own, written);
+  private static void upload(NewBackup backup, Instance instance) throws IOException {
+    Path snapshot = RedisDataLayout.of(instance).server().resolve(RedisDataLayout.SNAPSHOT);
+    Path link = snapshot.resolveSibling(LINK_NAME);
+    Files.deleteIfExists(link);
+    Files.createLink(link, snapshot);
     try {
-      if (isNeverRead(instance)) {
-        Files.delete(written);
+      if (usesOnlyAof(instance)) {
+        Files.delete(snapshot);
       }
-      backup.putFile(DATA, own);
+      backup.putFile(DATA, link);
     } finally {
-      Files.deleteIfExists(own);
+      Files.deleteIfExists(link);
     }
   }
 
@@ -94,8 +94,8 @@ public final class RedisBackup extends BackupAction<BackupParameters> {
    * With only an AOF, the snapshot would waste disk space, and a restart would load its old data
    * once the AOF is disabled.
    */
-  private static boolean isNeverRead(Instance instance) {
-    ConfFile file = ConfFile.in(instance.layout().config());
+  private static boolean usesOnlyAof(Instance instance) {
+    ConfFile file = ConfFile.readFrom(instance.layout().config());
     return file.find("appendonly").filter("yes"::equals).isPresent()
         && file.find("save").filter(String::isEmpty).isPresent();
   }

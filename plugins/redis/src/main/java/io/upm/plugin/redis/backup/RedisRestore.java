@@ -5,7 +5,7 @@ import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.plugin.redis.Series;
+import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.plugin.redis.config.ConfFile;
 import io.upm.plugin.redis.engine.InterruptedRestore;
 import io.upm.spi.PluginException;
@@ -32,7 +32,7 @@ import java.util.Map;
  * downloaded and has passed its checksum and {@code redis-check-rdb}. Nothing is deleted.
  */
 public final class RedisRestore implements AgentAction<RestoreParameters> {
-  private static final Duration CHECK = Duration.ofHours(1);
+  private static final Duration CHECK_TIMEOUT = Duration.ofHours(1);
 
   private final InstantSource clock;
 
@@ -56,34 +56,34 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
   }
 
   @Override
-  public ActionResult run(RestoreParameters wanted, ActionContext context) {
+  public ActionResult run(RestoreParameters parameters, ActionContext context) {
     RedisDataLayout layout = RedisDataLayout.of(context.instance());
-    InterruptedRestore.settle(layout);
+    InterruptedRestore.cleanUp(layout);
     DataExchange exchange = layout.exchange();
     return exchange
-        .resume("restore", wanted.overwrite())
-        .orElseGet(() -> restore(wanted, exchange, context));
+        .resume("restore", parameters.overwrite())
+        .orElseGet(() -> restore(parameters, exchange, context));
   }
 
   private ActionResult restore(
-      RestoreParameters wanted, DataExchange exchange, ActionContext context) {
+      RestoreParameters parameters, DataExchange exchange, ActionContext context) {
     if (exchange.hasData()) {
-      checkAlone(context.instance());
+      requireSingleServer(context.instance());
     }
-    FoundBackup backup = FoundBackup.find(wanted.from(), RedisEngine.DESCRIPTOR, context);
+    FoundBackup backup = FoundBackup.find(parameters.from(), RedisEngine.DESCRIPTOR, context);
     checkVersion(backup.version(), context.instance().version());
     return exchange.replace(
         DataExchange.REPLACED,
         backup.bytes(),
         clock,
-        (made, staging) -> {
-          load(backup, made, context);
+        (target, staging) -> {
+          load(backup, target, context);
           return new ActionResult(
               "backup %s is restored".formatted(backup.place()), backup.manifest().position());
         });
   }
 
-  private static void checkAlone(Instance instance) {
+  private static void requireSingleServer(Instance instance) {
     if (RedisEngine.isCluster(instance.mode())) {
       throw PluginException.user(
           ("%s belongs to a Redis Cluster, which has no cluster-wide backup: restore"
@@ -99,11 +99,11 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
     }
   }
 
-  private static void checkVersion(EngineVersion from, EngineVersion here) {
-    if (Series.isLater(from, here)) {
+  private static void checkVersion(EngineVersion from, EngineVersion running) {
+    if (RedisReleaseSeries.isNewer(from, running)) {
       throw PluginException.user(
           "spec.parameters.source: a backup of Redis %s can be read by %d.%d and later, and not by %s"
-              .formatted(from, from.at(0), from.at(1), here));
+              .formatted(from, from.at(0), from.at(1), running));
     }
   }
 
@@ -111,22 +111,22 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
    * With the AOF enabled, Redis ignores {@code dump.rdb}, so the snapshot is installed as the AOF's
    * base file.
    */
-  private static void load(FoundBackup backup, Path made, ActionContext context)
+  private static void load(FoundBackup backup, Path target, ActionContext context)
       throws IOException {
-    boolean appends =
-        ConfFile.in(context.instance().layout().config())
+    boolean usesAof =
+        ConfFile.readFrom(context.instance().layout().config())
             .find("appendonly")
             .filter("yes"::equals)
             .isPresent();
-    Path folder = appends ? made.resolve(RedisDataLayout.APPEND_ONLY) : made;
-    Path file = folder.resolve(appends ? RedisDataLayout.FIRST_BASE : RedisDataLayout.SNAPSHOT);
+    Path folder = usesAof ? target.resolve(RedisDataLayout.APPEND_ONLY) : target;
+    Path file = folder.resolve(usesAof ? RedisDataLayout.FIRST_BASE : RedisDataLayout.SNAPSHOT);
     Files.createDirectories(folder);
     backup.getFile(
         RedisBackup.DATA,
         file,
         bytes -> context.progress(new Progress(bytes, backup.bytes(), "downloading")));
     check(file, folder, context);
-    if (appends) {
+    if (usesAof) {
       Files.writeString(
           folder.resolve(RedisDataLayout.MANIFEST),
           "file %s seq 1 type b\n".formatted(RedisDataLayout.FIRST_BASE));
@@ -141,7 +141,7 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
             .run(
                 new ProcessSpec(List.of("redis-check-rdb", file.toString()), Map.of(), directory),
                 new byte[0],
-                CHECK);
+                CHECK_TIMEOUT);
     if (!result.succeeded()) {
       String last = result.output().lines().reduce((first, next) -> next).orElse("");
       throw PluginException.user("the backup can't be read: " + last);

@@ -24,12 +24,12 @@ public final class RedisFailure extends Exception {
   }
 
   /** The message for a timeout. The server may be busy or frozen. */
-  public static final String LATE = "no answer in time";
+  public static final String TIMED_OUT = "no answer in time";
 
   /** The message for a refused connection. */
-  public static final String NOBODY = "connection refused";
+  public static final String CONNECTION_REFUSED = "connection refused";
 
-  private static final Pattern PASSING =
+  private static final Pattern TRANSIENT =
       Pattern.compile(
           "BUSY |LOADING |MASTERDOWN |CLUSTERDOWN |TRYAGAIN |(ERR )?max number of clients");
 
@@ -42,32 +42,32 @@ public final class RedisFailure extends Exception {
 
   static RedisFailure of(JedisException failure) {
     if (failure instanceof JedisDataException) {
-      String answer = String.valueOf(failure.getMessage());
+      String reply = String.valueOf(failure.getMessage());
       boolean login =
-          answer.startsWith("WRONGPASS")
-              || answer.startsWith("NOAUTH")
-              || answer.startsWith("ERR AUTH");
+          reply.startsWith("WRONGPASS")
+              || reply.startsWith("NOAUTH")
+              || reply.startsWith("ERR AUTH");
       // The error for an unknown command repeats its arguments.
-      String told = answer.replaceFirst(",? with args beginning with.*", "");
-      return new RedisFailure(login ? Kind.LOGIN : Kind.REFUSED, told);
+      String redacted = reply.replaceFirst(",? with args beginning with.*", "");
+      return new RedisFailure(login ? Kind.LOGIN : Kind.REFUSED, redacted);
     }
-    Throwable cause = root(failure);
+    Throwable cause = rootCause(failure);
     if (cause instanceof ConnectException
         && String.valueOf(cause.getMessage()).contains("refuse")) {
-      return new RedisFailure(Kind.ABSENT, NOBODY);
+      return new RedisFailure(Kind.ABSENT, CONNECTION_REFUSED);
     }
     return new RedisFailure(
         Kind.SILENT,
         cause instanceof SocketTimeoutException
-            ? LATE
+            ? TIMED_OUT
             : "the connection failed: " + cause.getClass().getSimpleName());
   }
 
   /** Jedis attaches the failure for each resolved address as a suppressed exception. */
-  private static Throwable root(Throwable failure) {
-    Throwable[] beside = failure.getSuppressed();
-    Throwable next = beside.length > 0 ? beside[beside.length - 1] : failure.getCause();
-    return next == null || next == failure ? failure : root(next);
+  private static Throwable rootCause(Throwable failure) {
+    Throwable[] suppressed = failure.getSuppressed();
+    Throwable next = suppressed.length > 0 ? suppressed[suppressed.length - 1] : failure.getCause();
+    return next == null || next == failure ? failure : rootCause(next);
   }
 
   public Kind kind() {
@@ -78,8 +78,8 @@ public final class RedisFailure extends Exception {
    * Whether the error is temporary and unrelated to the command, as when the server runs a script,
    * loads its data, or has no free connection.
    */
-  public boolean passes() {
-    return PASSING.matcher(sentence()).lookingAt();
+  public boolean isTransient() {
+    return TRANSIENT.matcher(message()).lookingAt();
   }
 
   /**
@@ -87,12 +87,12 @@ public final class RedisFailure extends Exception {
    *
    * @param target "server" or "Sentinel"
    */
-  public PluginException unanswered(String who) {
+  public PluginException toRetryable(String target) {
     return PluginException.retryable(
-        "the %s can't be queried: %s".formatted(who, sentence()), this);
+        "the %s can't be queried: %s".formatted(target, message()), this);
   }
 
-  public String sentence() {
+  public String message() {
     return String.valueOf(getMessage());
   }
 }

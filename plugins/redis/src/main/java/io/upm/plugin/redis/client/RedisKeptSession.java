@@ -36,12 +36,12 @@ public final class RedisKeptSession extends KeptConnection<RedisSession, RedisFa
    *
    * @param limit the total timeout for connecting and for the reply
    */
-  public Info info(Instance instance, Duration limit) throws RedisFailure {
+  public RedisInfo info(Instance instance, Duration limit) throws RedisFailure {
     return use(instance, limit.dividedBy(3), limit.dividedBy(3), RedisSession::info);
   }
 
   /** Reads one section of the server's INFO. */
-  public Info info(Instance instance, Duration limit, String section) throws RedisFailure {
+  public RedisInfo info(Instance instance, Duration limit, String section) throws RedisFailure {
     return use(instance, limit.dividedBy(3), limit.dividedBy(3), one -> one.info(section));
   }
 
@@ -49,12 +49,12 @@ public final class RedisKeptSession extends KeptConnection<RedisSession, RedisFa
   protected RedisSession open(Instance instance, String user, Password password, Duration limit)
       throws RedisFailure {
     return RedisSession.open(
-        RedisLogin.local(instance, user, password).at(port.applyAsInt(instance)), limit);
+        RedisLogin.local(instance, user, password).withPort(port.applyAsInt(instance)), limit);
   }
 
   @Override
   protected void bound(RedisSession session, Duration limit) throws RedisFailure {
-    session.within(limit);
+    session.setTimeout(limit);
   }
 
   @Override
@@ -64,11 +64,11 @@ public final class RedisKeptSession extends KeptConnection<RedisSession, RedisFa
 
   @Override
   protected boolean isLate(RedisFailure failure) {
-    return failure.sentence().equals(RedisFailure.LATE);
+    return failure.message().equals(RedisFailure.TIMED_OUT);
   }
 
   @Override
-  protected RedisFailure refusal(String sentence) {
-    return new RedisFailure(Kind.LOGIN, sentence);
+  protected RedisFailure refusal(String message) {
+    return new RedisFailure(Kind.LOGIN, message);
   }
 }

@@ -27,11 +27,11 @@ public record RedisLogin(String host, int port, String user, Password password) 
    */
   public static RedisLogin administrator(Instance instance, Accounts accounts) {
     String user = instance.user(RedisEngine.ADMIN);
-    return local(instance, user, required(user, accounts));
+    return local(instance, user, requirePassword(user, accounts));
   }
 
   /** Returns the same login for another port of the host. */
-  public RedisLogin at(int other) {
+  public RedisLogin withPort(int other) {
     return new RedisLogin(host, other, user, password);
   }
 
@@ -40,7 +40,7 @@ public record RedisLogin(String host, int port, String user, Password password) 
    *
    * @throws PluginException of kind USER if the Secret has none
    */
-  public static Password required(String user, Accounts accounts) {
+  public static Password requirePassword(String user, Accounts accounts) {
     return accounts
         .password(user)
         .filter(password -> !password.isEmpty())

@@ -24,11 +24,11 @@ import redis.clients.jedis.util.SafeEncoder;
 /** One connection to a server. */
 public final class RedisSession implements AutoCloseable {
   /** The user of clients that send only a password. */
-  private static final String NAMELESS = "default";
+  private static final String DEFAULT_USER = "default";
 
   private final Connection connection;
   private final Socket socket;
-  private String user = NAMELESS;
+  private String user = DEFAULT_USER;
   private Password password = Password.of("");
 
   private RedisSession(Connection connection, Socket socket) {
@@ -42,8 +42,8 @@ public final class RedisSession implements AutoCloseable {
    *
    * @param timeout the timeout for connecting and for each reply
    */
-  public static RedisSession open(RedisLogin login, Duration limit) throws RedisFailure {
-    var session = connect(login.host(), login.port(), limit);
+  public static RedisSession open(RedisLogin login, Duration timeout) throws RedisFailure {
+    var session = connect(login.host(), login.port(), timeout);
     try {
       session.authenticate(login);
       return session;
@@ -53,8 +53,8 @@ public final class RedisSession implements AutoCloseable {
     }
   }
 
-  private static RedisSession connect(String host, int port, Duration limit) throws RedisFailure {
-    int millis = Math.toIntExact(limit.toMillis());
+  private static RedisSession connect(String host, int port, Duration timeout) throws RedisFailure {
+    int millis = Math.toIntExact(timeout.toMillis());
     var config =
         DefaultJedisClientConfig.builder()
             .connectionTimeoutMillis(millis)
@@ -76,10 +76,10 @@ public final class RedisSession implements AutoCloseable {
       call("AUTH", login.user(), password.reveal());
       user = login.user();
     } catch (RedisFailure e) {
-      if (e.kind() != Kind.LOGIN || login.user().equals(NAMELESS)) {
+      if (e.kind() != Kind.LOGIN || login.user().equals(DEFAULT_USER)) {
         throw e;
       }
-      call("AUTH", NAMELESS, password.reveal());
+      call("AUTH", DEFAULT_USER, password.reveal());
     }
   }
 
@@ -94,9 +94,9 @@ public final class RedisSession implements AutoCloseable {
   }
 
   /** Sets the timeout for later replies. */
-  public void within(Duration limit) throws RedisFailure {
+  public void setTimeout(Duration timeout) throws RedisFailure {
     try {
-      connection.setSoTimeout(Math.toIntExact(limit.toMillis()));
+      connection.setSoTimeout(Math.toIntExact(timeout.toMillis()));
     } catch (JedisException e) {
       throw RedisFailure.of(e);
     }
@@ -108,19 +108,19 @@ public final class RedisSession implements AutoCloseable {
    * @return the reply as text; empty for a null reply
    */
   public String call(String... words) throws RedisFailure {
-    return String.valueOf(answer(words));
+    return String.valueOf(reply(words));
   }
 
   /** Runs a command whose reply is a list of names and values. */
   public Map<String, String> pairs(String... words) throws RedisFailure {
-    return pairs(answer(words));
+    return pairs(reply(words));
   }
 
-  private static Map<String, String> pairs(Object answer) {
+  private static Map<String, String> pairs(Object reply) {
     var pairs = new LinkedHashMap<String, String>();
-    if (answer instanceof List<?> list) {
-      for (int at = 0; at + 1 < list.size(); at += 2) {
-        pairs.put(String.valueOf(list.get(at)), String.valueOf(list.get(at + 1)));
+    if (reply instanceof List<?> list) {
+      for (int index = 0; index + 1 < list.size(); index += 2) {
+        pairs.put(String.valueOf(list.get(index)), String.valueOf(list.get(index + 1)));
       }
     }
     return pairs;
@@ -129,7 +129,7 @@ public final class RedisSession implements AutoCloseable {
   /** Runs a command whose reply is a list of records, each with names and values. */
   public List<Map<String, String>> records(String... words) throws RedisFailure {
     var records = new ArrayList<Map<String, String>>();
-    if (answer(words) instanceof List<?> list) {
+    if (reply(words) instanceof List<?> list) {
       for (Object record : list) {
         records.add(pairs(record));
       }
@@ -143,9 +143,9 @@ public final class RedisSession implements AutoCloseable {
    * @param timeout the longest time to wait
    * @return whether the connection was closed or the wait was interrupted
    */
-  public boolean awaitEnd(Duration limit) {
+  public boolean awaitDisconnect(Duration timeout) {
     try {
-      socket.setSoTimeout(Math.toIntExact(limit.toMillis()));
+      socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
       socket.getInputStream().read();
       return true;
     } catch (SocketTimeoutException e) {
@@ -156,13 +156,13 @@ public final class RedisSession implements AutoCloseable {
   }
 
   /** Reads the server's INFO. */
-  public Info info() throws RedisFailure {
-    return Info.parse(call("INFO"));
+  public RedisInfo info() throws RedisFailure {
+    return RedisInfo.parse(call("INFO"));
   }
 
   /** Reads one section of the server's INFO. */
-  Info info(String section) throws RedisFailure {
-    return Info.parse(call("INFO", section));
+  RedisInfo info(String section) throws RedisFailure {
+    return RedisInfo.parse(call("INFO", section));
   }
 
   /** Runs a command with binary arguments. */
@@ -175,34 +175,34 @@ public final class RedisSession implements AutoCloseable {
    *
    * @return each command's array reply as binary strings, or an empty list for any other reply
    */
-  public List<List<byte[]>> all(List<List<String>> commands) throws RedisFailure {
+  public List<List<byte[]>> pipeline(List<List<String>> commands) throws RedisFailure {
     try {
       for (List<String> words : commands) {
         send(bytes(words.toArray(String[]::new)));
       }
-      var answers = new ArrayList<List<byte[]>>();
-      while (answers.size() < commands.size()) {
-        answers.add(
+      var replies = new ArrayList<List<byte[]>>();
+      while (replies.size() < commands.size()) {
+        replies.add(
             connection.getOne() instanceof List<?> list
                 ? list.stream().map(byte[].class::cast).toList()
                 : List.of());
       }
-      return answers;
+      return replies;
     } catch (JedisException e) {
       throw RedisFailure.of(e);
     }
   }
 
-  private Object answer(String... words) throws RedisFailure {
+  private Object reply(String... words) throws RedisFailure {
     try {
       return text(exchange(bytes(words)));
     } catch (RedisFailure e) {
-      throw Busy.explained(e, this);
+      throw BusyReply.explained(e, this);
     }
   }
 
-  private static Object text(@Nullable Object answer) {
-    Object text = SafeEncoder.encodeObject(answer);
+  private static Object text(@Nullable Object reply) {
+    Object text = SafeEncoder.encodeObject(reply);
     return text == null ? "" : text;
   }
 

@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
  * @param settings the values by name; empty or 0 if the server detects the value itself
  */
 record Announcement(Map<String, String> settings) {
-  private static final String NAME = "cluster-announce-hostname";
+  private static final String HOSTNAME = "cluster-announce-hostname";
   private static final String ADDRESS = "cluster-announce-ip";
   private static final String PORT = "cluster-announce-port";
   private static final String TLS_PORT = "cluster-announce-tls-port";
 
   /** The setting that gives clients a server's hostname instead of its IP address. */
-  private static final String TOLD = "cluster-preferred-endpoint-type";
+  private static final String ENDPOINT_TYPE = "cluster-preferred-endpoint-type";
 
-  static final List<String> NAMES = List.of(NAME, ADDRESS, PORT, TLS_PORT, TOLD);
+  static final List<String> NAMES = List.of(HOSTNAME, ADDRESS, PORT, TLS_PORT, ENDPOINT_TYPE);
 
   Announcement {
     settings = Map.copyOf(settings);
@@ -36,11 +36,11 @@ record Announcement(Map<String, String> settings) {
         .map(host ->
             new Announcement(
                 Map.of(
-                    NAME, host,
+                    HOSTNAME, host,
                     ADDRESS, member.relay().orElse(""),
                     PORT, member.announcePort().map(String::valueOf).orElse("0"),
                     TLS_PORT, member.announceTlsPort().map(String::valueOf).orElse("0"),
-                    TOLD, "hostname")));
+                    ENDPOINT_TYPE, "hostname")));
   }
 
   /**
@@ -48,7 +48,7 @@ record Announcement(Map<String, String> settings) {
    *
    * @param all its settings; an older version lacks some
    */
-  static Announcement in(Map<String, String> all) {
+  static Announcement fromSettings(Map<String, String> all) {
     var own = new TreeMap<>(all);
     own.keySet().retainAll(NAMES);
     return new Announcement(own);

@@ -25,20 +25,20 @@ import java.util.stream.Collectors;
 
 /** Executes one cluster step, after checking that the state it was decided on still holds. */
 final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
-  private static final Duration LIMIT = Duration.ofSeconds(12);
+  private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
   private final Set<String> leaving;
   private final Credential credential;
-  private final ClusterHeld held;
+  private final BlockedSlots blockedSlots;
 
   /**
    * Prepares the step.
    *
    * @param blockedSlots collects the slots that could not be migrated
    */
-  ClusterAct(Step step, RedisClusterSpec spec, Nodes nodes, ClusterHeld held) {
-    super(nodes, step, ClusterSteps.SERVER, LIMIT);
-    this.held = held;
+  ClusterAct(Step step, RedisClusterSpec spec, Nodes nodes, BlockedSlots blockedSlots) {
+    super(nodes, step, ClusterSteps.SERVER, TIMEOUT);
+    this.blockedSlots = blockedSlots;
     this.leaving = spec.leaving().stream().map(Member::name).collect(Collectors.toSet());
     this.credential = nodes.credential(RedisLogins.MANAGEMENT);
   }
@@ -47,10 +47,10 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     switch (step.kind()) {
       case ClusterSteps.MEET -> meet();
       case ClusterSteps.ADD_SLOTS -> addSlots();
-      case ClusterSteps.REPLICATE -> alter((session, state) -> follow(session));
-      case ClusterSteps.PART -> alter(this::part);
-      case ClusterSteps.MOVE -> move();
-      case ClusterSteps.SETTLE ->
+      case ClusterSteps.REPLICATE -> alter((session, state) -> replicate(session));
+      case ClusterSteps.RESET_REPLICA -> alter(this::resetReplica);
+      case ClusterSteps.MIGRATE_SLOTS -> move();
+      case ClusterSteps.CLEAR_MIGRATION ->
           alter((session, state) ->
               session.call("CLUSTER", "SETSLOT", step.argument(ClusterSteps.SLOTS), "STABLE"));
       case ClusterSteps.FORGET -> forget();
@@ -66,7 +66,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
 
   @Override
   protected RedisSession connect(Node node) throws RedisFailure {
-    return RedisLogins.session(node.endpoint(), credential, LIMIT);
+    return RedisLogins.session(node.endpoint(), credential, TIMEOUT);
   }
 
   @Override
@@ -83,7 +83,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     ClusterMemberState other =
         nodes.on(
             step.argument(ClusterSteps.TO),
-            ClusterObserve.LIMIT,
+            ClusterObserve.TIMEOUT,
             node -> ClusterObserve.read(node, credential));
     boolean empty = other.keys() == 0 && other.self().slots().isEmpty();
     if (!other.id().equals(step.argument(ClusterSteps.TO_ID))
@@ -91,7 +91,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
       throw changed(
           "%s has changed since it was observed".formatted(step.argument(ClusterSteps.TO)));
     }
-    confirm(other);
+    verifyAddress(other);
     alter((session, state) ->
         session.call(
             "CLUSTER",
@@ -107,7 +107,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   private void addSlots() {
     Slots slots = Slots.parse(step.argument(ClusterSteps.SLOTS));
     Map<String, Reading<ClusterMemberState>> all =
-        staying(node -> ClusterObserve.read(node, credential));
+        onRemainingServers(node -> ClusterObserve.read(node, credential));
     all.forEach((name, reading) -> {
       ClusterMemberState state =
           reading.value().orElseThrow(() -> changed("%s does not answer".formatted(name)));
@@ -121,11 +121,11 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
       command.add(String.valueOf(range[0]));
       command.add(String.valueOf(range[1]));
     }
-    Optional<Node> other = other(all);
+    Optional<Node> other = anySlotOwner(all);
     alter((session, state) -> {
       if (other.isPresent() && !state.hasSlots()) {
         try (RedisSession from = connect(other.get())) {
-          Functions.copy(from, session);
+          FunctionLibraries.copy(from, session);
         }
       }
       session.call(command.toArray(String[]::new));
@@ -133,7 +133,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   }
 
   /** Another server that already owns slots. */
-  private Optional<Node> other(Map<String, Reading<ClusterMemberState>> all) {
+  private Optional<Node> anySlotOwner(Map<String, Reading<ClusterMemberState>> all) {
     return all.entrySet().stream()
         .filter(one -> !one.getKey().equals(step.node()))
         .filter(one -> one.getValue().value().filter(ClusterMemberState::hasSlots).isPresent())
@@ -142,7 +142,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   }
 
   /** Redis itself rejects this if the server has keys or slots. */
-  private void follow(RedisSession session) throws RedisFailure {
+  private void replicate(RedisSession session) throws RedisFailure {
     if (session.pairs("CONFIG", "GET", "masterauth").getOrDefault("masterauth", "").isEmpty()) {
       session.call("CONFIG", "SET", "masteruser", session.user());
       session.call("CONFIG", "SET", "masterauth", session.password().reveal());
@@ -152,7 +152,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
     session.call("CLUSTER", "REPLICATE", step.argument(ClusterSteps.TO_ID));
   }
 
-  private void part(RedisSession session, ClusterMemberState state) throws RedisFailure {
+  private void resetReplica(RedisSession session, ClusterMemberState state) throws RedisFailure {
     if (state.isMaster()) {
       throw changed("it is not a replica");
     }
@@ -165,18 +165,19 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
             .find(step.argument(ClusterSteps.TO))
             .orElseThrow(() -> changed("the target is not in the spec"));
     alter(
-        SlotMove.LIMIT,
+        SlotMigration.TIMEOUT,
         (session, state) -> {
           try (RedisSession target = connect(to)) {
             ClusterMemberState other = ClusterObserve.state(target);
             if (!other.id().equals(step.argument(ClusterSteps.TO_ID))) {
               throw changed("%s has another node ID".formatted(to.name()));
             }
-            confirm(other);
+            verifyAddress(other);
             if (!other.hasSlots()) {
-              Functions.copy(session, target);
+              FunctionLibraries.copy(session, target);
             }
-            held.add(state.id(), new SlotMove(session, target, step).run(nodes::now), nodes.now());
+            blockedSlots.add(
+                state.id(), new SlotMigration(session, target, step).run(nodes::now), nodes.now());
           }
         });
   }
@@ -185,21 +186,22 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
    * Checks that the target is still at its address, which may have been reassigned. Redis trusts
    * whichever server is at that address, and migrates keys to it.
    */
-  private void confirm(ClusterMemberState other) {
+  private void verifyAddress(ClusterMemberState other) {
     String host = step.argument(ClusterSteps.HOST);
-    if (!host.equals(other.reached()) && !answers(other)) {
+    if (!host.equals(other.localAddress()) && !answersAtAddress(other)) {
       throw changed("%s is not at %s".formatted(step.argument(ClusterSteps.TO), host));
     }
   }
 
-  private boolean answers(ClusterMemberState other) {
+  private boolean answersAtAddress(ClusterMemberState other) {
     String host = step.argument(ClusterSteps.HOST);
-    var there =
+    var endpoint =
         new Endpoint(
             step.argument(ClusterSteps.TO),
             host,
             Integer.parseInt(step.argument(ClusterSteps.PORT)));
-    try (RedisSession session = RedisLogins.session(there, credential, ClusterObserve.ANSWER)) {
+    try (RedisSession session =
+        RedisLogins.session(endpoint, credential, ClusterObserve.REPLY_TIMEOUT)) {
       return session.call("CLUSTER", "MYID").equals(other.id());
     } catch (RedisFailure e) {
       // The servers may use a private network that UPM can't reach.
@@ -214,7 +216,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
    */
   private void forget() {
     String id = step.argument(ClusterSteps.TO_ID);
-    staying(node -> forget(node, id))
+    onRemainingServers(node -> forget(node, id))
         .forEach((name, reading) -> {
           if (!reading.known()) {
             throw PluginException.retryable(
@@ -224,15 +226,15 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
   }
 
   /** Runs the call on all servers, and ignores the results of those that are being removed. */
-  private <T> Map<String, Reading<T>> staying(NodeCall<T> call) {
-    var readings = new LinkedHashMap<>(nodes.readAll(ClusterObserve.LIMIT, call));
+  private <T> Map<String, Reading<T>> onRemainingServers(NodeCall<T> call) {
+    var readings = new LinkedHashMap<>(nodes.readAll(ClusterObserve.TIMEOUT, call));
     readings.keySet().removeAll(leaving);
     return readings;
   }
 
   private boolean forget(Node node, String id) throws RedisFailure {
     try (RedisSession session =
-        RedisLogins.session(node.endpoint(), credential, ClusterObserve.ANSWER)) {
+        RedisLogins.session(node.endpoint(), credential, ClusterObserve.REPLY_TIMEOUT)) {
       ClusterMemberState state = ClusterObserve.state(session);
       boolean knows = state.peer(id).isPresent();
       if (knows) {

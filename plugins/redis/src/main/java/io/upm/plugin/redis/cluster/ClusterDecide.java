@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.cluster;
 
 import io.upm.plugin.kit.Questions;
-import io.upm.plugin.redis.cluster.ClusterSituation.Known;
+import io.upm.plugin.redis.cluster.ClusterSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +32,13 @@ final class ClusterDecide {
   static Decision decide(ClusterSituation situation) {
     var decide = new ClusterDecide(situation);
     return Questions.<Decision>first(
-            decide::twins, () -> ClusterRecollection.update(situation), decide::withoutCluster)
+            decide::awaitDistinctServers,
+            () -> ClusterFactRecorder.update(situation),
+            decide::awaitSafeBootstrap)
         .orElseGet(decide::withCluster);
   }
 
-  private Optional<Decision> twins() {
+  private Optional<Decision> awaitDistinctServers() {
     return situation.twins(
         ClusterSteps.SERVER,
         "they have the same node ID",
@@ -44,8 +46,8 @@ final class ClusterDecide {
             + " and restart it");
   }
 
-  private Optional<Decision> withoutCluster() {
-    List<ClusterGroup> groups = ClusterGroup.of(staying());
+  private Optional<Decision> awaitSafeBootstrap() {
+    List<ClusterGroup> groups = ClusterGroup.of(remainingServers());
     List<ClusterGroup> serving = groups.stream().filter(ClusterGroup::hasSlots).toList();
     if (serving.size() > 1) {
       return Optional.of(
@@ -61,7 +63,7 @@ final class ClusterDecide {
     if (!situation.unknown().isEmpty() || groups.isEmpty()) {
       return Optional.of(situation.awaitFirstSight("start it, or remove it from the spec"));
     }
-    return situation.facts().isFounded()
+    return situation.facts().isBootstrapped()
         ? Optional.of(
             situation.waitFor(
                 "the servers have their data again. The cluster existed before, but no"
@@ -71,8 +73,8 @@ final class ClusterDecide {
         : Optional.empty();
   }
 
-  private List<Known> staying() {
-    return situation.where(one -> !situation.hasLeft(one.member()));
+  private List<ReachableServer> remainingServers() {
+    return situation.where(server -> !situation.hasLeft(server.member()));
   }
 
   private static String name(ClusterGroup group) {
@@ -80,15 +82,15 @@ final class ClusterDecide {
   }
 
   private Decision withCluster() {
-    SeenCluster cluster = SeenCluster.of(situation, ClusterGroup.of(staying()).getFirst());
+    ClusterView cluster = ClusterView.of(situation, ClusterGroup.of(remainingServers()).getFirst());
     return Questions.<Decision>first(
             () -> ClusterJoining.next(cluster),
-            () -> Announcing.next(cluster),
-            () -> Roles.next(cluster),
-            () -> Spreading.next(cluster),
-            () -> Forgetting.next(cluster),
-            () -> Obstacles.next(cluster),
-            () -> Rebalancing.next(cluster))
+            () -> ExternalAnnouncements.next(cluster),
+            () -> ShardRoles.next(cluster),
+            () -> SlotDistribution.next(cluster),
+            () -> NodeRemoval.next(cluster),
+            () -> ClusterBlockers.next(cluster),
+            () -> RequestedRebalance.next(cluster))
         .orElseGet(Decision.Nothing::new);
   }
 }

@@ -1,27 +1,28 @@
 package io.upm.plugin.redis.cluster;
 
-import io.upm.plugin.redis.cluster.ClusterSituation.Known;
+import io.upm.plugin.redis.cluster.ClusterSituation.ReachableServer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** A connected group of servers: each knows another one in the group, or is known by one. */
-record ClusterGroup(List<Known> servers) {
+record ClusterGroup(List<ReachableServer> servers) {
   ClusterGroup {
     servers = List.copyOf(servers);
   }
 
   /** Returns all groups, those with slots first, then by descending size. */
-  static List<ClusterGroup> of(List<Known> servers) {
+  static List<ClusterGroup> of(List<ReachableServer> servers) {
     var groups = new ArrayList<ClusterGroup>();
-    var left = new ArrayList<>(servers);
-    while (!left.isEmpty()) {
-      var group = new ArrayList<Known>(List.of(left.removeFirst()));
-      for (int at = 0; at < group.size(); at++) {
-        Known member = group.get(at);
-        List<Known> next = left.stream().filter(one -> areAcquainted(member, one)).toList();
+    var ungrouped = new ArrayList<>(servers);
+    while (!ungrouped.isEmpty()) {
+      var group = new ArrayList<ReachableServer>(List.of(ungrouped.removeFirst()));
+      for (int index = 0; index < group.size(); index++) {
+        ReachableServer member = group.get(index);
+        List<ReachableServer> next =
+            ungrouped.stream().filter(one -> eitherKnowsOther(member, one)).toList();
         group.addAll(next);
-        left.removeAll(next);
+        ungrouped.removeAll(next);
       }
       groups.add(new ClusterGroup(group));
     }
@@ -32,7 +33,7 @@ record ClusterGroup(List<Known> servers) {
     return groups;
   }
 
-  private static boolean areAcquainted(Known one, Known other) {
+  private static boolean eitherKnowsOther(ReachableServer one, ReachableServer other) {
     return one.state().peer(other.id()).isPresent() || other.state().peer(one.id()).isPresent();
   }
 

@@ -1,6 +1,6 @@
 package io.upm.plugin.redis.cluster;
 
-import io.upm.plugin.redis.cluster.ClusterSituation.Known;
+import io.upm.plugin.redis.cluster.ClusterSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import java.util.List;
 import java.util.Optional;
@@ -13,28 +13,31 @@ import java.util.function.Predicate;
 final class ClusterJoining {
   private ClusterJoining() {}
 
-  static Optional<Decision> next(SeenCluster cluster) {
-    Optional<Known> hub = cluster.servers().stream().filter(Known::belongs).findFirst();
-    return hub.flatMap(
-        first -> rejoin(cluster, first).or(() -> join(cluster, first)).or(() -> correct(cluster)));
+  static Optional<Decision> next(ClusterView cluster) {
+    Optional<ReachableServer> hub =
+        cluster.servers().stream().filter(ReachableServer::belongs).findFirst();
+    return hub.flatMap(first ->
+        rejoin(cluster, first)
+            .or(() -> join(cluster, first))
+            .or(() -> correctStaleAddress(cluster)));
   }
 
-  private static Optional<Decision> rejoin(SeenCluster cluster, Known hub) {
+  private static Optional<Decision> rejoin(ClusterView cluster, ReachableServer hub) {
     return cluster.servers().stream()
-        .filter(one -> !one.equals(hub) && !isInTouch(hub, one))
+        .filter(server -> !server.equals(hub) && !areConnected(hub, server))
         // A removed server without slots must be forgotten, and may already be.
-        .filter(one -> one.belongs() || !cluster.table().of(one.id()).isEmpty())
+        .filter(server -> server.belongs() || !cluster.table().of(server.id()).isEmpty())
         .findFirst()
-        .map(one ->
+        .map(server ->
             new Decision.Perform(
                 ClusterSteps.meet(
                     hub,
-                    one,
+                    server,
                     false,
-                    "%s does not know the address of %s".formatted(hub.name(), one.name()))));
+                    "%s does not know the address of %s".formatted(hub.name(), server.name()))));
   }
 
-  private static boolean isInTouch(Known hub, Known other) {
+  private static boolean areConnected(ReachableServer hub, ReachableServer other) {
     return hub.state().peer(other.id()).filter(ClusterPeer::connected).isPresent()
         && other.state().peer(hub.id()).isPresent();
   }
@@ -43,40 +46,42 @@ final class ClusterJoining {
    * A restarted server announces its old address until it receives a MEET. The MEET comes from a
    * server that is already connected to it, so its identity at that address is certain.
    */
-  private static Optional<Decision> correct(SeenCluster cluster) {
+  private static Optional<Decision> correctStaleAddress(ClusterView cluster) {
     return cluster.servers().stream()
-        .filter(one -> one.belongs() && one.state().isMistaken())
-        .flatMap(one ->
+        .filter(server -> server.belongs() && server.state().announcesStaleAddress())
+        .flatMap(server ->
             cluster.servers().stream()
-                .filter(witness -> !witness.equals(one) && witness.state().hears(one.state()))
+                .filter(peer -> !peer.equals(server) && peer.state().isConnectedTo(server.state()))
                 .limit(1)
-                .map(witness ->
+                .map(peer ->
                     ClusterSteps.meet(
-                        witness,
-                        one,
+                        peer,
+                        server,
                         false,
-                        "%s still announces its old address".formatted(one.name()))))
+                        "%s still announces its old address".formatted(server.name()))))
         .findFirst()
         .map(Decision.Perform::new);
   }
 
-  private static Optional<Decision> join(SeenCluster cluster, Known hub) {
-    return outside(cluster).stream()
-        .filter(isClean())
+  private static Optional<Decision> join(ClusterView cluster, ReachableServer hub) {
+    return notJoined(cluster).stream()
+        .filter(isEmpty())
         .findFirst()
-        .map(one ->
+        .map(server ->
             new Decision.Perform(
                 ClusterSteps.meet(
-                    hub, one, true, "%s must join the cluster".formatted(one.name()))));
+                    hub, server, true, "%s must join the cluster".formatted(server.name()))));
   }
 
   /** The servers in the spec that have not joined the cluster. */
-  static List<Known> outside(SeenCluster cluster) {
-    return cluster.situation().where(one -> one.belongs() && !cluster.servers().contains(one));
+  static List<ReachableServer> notJoined(ClusterView cluster) {
+    return cluster
+        .situation()
+        .where(server -> server.belongs() && !cluster.servers().contains(server));
   }
 
   /** A server with keys or slots might have to delete its data when it joins. */
-  static Predicate<Known> isClean() {
-    return one -> one.state().keys() == 0 && one.state().self().slots().isEmpty();
+  static Predicate<ReachableServer> isEmpty() {
+    return server -> server.state().keys() == 0 && server.state().self().slots().isEmpty();
   }
 }

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 public final class ClusterLayout {
   /** Fewer masters can't form a majority for a failover. */
-  static final int LEAST_SHARDS = 3;
+  static final int MIN_SHARDS = 3;
 
   private ClusterLayout() {}
 
@@ -31,10 +31,10 @@ public final class ClusterLayout {
    */
   static Map<String, List<Member>> of(List<Endpoint> units, Map<String, Outside> outside) {
     var shards = new TreeMap<String, List<Member>>();
-    for (int at = 0; at < units.size(); at++) {
-      Endpoint unit = units.get(at);
+    for (int index = 0; index < units.size(); index++) {
+      Endpoint unit = units.get(index);
       shards
-          .computeIfAbsent("shard-" + shard(at, units.size()), name -> new ArrayList<>())
+          .computeIfAbsent("shard-" + shard(index, units.size()), name -> new ArrayList<>())
           .add(member(unit, Optional.ofNullable(outside.get(unit.name()))));
     }
     return shards;
@@ -42,19 +42,19 @@ public final class ClusterLayout {
 
   /** The external ports differ from the server's own only if there is a relay. */
   private static Member member(Endpoint unit, Optional<Outside> outside) {
-    Optional<Outside> renumbered = outside.filter(there -> there.relay().isPresent());
+    Optional<Outside> renumbered = outside.filter(address -> address.relay().isPresent());
     return new Member(
         unit.name(),
         unit.host(),
         unit.port(),
         outside.map(Outside::host),
-        renumbered.map(there -> there.ports().get(RedisEngine.REDIS.name())),
-        renumbered.map(there -> there.ports().get(RedisEngine.TLS.name())),
+        renumbered.map(address -> address.ports().get(RedisEngine.REDIS.name())),
+        renumbered.map(address -> address.ports().get(RedisEngine.TLS.name())),
         renumbered.flatMap(Outside::relay));
   }
 
   /** Returns the ordinals of the other Units in a Unit's shard. */
-  public static Set<Integer> mates(int unit, int units) {
+  public static Set<Integer> shardPeers(int unit, int units) {
     int own = shard(unit, units);
     return IntStream.range(0, units)
         .filter(other -> other != unit && shard(other, units) == own)
@@ -62,12 +62,12 @@ public final class ClusterLayout {
         .collect(Collectors.toSet());
   }
 
-  private static int shard(int at, int units) {
-    int first = 2 * LEAST_SHARDS;
-    if (at < first) {
-      return at % LEAST_SHARDS;
+  private static int shard(int index, int units) {
+    int first = 2 * MIN_SHARDS;
+    if (index < first) {
+      return index % MIN_SHARDS;
     }
-    boolean single = at == units - 1 && at % 2 == 0;
-    return single ? 0 : LEAST_SHARDS + (at - first) / 2;
+    boolean single = index == units - 1 && index % 2 == 0;
+    return single ? 0 : MIN_SHARDS + (index - first) / 2;
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.cluster;
 
-import io.upm.plugin.redis.client.Info;
-import io.upm.plugin.redis.cluster.ClusterPeer.At;
+import io.upm.plugin.redis.client.RedisInfo;
+import io.upm.plugin.redis.cluster.ClusterPeer.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,17 +27,17 @@ import java.util.regex.Pattern;
  */
 record ClusterMemberState(
     String version,
-    String reached,
+    String localAddress,
     Announcement announced,
     ClusterPeer self,
     List<ClusterPeer> others,
     String source,
-    boolean linked,
+    boolean linkUp,
     long offset,
     long keys,
     long memory,
     boolean serving) {
-  private static final Pattern REACHED = Pattern.compile("laddr=\\[?([^ ]*?)]?:\\d+ ");
+  private static final Pattern LOCAL_ADDRESS = Pattern.compile("laddr=\\[?([^ ]*?)]?:\\d+ ");
 
   ClusterMemberState {
     others = List.copyOf(others);
@@ -53,22 +53,22 @@ record ClusterMemberState(
    * @param announced its cluster settings
    */
   static ClusterMemberState of(
-      Info info, String nodes, String cluster, String client, Map<String, String> announced) {
+      RedisInfo info, String nodes, String cluster, String client, Map<String, String> announced) {
     List<ClusterPeer> all = ClusterPeer.parseAll(nodes);
     ClusterPeer self = all.stream().filter(ClusterPeer::isMyself).findFirst().orElseThrow();
-    Matcher reached = REACHED.matcher(client);
+    Matcher localAddress = LOCAL_ADDRESS.matcher(client);
     return new ClusterMemberState(
         info.get("redis_version"),
-        reached.find() ? reached.group(1) : "",
-        Announcement.in(announced),
+        localAddress.find() ? localAddress.group(1) : "",
+        Announcement.fromSettings(announced),
         self,
-        all.stream().filter(peer -> !peer.isMyself() && !peer.isStranger()).toList(),
+        all.stream().filter(peer -> !peer.isMyself() && !peer.isInHandshake()).toList(),
         info.get("master_host"),
         info.is("master_link_status", "up"),
         info.number(self.master().isPresent() ? "slave_repl_offset" : "master_repl_offset"),
         info.keys(),
         info.number("used_memory_dataset"),
-        Info.parse(cluster).is("cluster_state", "ok"));
+        RedisInfo.parse(cluster).is("cluster_state", "ok"));
   }
 
   String id() {
@@ -80,24 +80,24 @@ record ClusterMemberState(
    * cluster-announce-ip}. Otherwise that line has the address from before its restart, until it
    * receives a MEET.
    */
-  At at() {
-    return announced.hasAddress() || reached.isEmpty()
+  NodeAddress address() {
+    return announced.hasAddress() || localAddress.isEmpty()
         ? self.at()
-        : new At(reached, self.at().port(), self.at().bus());
+        : new NodeAddress(localAddress, self.at().port(), self.at().bus());
   }
 
   /**
    * Whether it redirects clients to its old address. A server that has no address yet detects the
    * right one.
    */
-  boolean isMistaken() {
-    return !self.at().host().isEmpty() && !self.at().host().equals(at().host());
+  boolean announcesStaleAddress() {
+    return !self.at().host().isEmpty() && !self.at().host().equals(address().host());
   }
 
   /** Whether it is connected to the other server at that server's current address. */
-  boolean hears(ClusterMemberState other) {
+  boolean isConnectedTo(ClusterMemberState other) {
     return peer(other.id())
-        .filter(peer -> peer.connected() && peer.at().host().equals(other.at().host()))
+        .filter(peer -> peer.connected() && peer.at().host().equals(other.address().host()))
         .isPresent();
   }
 
@@ -105,7 +105,7 @@ record ClusterMemberState(
    * Whether it replicates from an old address of its master. Redis doesn't update replication when
    * it learns the new address through gossip.
    */
-  boolean isAstray() {
+  boolean replicatesFromStaleAddress() {
     return !source.isEmpty()
         && self.master()
             .flatMap(this::peer)
@@ -121,7 +121,7 @@ record ClusterMemberState(
     return self.master().isEmpty();
   }
 
-  boolean follows(String id) {
+  boolean isReplicaOf(String id) {
     return self.master().filter(id::equals).isPresent();
   }
 

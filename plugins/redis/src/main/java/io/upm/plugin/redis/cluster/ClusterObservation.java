@@ -12,10 +12,12 @@ import java.util.Map;
  * @param blockedSlots the slots that can't be migrated for now, with the reasons
  */
 public record ClusterObservation(
-    Instant at, Map<String, Reading<ClusterMemberState>> servers, Map<Integer, String> held) {
+    Instant at,
+    Map<String, Reading<ClusterMemberState>> servers,
+    Map<Integer, String> blockedSlots) {
   public ClusterObservation {
     servers = Map.copyOf(servers);
-    held = Map.copyOf(held);
+    blockedSlots = Map.copyOf(blockedSlots);
   }
 
   /** Creates an observation without blocked slots. */

@@ -13,29 +13,29 @@ import java.util.Map;
 
 /** Reads the state of all servers in parallel. */
 final class ClusterObserve {
-  static final Duration LIMIT = Duration.ofSeconds(2);
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * The timeout for connecting and for each reply. It is shorter than the overall timeout, so that
    * the cause of a failure can be reported.
    */
-  static final Duration ANSWER = Duration.ofMillis(1500);
+  static final Duration REPLY_TIMEOUT = Duration.ofMillis(1500);
 
   private ClusterObserve() {}
 
-  static ClusterObservation observe(Nodes nodes, ClusterHeld held) {
+  static ClusterObservation observe(Nodes nodes, BlockedSlots blockedSlots) {
     Credential credential = nodes.credential(RedisLogins.MANAGEMENT);
     Map<String, Reading<ClusterMemberState>> servers =
-        nodes.readAll(LIMIT, node -> read(node, credential));
+        nodes.readAll(TIMEOUT, node -> read(node, credential));
     List<String> ids =
         servers.values().stream()
             .flatMap(reading -> reading.value().map(ClusterMemberState::id).stream())
             .toList();
-    return new ClusterObservation(nodes.now(), servers, held.of(ids, nodes.now()));
+    return new ClusterObservation(nodes.now(), servers, blockedSlots.of(ids, nodes.now()));
   }
 
   static ClusterMemberState read(Node node, Credential credential) throws RedisFailure {
-    try (RedisSession session = RedisLogins.session(node.endpoint(), credential, ANSWER)) {
+    try (RedisSession session = RedisLogins.session(node.endpoint(), credential, REPLY_TIMEOUT)) {
       return state(session);
     }
   }
@@ -46,11 +46,11 @@ final class ClusterObserve {
         session.call("CLUSTER", "NODES"),
         session.call("CLUSTER", "INFO"),
         session.call("CLIENT", "INFO"),
-        announced(session));
+        clusterSettings(session));
   }
 
   /** Servers that UPM doesn't run may forbid CONFIG GET. */
-  private static Map<String, String> announced(RedisSession session) throws RedisFailure {
+  private static Map<String, String> clusterSettings(RedisSession session) throws RedisFailure {
     try {
       return session.pairs("CONFIG", "GET", "cluster-*");
     } catch (RedisFailure e) {

@@ -23,17 +23,17 @@ import java.util.Set;
  */
 record ClusterPeer(
     String id,
-    At at,
+    NodeAddress at,
     Set<String> flags,
     Optional<String> master,
     long epoch,
     boolean connected,
     Slots slots,
-    Map<Integer, String> leaving,
-    Map<Integer, String> coming) {
+    Map<Integer, String> migrating,
+    Map<Integer, String> importing) {
   private static final String MYSELF = "myself";
-  private static final Set<String> UNHEARD = Set.of("fail?", "fail");
-  private static final int FIXED_WORDS = 8;
+  private static final Set<String> FAILURE_FLAGS = Set.of("fail?", "fail");
+  private static final int FIXED_FIELDS = 8;
 
   /**
    * A node's address.
@@ -42,12 +42,12 @@ record ClusterPeer(
    * @param port the client port
    * @param bus the cluster bus port
    */
-  record At(String host, int port, int bus) {}
+  record NodeAddress(String host, int port, int bus) {}
 
   ClusterPeer {
     flags = Set.copyOf(flags);
-    leaving = Map.copyOf(leaving);
-    coming = Map.copyOf(coming);
+    migrating = Map.copyOf(migrating);
+    importing = Map.copyOf(importing);
   }
 
   static List<ClusterPeer> parseAll(String text) {
@@ -55,46 +55,46 @@ record ClusterPeer(
   }
 
   private static ClusterPeer parse(String line) {
-    String[] words = line.strip().split(" ", -1);
-    var leaving = new HashMap<Integer, String>();
-    var coming = new HashMap<Integer, String>();
+    String[] fields = line.strip().split(" ", -1);
+    var migrating = new HashMap<Integer, String>();
+    var importing = new HashMap<Integer, String>();
     Slots slots = Slots.NONE;
-    for (int at = FIXED_WORDS; at < words.length; at++) {
-      String word = words[at];
-      if (!word.startsWith("[")) {
-        slots = slots.plus(Slots.parse(word));
+    for (int at = FIXED_FIELDS; at < fields.length; at++) {
+      String field = fields[at];
+      if (!field.startsWith("[")) {
+        slots = slots.plus(Slots.parse(field));
         continue;
       }
       // [93->-ID] or [93-<-ID]
-      int dash = word.indexOf('-');
-      boolean goes = word.charAt(dash + 1) == '>';
-      (goes ? leaving : coming)
+      int dash = field.indexOf('-');
+      boolean outgoing = field.charAt(dash + 1) == '>';
+      (outgoing ? migrating : importing)
           .put(
-              Integer.parseInt(word.substring(1, dash)),
-              word.substring(dash + 3, word.length() - 1));
+              Integer.parseInt(field.substring(1, dash)),
+              field.substring(dash + 3, field.length() - 1));
     }
-    Set<String> flags = Set.of(words[2].split(",", -1));
+    Set<String> flags = Set.of(fields[2].split(",", -1));
     return new ClusterPeer(
-        words[0],
-        address(words[1]),
+        fields[0],
+        address(fields[1]),
         flags,
-        words[3].equals("-") ? Optional.empty() : Optional.of(words[3]),
-        Long.parseLong(words[6]),
-        words[7].equals("connected") && Collections.disjoint(flags, UNHEARD),
+        fields[3].equals("-") ? Optional.empty() : Optional.of(fields[3]),
+        Long.parseLong(fields[6]),
+        fields[7].equals("connected") && Collections.disjoint(flags, FAILURE_FLAGS),
         slots,
-        leaving,
-        coming);
+        migrating,
+        importing);
   }
 
   /**
    * Parses an address such as {@code 10.0.0.7:6379@16379,db-0.example}. A server that has not
    * joined a cluster has no host.
    */
-  private static At address(String text) {
+  private static NodeAddress address(String text) {
     String address = text.split(",", 2)[0];
     int bus = address.indexOf('@');
     int port = address.lastIndexOf(':', bus);
-    return new At(
+    return new NodeAddress(
         address.substring(0, port),
         Integer.parseInt(address.substring(port + 1, bus)),
         Integer.parseInt(address.substring(bus + 1)));
@@ -105,12 +105,12 @@ record ClusterPeer(
   }
 
   /** Whether the handshake is still in progress, so that the node ID is provisional. */
-  boolean isStranger() {
+  boolean isInHandshake() {
     return flags.contains("handshake");
   }
 
   /** Whether the cluster agrees that the node has failed, or its address is unknown. */
-  boolean isLost() {
+  boolean hasFailed() {
     return flags.contains("fail") || flags.contains("noaddr");
   }
 }

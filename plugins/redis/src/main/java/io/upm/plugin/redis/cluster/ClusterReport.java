@@ -1,10 +1,10 @@
 package io.upm.plugin.redis.cluster;
 
 import io.upm.plugin.kit.topology.NodeReports;
-import io.upm.plugin.redis.Series;
-import io.upm.plugin.redis.client.Busy;
-import io.upm.plugin.redis.cluster.ClusterSituation.Known;
-import io.upm.plugin.redis.cluster.RedisClusterSpec.Place;
+import io.upm.plugin.redis.RedisReleaseSeries;
+import io.upm.plugin.redis.client.BusyReply;
+import io.upm.plugin.redis.cluster.ClusterSituation.ReachableServer;
+import io.upm.plugin.redis.cluster.RedisClusterSpec.ShardMember;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyReport;
@@ -21,14 +21,14 @@ final class ClusterReport {
   static final String NONE = NodeReports.NO_ROLE;
 
   private final ClusterSituation situation;
-  private final SeenCluster cluster;
+  private final ClusterView cluster;
 
   private ClusterReport(ClusterSituation situation) {
     this.situation = situation;
     List<ClusterGroup> groups =
-        ClusterGroup.of(situation.where(one -> !situation.hasLeft(one.member())));
+        ClusterGroup.of(situation.where(server -> !situation.hasLeft(server.member())));
     this.cluster =
-        SeenCluster.of(
+        ClusterView.of(
             situation, groups.isEmpty() ? new ClusterGroup(List.of()) : groups.getFirst());
   }
 
@@ -46,7 +46,7 @@ final class ClusterReport {
   }
 
   private Optional<String> problem(List<NodeReport> nodes) {
-    ClusterTable table = cluster.table();
+    SlotOwnership table = cluster.table();
     if (table.owners().isEmpty()) {
       return Optional.of("no server has slots yet");
     }
@@ -54,59 +54,61 @@ final class ClusterReport {
       return Optional.of("slots %s are unassigned".formatted(table.unassigned()));
     }
     return NodeReports.firstProblem(nodes)
-        .or(this::refusing)
+        .or(this::clusterDownProblem)
         .or(() ->
-            situation.facts().isSpreading()
+            situation.facts().isRebalancing()
                 ? Optional.of("slots are being rebalanced")
                 : Optional.empty());
   }
 
-  private Optional<String> refusing() {
+  private Optional<String> clusterDownProblem() {
     return cluster.servers().stream()
-        .filter(one -> one.state().isMaster() && one.belongs() && !one.state().serving())
+        .filter(
+            server -> server.state().isMaster() && server.belongs() && !server.state().serving())
         .findFirst()
-        .map(one ->
+        .map(server ->
             ("%s rejects commands until it knows the owners of all slots and reaches a"
                     + " majority of the masters")
-                .formatted(one.name()));
+                .formatted(server.name()));
   }
 
   private String summary() {
-    return "%d shards serve all %d slots".formatted(cluster.heads().size(), Slots.COUNT);
+    return "%d shards serve all %d slots".formatted(cluster.masters().size(), Slots.COUNT);
   }
 
   private List<NodeReport> nodes() {
     return situation.members().stream().map(this::node).toList();
   }
 
-  private NodeReport node(Place place) {
-    if (situation.hasLeft(place)) {
-      return NodeReports.absent(place.name(), true, "");
+  private NodeReport node(ShardMember member) {
+    if (situation.hasLeft(member)) {
+      return NodeReports.absent(member.name(), true, "");
     }
     return situation
-        .known(place.name())
-        .map(this::known)
+        .known(member.name())
+        .map(this::reportReachable)
         .orElseGet(() ->
-            NodeReports.absent(place.name(), false, told(situation.reading(place.name()).why())));
+            NodeReports.absent(
+                member.name(), false, describeUnreachable(situation.reading(member.name()).why())));
   }
 
-  private static String told(String why) {
-    return Busy.in(why).orElse("unknown: " + why);
+  private static String describeUnreachable(String reason) {
+    return BusyReply.findIn(reason).orElse("unknown: " + reason);
   }
 
-  private NodeReport known(Known server) {
+  private NodeReport reportReachable(ReachableServer server) {
     Slots slots = cluster.table().of(server.id());
-    boolean takesPart = cluster.servers().contains(server);
-    boolean serves = takesPart && server.state().isMaster() && !slots.isEmpty();
-    boolean follows = takesPart && !server.state().isMaster();
+    boolean joined = cluster.servers().contains(server);
+    boolean serves = joined && server.state().isMaster() && !slots.isEmpty();
+    boolean isReplica = joined && !server.state().isMaster();
     Optional<Route> route =
         serves
             ? Optional.of(Route.READWRITE)
-            : follows && server.state().linked() ? Optional.of(Route.READONLY) : Optional.empty();
-    String problem = takesPart ? problem(server, slots) : "it has not joined the cluster yet";
+            : isReplica && server.state().linkUp() ? Optional.of(Route.READONLY) : Optional.empty();
+    String problem = joined ? problem(server, slots) : "it has not joined the cluster yet";
     return new NodeReport(
         server.name(),
-        serves ? SOURCE : follows ? REPLICA : NONE,
+        serves ? SOURCE : isReplica ? REPLICA : NONE,
         problem.isEmpty(),
         problem,
         OptionalLong.empty(),
@@ -115,26 +117,28 @@ final class ClusterReport {
         details(server, slots));
   }
 
-  private String problem(Known server, Slots slots) {
+  private String problem(ReachableServer server, Slots slots) {
     if (!server.belongs()) {
       return slots.isEmpty()
           ? "it is being removed from the cluster"
           : "its %d slots are being migrated to other masters".formatted(slots.count());
     }
-    if (cluster.isHead(server)) {
+    if (cluster.isShardMaster(server)) {
       return slots.isEmpty() ? "it has no slots yet" : "";
     }
-    boolean right = cluster.headId(server).filter(server.state()::follows).isPresent();
-    if (!right) {
+    boolean hasRightMaster =
+        cluster.shardMasterId(server).filter(server.state()::isReplicaOf).isPresent();
+    if (!hasRightMaster) {
       return "it does not replicate from the master of its shard";
     }
-    return server.state().linked()
+    return server.state().linkUp()
         ? ""
-        : Series.silence(
-            server.state().version(), cluster.head(server).map(one -> one.state().version()));
+        : RedisReleaseSeries.describeLinkDown(
+            server.state().version(),
+            cluster.shardMaster(server).map(one -> one.state().version()));
   }
 
-  private Map<String, Object> details(Known server, Slots slots) {
+  private Map<String, Object> details(ReachableServer server, Slots slots) {
     var details = new TreeMap<String, Object>();
     details.put("id", server.id());
     details.put("version", server.state().version());

@@ -2,7 +2,7 @@ package io.upm.plugin.redis.cluster;
 
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.Survey;
-import io.upm.plugin.redis.cluster.RedisClusterSpec.Place;
+import io.upm.plugin.redis.cluster.RedisClusterSpec.ShardMember;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.Optional;
@@ -10,37 +10,39 @@ import java.util.Optional;
 /**
  * The input of a decision: the spec, the observation and the persisted state, with queries on them.
  */
-final class ClusterSituation extends Survey<Place, ClusterMemberState, ClusterSituation.Known> {
+final class ClusterSituation
+    extends Survey<ShardMember, ClusterMemberState, ClusterSituation.ReachableServer> {
   private final RedisClusterSpec spec;
-  private final ClusterObservation seen;
+  private final ClusterObservation observation;
 
   /** A server that answered. */
-  record Known(Place member, ClusterMemberState state)
-      implements Respondent<Place, ClusterMemberState> {
+  record ReachableServer(ShardMember member, ClusterMemberState state)
+      implements Respondent<ShardMember, ClusterMemberState> {
     String id() {
       return state.id();
     }
   }
 
-  ClusterSituation(RedisClusterSpec spec, ClusterObservation seen, Memory memory) {
-    super(spec.places(), seen.servers(), seen.at(), memory, Known::new);
+  ClusterSituation(RedisClusterSpec spec, ClusterObservation observation, Memory memory) {
+    super(
+        spec.shardMembers(), observation.servers(), observation.at(), memory, ReachableServer::new);
     this.spec = spec;
-    this.seen = seen;
+    this.observation = observation;
   }
 
   RedisClusterSpec spec() {
     return spec;
   }
 
-  ClusterObservation seen() {
-    return seen;
+  ClusterObservation observation() {
+    return observation;
   }
 
-  Facts facts() {
-    return new Facts(memory());
+  ClusterFacts facts() {
+    return new ClusterFacts(memory());
   }
 
-  Optional<Known> withId(String id) {
+  Optional<ReachableServer> withId(String id) {
     return first(one -> one.id().equals(id));
   }
 
@@ -51,15 +53,15 @@ final class ClusterSituation extends Survey<Place, ClusterMemberState, ClusterSi
 
   /** The name of the server with this node ID, or the ID itself if there is none. */
   String nameOf(String id) {
-    return withId(id).map(Known::name).or(() -> facts().name(id)).orElse(id);
+    return withId(id).map(ReachableServer::name).or(() -> facts().name(id)).orElse(id);
   }
 
   /** Whether a server that is being removed has been forgotten by the others. */
-  boolean hasLeft(Place place) {
-    return !place.belongs() && facts().id(place.name()).isEmpty();
+  boolean hasLeft(ShardMember member) {
+    return !member.belongs() && facts().id(member.name()).isEmpty();
   }
 
-  Decision remember(Facts facts, String reason) {
+  Decision remember(ClusterFacts facts, String reason) {
     return new Decision.Remember(facts.memory(), reason);
   }
 }

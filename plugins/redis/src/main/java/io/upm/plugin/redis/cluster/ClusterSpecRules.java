@@ -13,11 +13,11 @@ final class ClusterSpecRules {
   static List<Problem> check(RedisClusterSpec spec) {
     var problems = new SpecProblems();
     problems.require(
-        spec.members().size() >= ClusterLayout.LEAST_SHARDS,
+        spec.members().size() >= ClusterLayout.MIN_SHARDS,
         "spec.members",
         "%d shards".formatted(spec.members().size()),
         "at least %d, because fewer masters can't form a majority for a failover"
-            .formatted(ClusterLayout.LEAST_SHARDS));
+            .formatted(ClusterLayout.MIN_SHARDS));
     spec.members()
         .forEach((shard, members) -> {
           problems.require(
@@ -36,9 +36,9 @@ final class ClusterSpecRules {
   }
 
   private static void check(String path, List<Member> members, SpecProblems problems) {
-    for (int at = 0; at < members.size(); at++) {
-      Member member = members.get(at);
-      String field = "%s[%d]".formatted(path, at);
+    for (int index = 0; index < members.size(); index++) {
+      Member member = members.get(index);
+      String field = "%s[%d]".formatted(path, index);
       problems.server(field, member);
       checkAnnounced(field, member, problems);
       problems.address(field, member, member.host() + " " + member.port());

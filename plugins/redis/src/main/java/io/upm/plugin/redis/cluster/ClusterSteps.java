@@ -1,8 +1,8 @@
 package io.upm.plugin.redis.cluster;
 
 import io.upm.plugin.kit.topology.ServerIdentity;
-import io.upm.plugin.redis.cluster.ClusterPeer.At;
-import io.upm.plugin.redis.cluster.ClusterSituation.Known;
+import io.upm.plugin.redis.cluster.ClusterPeer.NodeAddress;
+import io.upm.plugin.redis.cluster.ClusterSituation.ReachableServer;
 import io.upm.spi.topology.Step;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,13 +19,13 @@ final class ClusterSteps {
   static final String REPLICATE = "replicate";
 
   /** Makes a replica drop its data and become an empty master. */
-  static final String PART = "part";
+  static final String RESET_REPLICA = "part";
 
   /** Migrates slots and their keys to another server. */
-  static final String MOVE = "move-slots";
+  static final String MIGRATE_SLOTS = "move-slots";
 
   /** Clears the state of a slot migration that has finished or was abandoned. */
-  static final String SETTLE = "settle-slot";
+  static final String CLEAR_MIGRATION = "settle-slot";
 
   /** Makes all servers forget a node. */
   static final String FORGET = "forget";
@@ -57,45 +57,45 @@ final class ClusterSteps {
 
   private ClusterSteps() {}
 
-  static Step meet(Known server, Known other, boolean empty, String reason) {
-    Map<String, String> arguments = new HashMap<>(to(other));
-    arguments.put(BUS, String.valueOf(other.state().at().bus()));
+  static Step meet(ReachableServer server, ReachableServer other, boolean empty, String reason) {
+    Map<String, String> arguments = new HashMap<>(targetArguments(other));
+    arguments.put(BUS, String.valueOf(other.state().address().bus()));
     arguments.put(EMPTY, String.valueOf(empty));
     return SERVER.step(MEET, server, arguments, reason);
   }
 
-  static Step addSlots(Known server, Slots slots, String reason) {
+  static Step addSlots(ReachableServer server, Slots slots, String reason) {
     return SERVER.step(ADD_SLOTS, server, Map.of(SLOTS, slots.toString()), reason);
   }
 
-  static Step replicate(Known server, Known master, String reason) {
-    return SERVER.step(REPLICATE, server, to(master), reason);
+  static Step replicate(ReachableServer server, ReachableServer master, String reason) {
+    return SERVER.step(REPLICATE, server, targetArguments(master), reason);
   }
 
-  static Step part(Known server, String reason) {
-    return SERVER.step(PART, server, Map.of(), reason);
+  static Step resetReplica(ReachableServer server, String reason) {
+    return SERVER.step(RESET_REPLICA, server, Map.of(), reason);
   }
 
   /**
    * Uses the address at which the owner is connected to the target, because UPM may reach them over
    * another network.
    */
-  static Step move(Known from, Known to, Slots slots, String reason) {
-    At at =
+  static Step migrateSlots(ReachableServer from, ReachableServer to, Slots slots, String reason) {
+    NodeAddress at =
         from.state()
             .peer(to.id())
             .filter(ClusterPeer::connected)
             .map(ClusterPeer::at)
-            .orElseGet(() -> to.state().at());
-    Map<String, String> arguments = new HashMap<>(to(to));
+            .orElseGet(() -> to.state().address());
+    Map<String, String> arguments = new HashMap<>(targetArguments(to));
     arguments.put(HOST, at.host());
     arguments.put(PORT, String.valueOf(at.port()));
     arguments.put(SLOTS, slots.toString());
-    return SERVER.step(MOVE, from, arguments, reason);
+    return SERVER.step(MIGRATE_SLOTS, from, arguments, reason);
   }
 
-  static Step settle(Known server, int slot, String reason) {
-    return SERVER.step(SETTLE, server, Map.of(SLOTS, String.valueOf(slot)), reason);
+  static Step clearMigration(ReachableServer server, int slot, String reason) {
+    return SERVER.step(CLEAR_MIGRATION, server, Map.of(SLOTS, String.valueOf(slot)), reason);
   }
 
   /**
@@ -103,19 +103,19 @@ final class ClusterSteps {
    *
    * @param peer a server that knows the node
    */
-  static Step forget(Known witness, String id, String reason) {
-    return SERVER.step(FORGET, witness, Map.of(TO_ID, id), reason);
+  static Step forget(ReachableServer peer, String id, String reason) {
+    return SERVER.step(FORGET, peer, Map.of(TO_ID, id), reason);
   }
 
-  static Step announce(Known server, Announcement announcement, String reason) {
+  static Step announce(ReachableServer server, Announcement announcement, String reason) {
     return SERVER.step(ANNOUNCE, server, Map.of(ANNOUNCEMENT, announcement.toString()), reason);
   }
 
-  private static Map<String, String> to(Known other) {
+  private static Map<String, String> targetArguments(ReachableServer other) {
     return Map.of(
         TO, other.name(),
         TO_ID, other.id(),
-        HOST, other.state().at().host(),
-        PORT, String.valueOf(other.state().at().port()));
+        HOST, other.state().address().host(),
+        PORT, String.valueOf(other.state().address().port()));
   }
 }

@@ -4,7 +4,7 @@ import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ClientServices;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.cluster.RedisClusterSpec.Member;
-import io.upm.plugin.redis.cluster.RedisClusterSpec.Place;
+import io.upm.plugin.redis.cluster.RedisClusterSpec.ShardMember;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.SecretRef;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.Decision;
@@ -33,7 +33,7 @@ public final class RedisCluster implements TopologyManager<RedisClusterSpec, Clu
           List.of(ClusterReport.SOURCE, ClusterReport.REPLICA, ClusterReport.NONE),
           List.of());
 
-  private final ClusterHeld held = new ClusterHeld();
+  private final BlockedSlots blockedSlots = new BlockedSlots();
 
   @Override
   public TopologyDescriptor<RedisClusterSpec> descriptor() {
@@ -47,7 +47,7 @@ public final class RedisCluster implements TopologyManager<RedisClusterSpec, Clu
 
   @Override
   public ClusterObservation observe(RedisClusterSpec spec, Nodes nodes) {
-    return ClusterObserve.observe(nodes, held);
+    return ClusterObserve.observe(nodes, blockedSlots);
   }
 
   @Override
@@ -57,7 +57,7 @@ public final class RedisCluster implements TopologyManager<RedisClusterSpec, Clu
 
   @Override
   public void act(Step step, RedisClusterSpec spec, Nodes nodes) {
-    new ClusterAct(step, spec, nodes, held).run();
+    new ClusterAct(step, spec, nodes, blockedSlots).run();
   }
 
   @Override
@@ -80,13 +80,13 @@ public final class RedisCluster implements TopologyManager<RedisClusterSpec, Clu
     if (!RedisEngine.isCluster(set.mode()) || set.units().isEmpty()) {
       return Optional.empty();
     }
-    Set<String> staying = set.units().stream().map(Endpoint::name).collect(Collectors.toSet());
-    var facts = new Facts(memory);
+    Set<String> remaining = set.units().stream().map(Endpoint::name).collect(Collectors.toSet());
+    var facts = new ClusterFacts(memory);
     List<Member> leaving =
         current.stream()
-            .flatMap(spec -> spec.places().stream())
-            .map(Place::member)
-            .filter(member -> !staying.contains(member.name()))
+            .flatMap(spec -> spec.shardMembers().stream())
+            .map(ShardMember::member)
+            .filter(member -> !remaining.contains(member.name()))
             .filter(member -> facts.id(member.name()).isPresent())
             .toList();
     return Optional.of(

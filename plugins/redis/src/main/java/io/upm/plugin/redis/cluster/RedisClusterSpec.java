@@ -56,7 +56,7 @@ public record RedisClusterSpec(
 
   @Override
   public List<Endpoint> endpoints() {
-    return Participant.endpoints(places());
+    return Participant.endpoints(shardMembers());
   }
 
   @Override
@@ -114,7 +114,7 @@ public record RedisClusterSpec(
    *
    * @param shard the shard's name; empty for a server that is being removed
    */
-  record Place(Optional<String> shard, Member member) implements Participant {
+  record ShardMember(Optional<String> shard, Member member) implements Participant {
     @Override
     public String name() {
       return member.name();
@@ -137,11 +137,11 @@ public record RedisClusterSpec(
   }
 
   /** All servers, with those that are being removed last. */
-  List<Place> places() {
-    var places = new ArrayList<Place>();
+  List<ShardMember> shardMembers() {
+    var shardMembers = new ArrayList<ShardMember>();
     members.forEach((shard, servers) ->
-        servers.forEach(member -> places.add(new Place(Optional.of(shard), member))));
-    leaving.forEach(member -> places.add(new Place(Optional.empty(), member)));
-    return places;
+        servers.forEach(member -> shardMembers.add(new ShardMember(Optional.of(shard), member))));
+    leaving.forEach(member -> shardMembers.add(new ShardMember(Optional.empty(), member)));
+    return shardMembers;
   }
 }

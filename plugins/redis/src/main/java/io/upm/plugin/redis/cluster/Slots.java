@@ -71,13 +71,13 @@ final class Slots {
   }
 
   /** The lowest slots, up to the given number. */
-  Slots first(int most) {
-    return of(bits.stream().limit(most));
+  Slots first(int limit) {
+    return of(bits.stream().limit(limit));
   }
 
   /** The highest slots, up to the given number. */
-  Slots last(int most) {
-    return of(bits.stream().skip(Math.max(0, count() - most)));
+  Slots last(int limit) {
+    return of(bits.stream().skip(Math.max(0, count() - limit)));
   }
 
   IntStream stream() {

@@ -22,7 +22,7 @@ public record ConfFile(SortedMap<String, String> settings) {
   }
 
   /** Reads the file from a configuration directory. */
-  public static ConfFile in(Path configuration) {
+  public static ConfFile readFrom(Path configuration) {
     try {
       return parse(Files.readString(configuration.resolve(RedisDataLayout.FILE)));
     } catch (IOException e) {

@@ -46,7 +46,7 @@ public final class ConfWord {
       if (line.charAt(at) == ' ') {
         at++;
       } else if (line.charAt(at) == '"') {
-        int end = closing(line, at + 1);
+        int end = closingQuote(line, at + 1);
         words.add(unquoted(line.substring(at + 1, end)));
         at = end + 1;
       } else {
@@ -59,7 +59,7 @@ public final class ConfWord {
     return words;
   }
 
-  private static int closing(String line, int from) {
+  private static int closingQuote(String line, int from) {
     int at = from;
     while (line.charAt(at) != '"') {
       at += line.charAt(at) == '\\' ? 2 : 1;

@@ -44,7 +44,7 @@ public final class RedisConfig implements ConfigRenderer {
     return new ConfigCheck(input, RedisEngine.MINIMUM)
         .parameters(
             RedisParameters.of(instance.version()),
-            values -> TextRules.check(instance.version(), values))
+            values -> StringParameterRules.check(instance.version(), values))
         .then(() -> new RedisSizing(instance, input.parameters()).problems())
         .socket(RedisDataLayout.of(instance).socket())
         .require(
@@ -67,7 +67,7 @@ public final class RedisConfig implements ConfigRenderer {
     values.put("replicates", RedisEngine.replicates(instance.mode()));
     values.put("cluster", RedisEngine.isCluster(instance.mode()));
     values.put("bus", RedisEngine.busPort(instance));
-    values.put("nobody", RedisEngine.NOBODY_HOST + " " + RedisEngine.NOBODY_PORT);
+    values.put("nobody", RedisEngine.NO_SOURCE_HOST + " " + RedisEngine.NO_SOURCE_PORT);
     values.put("settings", settings(input));
     String text = templates.render("redis.conf.peb", values);
     return List.of(new ConfigFile(RedisDataLayout.FILE, text, false));
@@ -76,7 +76,7 @@ public final class RedisConfig implements ConfigRenderer {
   /** Without an AOF or save points, the data is lost when the server stops. */
   @Override
   public boolean keepsData(ConfigInput input) {
-    return new RedisSizing(input.instance(), input.parameters()).snapshots();
+    return new RedisSizing(input.instance(), input.parameters()).persists();
   }
 
   /**

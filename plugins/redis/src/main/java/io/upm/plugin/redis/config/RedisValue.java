@@ -22,15 +22,15 @@ public final class RedisValue {
       case ENUMERATION -> NormalValues.normalize(parameter, text).toLowerCase(Locale.ROOT);
       // A percentage of maxmemory or a size. Size suffixes have always been binary here.
       case STRING ->
-          parameter.name().equals(TextRules.SHARE)
-              ? Parameter.bytes(text).map(BigDecimal::toPlainString).orElse(words(text))
-              : words(text);
-      case INTEGER, DECIMAL, BOOLEAN, SET -> words(text);
+          parameter.name().equals(StringParameterRules.MAXMEMORY_CLIENTS)
+              ? Parameter.bytes(text).map(BigDecimal::toPlainString).orElse(normalizeSpaces(text))
+              : normalizeSpaces(text);
+      case INTEGER, DECIMAL, BOOLEAN, SET -> normalizeSpaces(text);
     };
   }
 
   /** Separates arguments by single spaces. In {@code redis.conf}, {@code ""} means no arguments. */
-  static String words(String text) {
+  static String normalizeSpaces(String text) {
     String words = text.strip().replaceAll("\\s+", " ");
     return words.equals("\"\"") ? "" : words;
   }

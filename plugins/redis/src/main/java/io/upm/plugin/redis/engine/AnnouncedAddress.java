@@ -21,14 +21,15 @@ final class AnnouncedAddress {
 
   /** The lines to add to the start file. */
   static List<String> lines(Instance instance) throws IOException {
-    return applies(instance) ? read(kept(instance)) : List.of();
+    return applies(instance) ? read(savedFile(instance)) : List.of();
   }
 
   /** Saves the address on the data volume if it has changed. */
-  static void keep(Instance instance) throws IOException {
-    List<String> told = applies(instance) ? read(RedisDataLayout.of(instance).start()) : List.of();
-    if (!told.isEmpty() && !told.equals(read(kept(instance)))) {
-      OwnerOnly.write(kept(instance), told);
+  static void persist(Instance instance) throws IOException {
+    List<String> announced =
+        applies(instance) ? read(RedisDataLayout.of(instance).start()) : List.of();
+    if (!announced.isEmpty() && !announced.equals(read(savedFile(instance)))) {
+      OwnerOnly.write(savedFile(instance), announced);
     }
   }
 
@@ -36,7 +37,7 @@ final class AnnouncedAddress {
     return instance.mode().equals(RedisEngine.REPLICATION_MODE);
   }
 
-  private static Path kept(Instance instance) {
+  private static Path savedFile(Instance instance) {
     return instance.layout().data().resolve("announced.conf");
   }
 

@@ -22,11 +22,11 @@ public final class InterruptedRestore {
     boolean missing = !Files.exists(layout.server());
     layout.exchange().finish();
     if (missing) {
-      finishNamed(layout);
+      finishLegacy(layout);
     }
   }
 
-  private static void finishNamed(RedisDataLayout layout) {
+  private static void finishLegacy(RedisDataLayout layout) {
     if (!Files.exists(layout.server()) && Files.isDirectory(layout.restored())) {
       FileWork.run(
           "the restored data can't be moved into place",
@@ -41,8 +41,8 @@ public final class InterruptedRestore {
    * Runs before another restore. A restored directory that is left after that was never used, and
    * wastes disk space.
    */
-  public static void settle(RedisDataLayout layout) {
-    finishNamed(layout);
+  public static void cleanUp(RedisDataLayout layout) {
+    finishLegacy(layout);
     FileWork.run(
         "the files of an earlier restore can't be deleted",
         () -> Directories.delete(layout.restored()));

@@ -1,6 +1,6 @@
 package io.upm.plugin.redis.engine;
 
-import io.upm.plugin.redis.client.Info;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.spi.instance.Health;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +20,7 @@ public final class RedisHealthFacts {
   public static final String READ_ONLY = "readOnly";
 
   /** The run id of the process that the facts describe. */
-  public static final String RUN = "runId";
+  public static final String RUN_ID = "runId";
 
   /** The state of the data volume: {@link #USED}, {@link #STALE} or {@code new}. */
   public static final String VOLUME = "volume";
@@ -31,13 +31,13 @@ public final class RedisHealthFacts {
    * The volume has the server's data, but may lack the writes since its last snapshot or since its
    * AOF was disabled.
    */
-  public static final String OLD = "old";
+  public static final String STALE = "old";
 
   /** When the data files were last written. Reported until the server has a role. */
   public static final String DATA_UNTIL = "dataUntil";
 
   /** Is {@code no} on a replica that has missed a ping from its source. */
-  public static final String SOURCE_HEARD = "sourceHeard";
+  public static final String SOURCE_PINGS = "sourceHeard";
 
   private RedisHealthFacts() {}
 
@@ -46,11 +46,11 @@ public final class RedisHealthFacts {
    *
    * @param replicates whether it is part of a topology, and so has a role
    */
-  static Health of(Info info, boolean replicates) {
+  static Health of(RedisInfo info, boolean replicates) {
     boolean master = info.is("role", "master");
     var facts = new TreeMap<String, String>();
     facts.put("version", info.get("redis_version"));
-    facts.put(RUN, info.get("run_id"));
+    facts.put(RUN_ID, info.get("run_id"));
     facts.put(READ_ONLY, String.valueOf(!master));
     if (!master) {
       facts.put("sourceHost", info.get("master_host"));
@@ -58,12 +58,12 @@ public final class RedisHealthFacts {
       facts.put("sourceLink", info.get("master_link_status"));
     }
     String offset = info.get(master ? "master_repl_offset" : "slave_repl_offset");
-    String obstacle = obstacle(info, master);
+    String notReadyReason = notReadyReason(info, master);
     return new Health(
         true,
-        obstacle.isEmpty(),
+        notReadyReason.isEmpty(),
         replicates ? role(info, master) : "",
-        obstacle,
+        notReadyReason,
         facts,
         Map.of("offset", offset, "usedMemory", info.get("used_memory")));
   }
@@ -72,19 +72,19 @@ public final class RedisHealthFacts {
    * A cluster replica may have to take over at any time, so it is not ready before its first sync.
    * Only then may another server be stopped.
    */
-  private static String obstacle(Info info, boolean master) {
+  private static String notReadyReason(RedisInfo info, boolean master) {
     if (!info.is("loading", "0")) {
       return "it is loading its data: %s %%".formatted(info.get("loading_loaded_perc"));
     }
-    boolean unfed =
+    boolean neverSynced =
         !master
             && info.is("cluster_enabled", "1")
             && info.is("master_link_status", "down")
             && info.is("master_link_down_since_seconds", "-1");
-    return unfed ? "it has not synced with its master yet" : "";
+    return neverSynced ? "it has not synced with its master yet" : "";
   }
 
-  private static String role(Info info, boolean master) {
+  private static String role(RedisInfo info, boolean master) {
     if (master) {
       return "source";
     }

@@ -5,6 +5,9 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.account.AdministratorLoginCheck;
+import io.upm.plugin.redis.account.ManagedUsers;
+import io.upm.plugin.redis.account.RedisLivePasswords;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
 import io.upm.plugin.redis.live.LiveSettings;
@@ -32,29 +35,29 @@ import java.util.Optional;
 /** Initializes, starts, stops and probes a Redis server. */
 public final class RedisLifecycle implements EngineLifecycle {
   private final Accounts accounts;
-  private final Persistence persistence;
-  private final Databases databases;
-  private final LaterFiles laterFiles;
+  private final RedisPersistence persistence;
+  private final DatabaseCountGuard databases;
+  private final NewerFormatFiles newerFormatFiles;
   private final RedisProbe probe;
   private final LiveSettings settings;
   private final RedisLivePasswords passwords;
   private final RedisMetrics metrics;
-  private final RoleNews news;
-  private final Certificate certificate;
+  private final RoleChangeWatcher roleChanges;
+  private final RedisTls tls;
   private final PeriodicAdvice loginCheck;
-  private final Modules modules = new Modules();
+  private final RedisModules modules = new RedisModules();
 
   public RedisLifecycle(AgentContext context) {
     this.accounts = context.accounts();
-    this.databases = new Databases(accounts);
-    this.laterFiles = new LaterFiles(accounts, context.processes());
-    this.persistence = new Persistence(accounts, context.clock(), databases);
+    this.databases = new DatabaseCountGuard(accounts);
+    this.newerFormatFiles = new NewerFormatFiles(accounts, context.processes());
+    this.persistence = new RedisPersistence(accounts, context.clock(), databases);
     this.probe = new RedisProbe(accounts, persistence);
     this.settings = new LiveSettings(accounts);
     this.passwords = new RedisLivePasswords(accounts);
     this.metrics = new RedisMetrics(accounts);
-    this.news = new RoleNews(accounts);
-    this.certificate = new Certificate(accounts);
+    this.roleChanges = new RoleChangeWatcher(accounts);
+    this.tls = new RedisTls(accounts);
     this.loginCheck = new PeriodicAdvice(context.clock());
   }
 
@@ -71,12 +74,12 @@ public final class RedisLifecycle implements EngineLifecycle {
 
   @Override
   public void initialize(Instance instance) {
-    RedisLogin.required(instance.user(RedisEngine.ADMIN), accounts);
+    RedisLogin.requirePassword(instance.user(RedisEngine.ADMIN), accounts);
     InterruptedRestore.finish(RedisDataLayout.of(instance));
-    FileWork.run("the data directory can't be created", () -> makeDirectory(instance));
+    FileWork.run("the data directory can't be created", () -> createDataDirectory(instance));
   }
 
-  private static void makeDirectory(Instance instance) throws IOException {
+  private static void createDataDirectory(Instance instance) throws IOException {
     Files.createDirectories(
         RedisDataLayout.of(instance).server(),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
@@ -95,19 +98,19 @@ public final class RedisLifecycle implements EngineLifecycle {
    */
   @Override
   public ProcessSpec start(Instance instance) {
-    FileWork.run("the server's files can't be read", () -> seeToData(instance));
-    new Users(instance, accounts).write();
+    FileWork.run("the server's files can't be read", () -> prepareData(instance));
+    new ManagedUsers(instance, accounts).write();
     RedisDataLayout layout = RedisDataLayout.of(instance);
-    FileWork.run("the start file can't be written", () -> writeStart(instance, layout));
+    FileWork.run("the start file can't be written", () -> writeStartFile(instance, layout));
     return new ProcessSpec(
         List.of("redis-server", layout.start().toString()), Map.of(), instance.layout().data());
   }
 
-  private void writeStart(Instance instance, RedisDataLayout layout) throws IOException {
+  private void writeStartFile(Instance instance, RedisDataLayout layout) throws IOException {
     OwnerOnly.directory(layout.start().resolveSibling(""));
     var lines =
         new ArrayList<>(List.of("include " + ConfWord.of(layout.configuration().toString())));
-    lines.addAll(certificate.lines(instance));
+    lines.addAll(tls.lines(instance));
     lines.addAll(modules.lines(instance));
     lines.addAll(persistence.lines(instance));
     lines.addAll(databases.lines(instance));
@@ -117,19 +120,19 @@ public final class RedisLifecycle implements EngineLifecycle {
   }
 
   /** Ensures that the start loses no data, and that the server can read its files. */
-  private void seeToData(Instance instance) throws IOException {
-    Optional<String> later = laterFiles.find(instance);
-    Succession.settle(instance, accounts, later.isEmpty());
-    if (later.isPresent()) {
-      laterFiles.giveWay(instance, later.get());
-      makeDirectory(instance);
+  private void prepareData(Instance instance) throws IOException {
+    Optional<String> newerWriter = newerFormatFiles.findNewerWriter(instance);
+    FailoverBeforeStart.failOverIfNeeded(instance, accounts, newerWriter.isEmpty());
+    if (newerWriter.isPresent()) {
+      newerFormatFiles.moveAsideForResync(instance, newerWriter.get());
+      createDataDirectory(instance);
     }
   }
 
   @Override
   public Optional<ProcessSpec> companion(Instance instance) {
     return RedisEngine.hasSentinels(instance.mode())
-        ? Optional.of(new Sentinel(instance, accounts).start())
+        ? Optional.of(new SentinelProcess(instance, accounts).start())
         : Optional.empty();
   }
 
@@ -140,7 +143,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
     if (RedisEngine.isCluster(instance.mode())) {
-      RedisFarewell.handOver(instance, accounts, budget.dividedBy(3));
+      RedisShutdown.handOver(instance, accounts, budget.dividedBy(3));
     }
     persistence.beforeStop(instance);
     return new StopRequest(StopRequest.Signal.TERM, budget);
@@ -150,14 +153,14 @@ public final class RedisLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health =
         loginCheck.addTo(probe.run(instance), new AdministratorLoginCheck(instance, accounts)::run);
-    return health.ready() ? certificate.refresh(instance, health) : health;
+    return health.ready() ? tls.refresh(instance, health) : health;
   }
 
   @Override
   public boolean awaitNews(Instance instance, Duration limit) {
     return RedisEngine.hasSentinels(instance.mode())
-        ? news.await(instance, limit)
-        : probe.awaitSilence(instance, limit);
+        ? roleChanges.await(instance, limit)
+        : probe.awaitPingChange(instance, limit);
   }
 
   @Override
@@ -185,7 +188,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public void close() {
     probe.close();
     metrics.close();
-    news.close();
+    roleChanges.close();
     loginCheck.close();
   }
 }

@@ -4,11 +4,12 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.account.RedisLivePasswords;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisKeptSession;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.metric.SentinelMetrics;
-import io.upm.plugin.redis.sentinel.LiveOptions;
+import io.upm.plugin.redis.sentinel.LiveSentinelOptions;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.EngineLifecycle;
@@ -27,7 +28,7 @@ import java.util.regex.Matcher;
 
 /** Starts, stops and probes a Sentinel that runs as its own Unit. */
 public final class SentinelLifecycle implements EngineLifecycle {
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final Accounts accounts;
   private final RedisKeptSession session;
@@ -54,7 +55,7 @@ public final class SentinelLifecycle implements EngineLifecycle {
 
   @Override
   public ProcessSpec start(Instance instance) {
-    return new Sentinel(instance, accounts).startAlone();
+    return new SentinelProcess(instance, accounts).startStandalone();
   }
 
   @Override
@@ -69,9 +70,9 @@ public final class SentinelLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     try {
-      return SentinelMetrics.watched(session.info(instance, LIMIT))
+      return SentinelMetrics.monitoredMasters(session.info(instance, TIMEOUT))
           .findFirst()
-          .map(watched -> watching(instance, watched))
+          .map(master -> healthOf(instance, master))
           .orElseGet(() ->
               Health.notReady(
                   "it monitors no source: spec.sentinel of RedisReplication %s must list %s"
@@ -79,13 +80,13 @@ public final class SentinelLifecycle implements EngineLifecycle {
                           SentinelEngine.replication(instance.settings()),
                           instance.identity().unit())));
     } catch (RedisFailure e) {
-      return RedisProbe.unanswered(e);
+      return RedisProbe.healthOnFailure(e);
     }
   }
 
-  private static Health watching(Instance instance, Matcher watched) {
-    String known = watched.group("sentinels");
-    boolean ready = Integer.parseInt(known) >= Math.min(2, instance.peers().size());
+  private static Health healthOf(Instance instance, Matcher master) {
+    String sentinelCount = master.group("sentinels");
+    boolean ready = Integer.parseInt(sentinelCount) >= Math.min(2, instance.peers().size());
     return new Health(
         true,
         ready,
@@ -93,16 +94,16 @@ public final class SentinelLifecycle implements EngineLifecycle {
         ready ? "" : "it has not discovered another Sentinel yet",
         // A change in any of these facts triggers a reconciliation of the RedisReplication.
         Map.of(
-            "source", watched.group("address"),
-            "sourceStatus", watched.group("status"),
-            "replicas", watched.group("replicas"),
-            "sentinels", known),
+            "source", master.group("address"),
+            "sourceStatus", master.group("status"),
+            "replicas", master.group("replicas"),
+            "sentinels", sentinelCount),
         Map.of());
   }
 
   @Override
   public Optional<LiveParameters> live() {
-    return Optional.of(new LiveOptions(accounts));
+    return Optional.of(new LiveSentinelOptions(accounts));
   }
 
   @Override

@@ -31,15 +31,16 @@ import java.util.stream.Stream;
 /** Applies the configuration file's values to the running server, and detects drift. */
 public final class LiveSettings implements LiveParameters {
   /** Lowering {@code maxmemory} evicts keys first, which can take long. */
-  private static final Duration CHANGE = Duration.ofSeconds(60);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(60);
 
-  private static final Duration LOOK = Duration.ofSeconds(3);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
   /**
    * Settings that may differ from the file. Redis lowers the first to fit the open file limit, and
    * the cluster's topology sets the second for external clients.
    */
-  private static final Set<String> OTHERS = Set.of("maxclients", "cluster-preferred-endpoint-type");
+  private static final Set<String> IGNORED_DRIFT =
+      Set.of("maxclients", "cluster-preferred-endpoint-type");
 
   private static final String MAX_CLIENTS = "maxclients";
 
@@ -58,21 +59,21 @@ public final class LiveSettings implements LiveParameters {
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
     return SettingChanges.between(
         RedisParameters.of(instance.version()),
-        ConfFile.in(before).settings(),
-        ConfFile.in(after).settings(),
+        ConfFile.readFrom(before).settings(),
+        ConfFile.readFrom(after).settings(),
         LiveSettings::impact);
   }
 
   /** A setting that is not in a file has Redis' default. */
   private static Optional<Impact> impact(
       Parameter parameter, Optional<String> before, Optional<String> after) {
-    String own = standard(parameter);
+    String own = defaultValue(parameter);
     return before.orElse(own).equals(after.orElse(own))
         ? Optional.empty()
         : Optional.of(parameter.impact());
   }
 
-  private static String standard(Parameter parameter) {
+  private static String defaultValue(Parameter parameter) {
     return RedisValue.of(parameter, parameter.defaultValue());
   }
 
@@ -87,23 +88,23 @@ public final class LiveSettings implements LiveParameters {
           .ifPresent(parameter -> {
             boolean own = change.after().isEmpty() && !parameter.defaultValue().isEmpty();
             command.add(parameter.name());
-            command.add(own ? standard(parameter) : change.after());
+            command.add(own ? defaultValue(parameter) : change.after());
           });
     }
     if (command.size() == 2) {
       return;
     }
-    try (RedisSession session = open(instance, CHANGE)) {
+    try (RedisSession session = open(instance, CHANGE_TIMEOUT)) {
       refuseLockout(session, changes);
-      seeToFiles(instance, session, command);
+      prepareAofChange(instance, session, command);
       if (command.size() > 2) {
         session.call(command.toArray(String[]::new));
       }
     } catch (RedisFailure e) {
-      throw e.kind() == RedisFailure.Kind.REFUSED && !e.passes()
+      throw e.kind() == RedisFailure.Kind.REFUSED && !e.isTransient()
           ? PluginException.user(
-              "no setting was changed: " + e.sentence().replaceFirst("^ERR ", ""), e)
-          : e.unanswered("server");
+              "no setting was changed: " + e.message().replaceFirst("^ERR ", ""), e)
+          : e.toRetryable("server");
     }
   }
 
@@ -114,7 +115,7 @@ public final class LiveSettings implements LiveParameters {
     if (!Files.exists(configuration.resolve(RedisDataLayout.FILE))) {
       return List.of();
     }
-    return ConfFile.in(configuration)
+    return ConfFile.readFrom(configuration)
         .find(MAX_CLIENTS)
         .filter(limit -> Long.parseLong(limit) < MIN_CLIENTS)
         .map(_ -> List.of(MAX_CLIENTS + " " + MIN_CLIENTS))
@@ -126,10 +127,10 @@ public final class LiveSettings implements LiveParameters {
       throws RedisFailure {
     for (ParameterChange change : changes) {
       if (change.name().equals(MAX_CLIENTS) && change.after().matches("\\d{1,9}")) {
-        long present =
+        long current =
             Long.parseLong(
                 session.pairs("CONFIG", "GET", MAX_CLIENTS).getOrDefault(MAX_CLIENTS, "0"));
-        if (Long.parseLong(change.after()) < Math.min(MIN_CLIENTS, present)) {
+        if (Long.parseLong(change.after()) < Math.min(MIN_CLIENTS, current)) {
           throw PluginException.user(
               ("no setting was changed: maxclients is %s, but UPM and replication need at"
                       + " least %d connections")
@@ -144,19 +145,19 @@ public final class LiveSettings implements LiveParameters {
    * loaded shows which server has the latest data. Before the AOF is disabled, the data is marked
    * as outdated, because the server may be killed right afterwards.
    */
-  private static void seeToFiles(Instance instance, RedisSession session, List<String> command)
-      throws RedisFailure {
-    int at = command.indexOf("appendonly");
-    if (at < 0) {
+  private static void prepareAofChange(
+      Instance instance, RedisSession session, List<String> command) throws RedisFailure {
+    int index = command.indexOf("appendonly");
+    if (index < 0) {
       return;
     }
     RedisDataLayout layout = RedisDataLayout.of(instance);
     try {
-      if (!session.info().isPlaced()) {
-        Files.writeString(layout.switching(), command.get(at + 1));
-        command.subList(at, at + 2).clear();
-      } else if (command.get(at + 1).equals("no")) {
-        layout.outdate();
+      if (!session.info().hasRole()) {
+        Files.writeString(layout.switchingMarker(), command.get(index + 1));
+        command.subList(index, index + 2).clear();
+      } else if (command.get(index + 1).equals("no")) {
+        layout.markOutdated();
       }
     } catch (IOException e) {
       throw PluginException.retryable(
@@ -166,42 +167,44 @@ public final class LiveSettings implements LiveParameters {
 
   @Override
   public List<String> drift(Instance instance, Path configuration) {
-    ConfFile file = ConfFile.in(configuration);
-    boolean switching = Files.exists(RedisDataLayout.of(instance).switching());
-    try (RedisSession session = open(instance, LOOK)) {
+    ConfFile file = ConfFile.readFrom(configuration);
+    boolean switching = Files.exists(RedisDataLayout.of(instance).switchingMarker());
+    try (RedisSession session = open(instance, READ_TIMEOUT)) {
       Map<String, String> running = session.pairs("CONFIG", "GET", "*");
       return RedisParameters.of(instance.version()).all().stream()
           .filter(parameter -> running.containsKey(parameter.name()))
-          .filter(parameter -> !OTHERS.contains(parameter.name()))
+          .filter(parameter -> !IGNORED_DRIFT.contains(parameter.name()))
           .filter(parameter -> !(switching && parameter.name().equals("appendonly")))
-          .filter(parameter -> file.find(parameter.name()).isPresent() || hasStandard(parameter))
+          .filter(
+              parameter -> file.find(parameter.name()).isPresent() || hasFixedDefault(parameter))
           .flatMap(parameter -> {
-            String wanted = file.find(parameter.name()).orElseGet(() -> standard(parameter));
-            String now = running.getOrDefault(parameter.name(), "");
-            return SettingSpelling.same(parameter.name(), wanted, now, standard(parameter))
+            String desired = file.find(parameter.name()).orElseGet(() -> defaultValue(parameter));
+            String actual = running.getOrDefault(parameter.name(), "");
+            return SettingEquivalence.areEquivalent(
+                    parameter.name(), desired, actual, defaultValue(parameter))
                 ? Stream.empty()
                 : Stream.of(
                     "%s is \"%s\" instead of \"%s\" until the next start: use CONFIG SET to revert it"
-                        .formatted(parameter.name(), now, wanted));
+                        .formatted(parameter.name(), actual, desired));
           })
           .toList();
     } catch (RedisFailure e) {
-      throw e.unanswered("server");
+      throw e.toRetryable("server");
     }
   }
 
   /** The server's current values, by name. */
-  public Map<String, String> now(Instance instance, Collection<String> names) {
+  public Map<String, String> currentValues(Instance instance, Collection<String> names) {
     var command = new ArrayList<>(List.of("CONFIG", "GET"));
     command.addAll(names);
-    try (RedisSession session = open(instance, LOOK)) {
+    try (RedisSession session = open(instance, READ_TIMEOUT)) {
       return session.pairs(command.toArray(String[]::new));
     } catch (RedisFailure e) {
-      throw e.unanswered("server");
+      throw e.toRetryable("server");
     }
   }
 
-  private static boolean hasStandard(Parameter parameter) {
+  private static boolean hasFixedDefault(Parameter parameter) {
     return !parameter.defaultValue().startsWith("(");
   }
 

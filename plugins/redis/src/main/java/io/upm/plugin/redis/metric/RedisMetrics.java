@@ -2,8 +2,8 @@ package io.upm.plugin.redis.metric;
 
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisKeptSession;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -50,14 +50,14 @@ public final class RedisMetrics implements EngineMetrics, AutoCloseable {
       }
       Duration half = limit.dividedBy(2);
       List<MetricSample> samples = samples(session.info(instance, half));
-      samples.addAll(sentinel.beside(instance, half));
+      samples.addAll(sentinel.collectIfReachable(instance, half));
       return samples;
     } catch (RedisFailure e) {
-      throw e.unanswered("server");
+      throw e.toRetryable("server");
     }
   }
 
-  static List<MetricSample> samples(Info info) {
+  static List<MetricSample> samples(RedisInfo info) {
     var samples = new ArrayList<MetricSample>();
     samples.add(TABLE.sample("redis_version_info", 1, info.get("redis_version")));
     samples.addAll(TABLE.samples("info", info.values()));

@@ -2,8 +2,8 @@ package io.upm.plugin.redis.metric;
 
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisKeptSession;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -24,7 +24,7 @@ public final class SentinelMetrics implements EngineMetrics, AutoCloseable {
       MetricTable.read(SentinelMetrics.class, "sentinel-metrics.table");
   private static final String UP = "redis_sentinel_up";
 
-  private static final Pattern WATCHED =
+  private static final Pattern MASTER_LINE =
       Pattern.compile(
           "name=(?<name>[^,]+),status=(?<status>[^,]+),address=(?<address>[^,]+),"
               + "slaves=(?<replicas>\\d+),sentinels=(?<sentinels>\\d+)");
@@ -45,12 +45,12 @@ public final class SentinelMetrics implements EngineMetrics, AutoCloseable {
     try {
       return samples(session.info(instance, limit));
     } catch (RedisFailure e) {
-      throw e.unanswered("Sentinel");
+      throw e.toRetryable("Sentinel");
     }
   }
 
   /** An unreachable Sentinel must not fail the collection for the server in the same Pod. */
-  List<MetricSample> beside(Instance instance, Duration limit) {
+  List<MetricSample> collectIfReachable(Instance instance, Duration limit) {
     try {
       return samples(session.info(instance, limit));
     } catch (RedisFailure e) {
@@ -62,23 +62,23 @@ public final class SentinelMetrics implements EngineMetrics, AutoCloseable {
    * The INFO lines about monitored sources, with the groups name, status, address, replicas and
    * sentinels.
    */
-  public static Stream<Matcher> watched(Info info) {
-    return info.values().values().stream().map(WATCHED::matcher).filter(Matcher::matches);
+  public static Stream<Matcher> monitoredMasters(RedisInfo info) {
+    return info.values().values().stream().map(MASTER_LINE::matcher).filter(Matcher::matches);
   }
 
-  static List<MetricSample> samples(Info info) {
+  static List<MetricSample> samples(RedisInfo info) {
     var samples = new ArrayList<>(List.of(TABLE.sample(UP, 1)));
-    watched(info)
-        .forEach(watched -> {
+    monitoredMasters(info)
+        .forEach(master -> {
           var figures =
               Map.of(
                   "up",
-                  watched.group("status").equals("ok") ? "1" : "0",
+                  master.group("status").equals("ok") ? "1" : "0",
                   "replicas",
-                  watched.group("replicas"),
+                  master.group("replicas"),
                   "sentinels",
-                  watched.group("sentinels"));
-          samples.addAll(TABLE.samples("watched", figures, watched.group("name")));
+                  master.group("sentinels"));
+          samples.addAll(TABLE.samples("watched", figures, master.group("name")));
         });
     return samples;
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * data guarantees depend on it alone controlling replication, users and configuration.
  */
 final class AclRules {
-  static final String WORDS =
+  static final String SYNTAX =
       "keys as ~orders:*, %R~orders:* or allkeys, channels as &news or allchannels, commands as"
           + " +get, -keys, +@read or -@dangerous, and selectors in parentheses";
 
@@ -29,7 +29,7 @@ final class AclRules {
    * The rest of {@code @admin}. Granting one by name is rejected, instead of being revoked
    * silently.
    */
-  private static final Pattern STEERING =
+  private static final Pattern ADMINISTRATIVE =
       Pattern.compile(
           "\\+(@admin|(config|debug|module)(\\|.+)?|bgrewriteaof|bgsave|failover|pfdebug"
               + "|pfselftest|psync|replconf|replicaof|save|shutdown|slaveof|sync"
@@ -41,7 +41,7 @@ final class AclRules {
           Pattern.CASE_INSENSITIVE);
 
   /** Rules that can grant administrative commands implicitly. */
-  private static final Pattern WIDE =
+  private static final Pattern BROAD =
       Pattern.compile("\\+@.+|allcommands|\\+(acl|client|cluster)", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern PASSWORD = Pattern.compile("(^|\\s|\\()[><#!]");
@@ -49,7 +49,7 @@ final class AclRules {
   private AclRules() {}
 
   /** Whether the rules contain a password, and so must not be repeated in a message. */
-  static boolean holdPassword(String text) {
+  static boolean containsPassword(String text) {
     return PASSWORD.matcher(text).find();
   }
 
@@ -62,38 +62,38 @@ final class AclRules {
     var words = new ArrayList<String>();
     var rules = new ArrayList<String>();
     var selector = new ArrayList<String>();
-    boolean inside = false;
+    boolean inSelector = false;
     for (String word : text.strip().split("\\s+")) {
       String rule = word;
-      if (!inside && rule.startsWith("(")) {
-        inside = true;
+      if (!inSelector && rule.startsWith("(")) {
+        inSelector = true;
         rule = rule.substring(1);
       }
-      boolean ends = inside && rule.endsWith(")");
+      boolean ends = inSelector && rule.endsWith(")");
       if (ends) {
         rule = rule.substring(0, rule.length() - 1);
       }
       if (!rule.isEmpty()) {
-        (inside ? selector : rules).add(checked(rule));
+        (inSelector ? selector : rules).add(checked(rule));
       }
       if (ends) {
-        words.add("(" + String.join(" ", limited(selector)) + ")");
+        words.add("(" + String.join(" ", withoutAdmin(selector)) + ")");
         selector.clear();
-        inside = false;
+        inSelector = false;
       }
     }
-    if (inside) {
+    if (inSelector) {
       throw new IllegalArgumentException("a selector must end with a closing parenthesis");
     }
-    words.addAll(0, limited(rules));
+    words.addAll(0, withoutAdmin(rules));
     return words;
   }
 
   private static String checked(String rule) {
     if (!RULE.matcher(rule).matches()) {
-      throw new IllegalArgumentException("\"%s\" is none of %s".formatted(rule, WORDS));
+      throw new IllegalArgumentException("\"%s\" is none of %s".formatted(rule, SYNTAX));
     }
-    if (STEERING.matcher(rule).matches()) {
+    if (ADMINISTRATIVE.matcher(rule).matches()) {
       throw new IllegalArgumentException(
           ("%s is reserved for UPM, like all administrative commands; you can grant"
                   + " +role, +slowlog, +latency, +client|list and similar commands")
@@ -102,12 +102,12 @@ final class AclRules {
     return rule;
   }
 
-  private static List<String> limited(List<String> rules) {
-    var limited = new ArrayList<>(rules);
-    if (rules.stream().anyMatch(rule -> WIDE.matcher(rule).matches())) {
-      limited.add("-@admin");
-      rules.stream().filter(rule -> HARMLESS.matcher(rule).matches()).forEach(limited::add);
+  private static List<String> withoutAdmin(List<String> rules) {
+    var withoutAdmin = new ArrayList<>(rules);
+    if (rules.stream().anyMatch(rule -> BROAD.matcher(rule).matches())) {
+      withoutAdmin.add("-@admin");
+      rules.stream().filter(rule -> HARMLESS.matcher(rule).matches()).forEach(withoutAdmin::add);
     }
-    return limited;
+    return withoutAdmin;
   }
 }

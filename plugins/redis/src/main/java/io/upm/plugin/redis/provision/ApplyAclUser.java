@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a declared user on this server, or updates its password and rules. */
-public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
+public final class ApplyAclUser implements AgentAction<ApplyAclUser.Parameters> {
   /**
    * The action's parameters.
    *
@@ -29,10 +29,10 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
    * @param options the user's permissions; required, because omitting them would revoke all
    * @param discardFormer whether to remove the user's previous passwords
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("User name.")
           @NotNull
-          @Pattern(regexp = UserName.PATTERN, message = UserName.WORDS)
+          @Pattern(regexp = UserName.PATTERN, message = UserName.REQUIREMENT)
           String name,
       @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
       @JsonPropertyDescription("The user's permissions.") @NotNull @Valid Options options,
@@ -44,7 +44,7 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
      * @throws PluginException of kind USER if the rules contain a password
      */
     List<String> rules() {
-      if (AclRules.holdPassword(options.rules())) {
+      if (AclRules.containsPassword(options.rules())) {
         throw PluginException.user(
             "options.rules contains a password; put it in the Secret that secretRef"
                 + " names instead");
@@ -52,7 +52,7 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
       return AclRules.parse(options.rules());
     }
 
-    boolean discardsFormer() {
+    boolean discardsPrevious() {
       return Boolean.TRUE.equals(discardFormer);
     }
   }
@@ -71,15 +71,15 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
           String rules) {
     public Options {
       // An error thrown here quotes the rules, so it must not be thrown if they contain a password.
-      if (!AclRules.holdPassword(rules)) {
+      if (!AclRules.containsPassword(rules)) {
         AclRules.parse(rules);
       }
     }
   }
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>("apply-user", Wanted.class, false, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>("apply-user", Parameters.class, false, Engine.RUNNING, false);
   }
 
   @Override
@@ -93,9 +93,9 @@ public final class ApplyAclUser implements AgentAction<ApplyAclUser.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    UserName.refuseOwn(context.instance(), wanted.name());
-    Password password = DeclaredUsers.password(wanted.passwordKey(), context);
-    return new ServerUsers(context).apply(wanted, password);
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    UserName.refuseReserved(context.instance(), parameters.name());
+    Password password = DeclaredUsers.password(parameters.passwordKey(), context);
+    return new ServerUsers(context).apply(parameters, password);
   }
 }

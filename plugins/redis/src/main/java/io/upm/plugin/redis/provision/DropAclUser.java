@@ -10,7 +10,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 
 /** Drops a user from this server, which closes the user's connections. */
-public final class DropAclUser implements AgentAction<DropAclUser.Wanted> {
+public final class DropAclUser implements AgentAction<DropAclUser.Parameters> {
   static final String NAME = "drop-user";
 
   /**
@@ -18,15 +18,15 @@ public final class DropAclUser implements AgentAction<DropAclUser.Wanted> {
    *
    * @param name the user name
    */
-  public record Wanted(
+  public record Parameters(
       @JsonPropertyDescription("User name.")
           @NotNull
-          @Pattern(regexp = UserName.PATTERN, message = UserName.WORDS)
+          @Pattern(regexp = UserName.PATTERN, message = UserName.REQUIREMENT)
           String name) {}
 
   @Override
-  public ActionDescriptor<Wanted> descriptor() {
-    return new ActionDescriptor<>(NAME, Wanted.class, true, Engine.RUNNING, false);
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.RUNNING, false);
   }
 
   @Override
@@ -35,8 +35,8 @@ public final class DropAclUser implements AgentAction<DropAclUser.Wanted> {
   }
 
   @Override
-  public ActionResult run(Wanted wanted, ActionContext context) {
-    UserName.refuseOwn(context.instance(), wanted.name());
-    return new ServerUsers(context).drop(wanted.name());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    UserName.refuseReserved(context.instance(), parameters.name());
+    return new ServerUsers(context).drop(parameters.name());
   }
 }

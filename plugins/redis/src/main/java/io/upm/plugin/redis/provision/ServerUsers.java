@@ -1,10 +1,10 @@
 package io.upm.plugin.redis.provision;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.account.AclFile;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
-import io.upm.plugin.redis.engine.UsersFile;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -26,7 +26,7 @@ import java.util.Set;
  * as well as on a source.
  */
 final class ServerUsers {
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ActionContext context;
   private final Instance instance;
@@ -36,32 +36,32 @@ final class ServerUsers {
     this.instance = context.instance();
   }
 
-  ActionResult apply(ApplyAclUser.Wanted wanted, Password password) {
-    String user = wanted.name();
-    String present = UsersFile.digest(password);
+  ActionResult apply(ApplyAclUser.Parameters parameters, Password password) {
+    String user = parameters.name();
+    String currentDigest = AclFile.digest(password);
     try (RedisSession session = open(RedisEngine.port(instance))) {
       Optional<String> before = line(session, user);
-      Set<String> digests = new LinkedHashSet<>(List.of(present));
-      if (!wanted.discardsFormer()) {
-        before.ifPresent(line -> digests.addAll(UsersFile.digests(line)));
+      Set<String> digests = new LinkedHashSet<>(List.of(currentDigest));
+      if (!parameters.discardsPrevious()) {
+        before.ifPresent(line -> digests.addAll(AclFile.digests(line)));
       }
       // ACL SETUSER is atomic, and doesn't disturb connections that are logged in.
-      set(session, user, digests, wanted.rules());
-      String after = line(session, user).orElseThrow(() -> gone(user));
-      UsersFile.of(instance).put(user, after);
+      setUser(session, user, digests, parameters.rules());
+      String after = line(session, user).orElseThrow(() -> removedConcurrently(user));
+      AclFile.of(instance).put(user, after);
       if (RedisEngine.hasSentinels(instance.mode())) {
-        atSentinel(sentinel -> set(sentinel, user, digests, UsersFile.atSentinel()));
+        atSentinel(sentinel -> setUser(sentinel, user, digests, AclFile.sentinelRules()));
       }
       Map<String, String> values = new HashMap<>();
-      values.put("rules", UsersFile.rules(after));
+      values.put("rules", AclFile.rules(after));
       if (digests.size() > 1) {
         values.put(ProvisionDescriptor.FORMER_KEPT, "true");
       }
-      String what =
+      String outcome =
           before.isEmpty()
               ? "was created"
               : before.get().equals(after) ? "is unchanged" : "was updated";
-      return new ActionResult("user %s %s".formatted(user, what), values);
+      return new ActionResult("user %s %s".formatted(user, outcome), values);
     } catch (RedisFailure e) {
       throw failure(e);
     }
@@ -70,7 +70,7 @@ final class ServerUsers {
   ActionResult drop(String user) {
     try (RedisSession session = open(RedisEngine.port(instance))) {
       session.call("ACL", "DELUSER", user);
-      UsersFile.of(instance).remove(user);
+      AclFile.of(instance).remove(user);
       if (RedisEngine.hasSentinels(instance.mode())) {
         atSentinel(sentinel -> sentinel.call("ACL", "DELUSER", user));
       }
@@ -80,7 +80,7 @@ final class ServerUsers {
     }
   }
 
-  private static void set(
+  private static void setUser(
       RedisSession session, String user, Set<String> digests, List<String> rules)
       throws RedisFailure {
     var words = new ArrayList<>(List.of("ACL", "SETUSER", user, "reset", "on"));
@@ -91,38 +91,38 @@ final class ServerUsers {
 
   /** The user's line, as Redis would write it to the ACL file. */
   private static Optional<String> line(RedisSession session, String user) throws RedisFailure {
-    return session.all(List.of(List.of("ACL", "LIST"))).getFirst().stream()
+    return session.pipeline(List.of(List.of("ACL", "LIST"))).getFirst().stream()
         .map(line -> new String(line, StandardCharsets.UTF_8))
         .filter(line -> line.startsWith("user %s ".formatted(user)))
         .findFirst();
   }
 
-  private interface Change {
-    void at(RedisSession session) throws RedisFailure;
+  private interface Command {
+    void run(RedisSession session) throws RedisFailure;
   }
 
   /**
    * A Sentinel that is starting may already have read its ACL file, so the action fails and is
    * retried until it is up.
    */
-  private void atSentinel(Change change) throws RedisFailure {
+  private void atSentinel(Command change) throws RedisFailure {
     try (RedisSession session = open(RedisEngine.sentinelPort(instance))) {
-      change.at(session);
+      change.run(session);
     }
   }
 
   private RedisSession open(int port) throws RedisFailure {
     return RedisSession.open(
-        RedisLogin.administrator(instance, context.accounts()).at(port), LIMIT);
+        RedisLogin.administrator(instance, context.accounts()).withPort(port), TIMEOUT);
   }
 
-  private static PluginException gone(String user) {
+  private static PluginException removedConcurrently(String user) {
     return PluginException.retryable("user %s was removed concurrently".formatted(user), null);
   }
 
   private static PluginException failure(RedisFailure e) {
-    return e.kind() == RedisFailure.Kind.REFUSED && !e.passes()
-        ? PluginException.user("the server rejected the change: " + e.sentence())
-        : e.unanswered("server");
+    return e.kind() == RedisFailure.Kind.REFUSED && !e.isTransient()
+        ? PluginException.user("the server rejected the change: " + e.message())
+        : e.toRetryable("server");
   }
 }

@@ -9,7 +9,7 @@ import io.upm.spi.instance.Instance;
 final class UserName {
   static final String PATTERN = "(?!default$)[A-Za-z0-9_.@:$-]{1,128}";
 
-  static final String WORDS =
+  static final String REQUIREMENT =
       "1 to 128 letters, digits, _, ., @, :, $ and -, and not default, which the"
           + " UnitSet manages";
 
@@ -20,7 +20,7 @@ final class UserName {
    *
    * @throws PluginException of kind USER if it is one of UPM's own users
    */
-  static void refuseOwn(Instance instance, String name) {
+  static void refuseReserved(Instance instance, String name) {
     if (name.equals("default")) {
       throw DeclaredUsers.own(name);
     }

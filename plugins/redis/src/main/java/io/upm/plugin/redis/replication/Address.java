@@ -5,11 +5,12 @@ import io.upm.plugin.redis.replication.RedisReplicationSpec.Member;
 import java.util.Locale;
 
 /** The host and port at which replicas connect to a server. */
-record Address(String host, int port) {
+public record Address(String host, int port) {
   /** An address at which nothing listens. A replica of it accepts no writes and receives none. */
-  static final Address NOBODY = new Address(RedisEngine.NOBODY_HOST, RedisEngine.NOBODY_PORT);
+  public static final Address NO_SOURCE =
+      new Address(RedisEngine.NO_SOURCE_HOST, RedisEngine.NO_SOURCE_PORT);
 
-  Address {
+  public Address {
     host = host.toLowerCase(Locale.ROOT);
   }
 
@@ -17,12 +18,13 @@ record Address(String host, int port) {
    * Whether this is the address at which UPM connects to the server, ignoring the cluster domain in
    * a Pod's DNS name.
    */
-  boolean isOwnOf(Member server) {
-    String own = server.host().toLowerCase(Locale.ROOT);
-    return port == server.port() && inCluster(host).equals(inCluster(own));
+  boolean isEndpointOf(Member server) {
+    String endpointHost = server.host().toLowerCase(Locale.ROOT);
+    return port == server.port()
+        && withoutClusterDomain(host).equals(withoutClusterDomain(endpointHost));
   }
 
-  private static String inCluster(String name) {
+  private static String withoutClusterDomain(String name) {
     return name.replaceFirst("\\.svc(\\..*)?$", "");
   }
 

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.replication.sentinel.SentinelAct;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Credential;
@@ -19,46 +20,50 @@ import java.util.Optional;
 
 /** Executes one replication step, after checking that the state it was decided on still holds. */
 final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
-  private static final Duration LIMIT = Duration.ofSeconds(12);
+  private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
   /** The longest time that writes are paused while the switchover target catches up. */
-  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
   /** The pause expires by itself, in case the runtime fails before ending it. */
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration WRITE_PAUSE = Duration.ofSeconds(10);
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
   private final Credential credential;
 
   RedisAct(Nodes nodes, Step step) {
-    super(nodes, step, RedisSteps.SERVER, LIMIT);
+    super(nodes, step, RedisSteps.SERVER, TIMEOUT);
     this.credential = nodes.credential(RedisLogins.MANAGEMENT);
   }
 
   void run(RedisReplicationSpec spec) {
     switch (step.kind()) {
-      case RedisSteps.CLOSE -> alter((session, state) -> follow(session, Address.NOBODY));
-      case RedisSteps.LEAVE ->
+      case RedisSteps.MAKE_READ_ONLY ->
+          alter((session, state) -> replicateFrom(session, Address.NO_SOURCE));
+      case RedisSteps.DETACH_REPLICAS ->
           onEach(
               names(RedisSteps.REPLICAS),
-              RedisObserve.LIMIT,
-              session -> follow(session, Address.NOBODY));
-      case RedisSteps.OPEN -> open();
-      case RedisSteps.FOLLOW -> follow();
-      case RedisSteps.NEED -> alter(this::need);
+              RedisObserve.TIMEOUT,
+              session -> replicateFrom(session, Address.NO_SOURCE));
+      case RedisSteps.MAKE_WRITABLE -> makeWritable();
+      case RedisSteps.REPLICATE -> replicateFrom();
+      case RedisSteps.REQUIRE_REPLICAS -> alter(this::setRequiredReplicas);
       case RedisSteps.HAND_OVER -> alter((session, state) -> handOver(session));
-      case RedisSteps.PREFER -> alter((session, state) -> prefer(session));
+      case RedisSteps.SET_PRIORITY -> alter((session, state) -> setPriority(session));
       case RedisSteps.ANNOUNCE -> alter(this::announce);
-      case RedisSteps.WATCH, RedisSteps.FAIL_OVER, RedisSteps.RESET, RedisSteps.DISMISS ->
-          new ActOnSentinels(nodes, spec, step).act();
+      case RedisSteps.CONFIGURE_SENTINELS,
+          RedisSteps.FAIL_OVER,
+          RedisSteps.RESET,
+          RedisSteps.RELEASE_SENTINEL ->
+          new SentinelAct(nodes, spec, step).act();
       default -> throw noSuchStep();
     }
   }
 
   @Override
   protected RedisSession connect(Node node) throws RedisFailure {
-    return RedisLogins.session(node.endpoint(), credential, RedisObserve.ANSWER);
+    return RedisLogins.session(node.endpoint(), credential, RedisObserve.REPLY_TIMEOUT);
   }
 
   @Override
@@ -71,47 +76,47 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     return RedisLogins.explain(failure);
   }
 
-  private static void follow(RedisSession session, Address source) throws RedisFailure {
+  private static void replicateFrom(RedisSession session, Address source) throws RedisFailure {
     session.call("REPLICAOF", source.host(), String.valueOf(source.port()));
   }
 
-  private void open() {
+  private void makeWritable() {
     openAfter(
-        lookAtOthers(RedisObserve.LIMIT, this::takesWrites, this::requireNoMaster),
+        lookAtOthers(RedisObserve.TIMEOUT, this::isWritable, this::requireNoOtherWriter),
         (session, state) -> {
           // The new source has no replicas yet, so it can't require any.
-          session.call("CONFIG", "SET", RedisServerState.NEEDED, "0");
+          session.call("CONFIG", "SET", RedisServerState.MIN_REPLICAS, "0");
           session.call("CLIENT", "UNPAUSE");
           session.call("REPLICAOF", "NO", "ONE");
         });
   }
 
-  private void requireNoMaster(Map<String, Reading<Boolean>> others) {
+  private void requireNoOtherWriter(Map<String, Reading<Boolean>> others) {
     List<String> masters =
         others.entrySet().stream()
             .filter(entry -> entry.getValue().value().orElse(false))
             .map(Map.Entry::getKey)
-            .filter(name -> !names(RedisSteps.APART).contains(name))
+            .filter(name -> !names(RedisSteps.FOREIGN).contains(name))
             .toList();
     if (!masters.isEmpty()) {
       throw changed("%s is writable".formatted(String.join(", ", masters)));
     }
   }
 
-  private void follow() {
-    RedisLogin access =
-        nodes.on(step.argument(RedisSteps.SOURCE), RedisObserve.LIMIT, this::source);
+  private void replicateFrom() {
+    RedisLogin sourceLogin =
+        nodes.on(step.argument(RedisSteps.SOURCE), RedisObserve.TIMEOUT, this::loginForSource);
     var source =
         new Address(
             step.argument(RedisSteps.HOST), Integer.parseInt(step.argument(RedisSteps.PORT)));
     alter((session, state) -> {
-      if (!isTaken(session.pairs("CONFIG", "GET", "master*"), access)) {
-        session.call("CONFIG", "SET", "masteruser", access.user());
-        session.call("CONFIG", "SET", "masterauth", access.password().reveal());
+      if (!sourceAcceptsLogin(session.pairs("CONFIG", "GET", "master*"), sourceLogin)) {
+        session.call("CONFIG", "SET", "masteruser", sourceLogin.user());
+        session.call("CONFIG", "SET", "masterauth", sourceLogin.password().reveal());
       }
       // Paused writes of an old source's clients would be rejected, so those clients are
       // disconnected. The pause must end, because it would also block the new source's writes.
-      if (flag(RedisSteps.CUT)) {
+      if (flag(RedisSteps.DISCONNECT_CLIENTS)) {
         session.call("CLIENT", "KILL", "TYPE", "normal");
         session.call("CLIENT", "KILL", "TYPE", "pubsub");
       }
@@ -120,7 +125,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
       if (state.tls().used() != encrypted) {
         session.call("CONFIG", "SET", RedisServerState.Tls.REPLICATION, encrypted ? "yes" : "no");
       }
-      follow(session, source);
+      replicateFrom(session, source);
     });
   }
 
@@ -128,18 +133,18 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
    * Whether the source accepts the replica's current replication credentials. The two may use
    * different Secrets during a rolling change.
    */
-  private static boolean isTaken(Map<String, String> replica, RedisLogin source)
+  private static boolean sourceAcceptsLogin(Map<String, String> replica, RedisLogin source)
       throws RedisFailure {
     String password = replica.getOrDefault("masterauth", "");
     String user = replica.getOrDefault("masteruser", "");
     if (password.isEmpty()) {
       return false;
     }
-    var own =
+    var replicaLogin =
         new RedisLogin(
             source.host(), source.port(), user.isEmpty() ? "default" : user, Password.of(password));
-    try (RedisSession session = RedisSession.open(own, RedisObserve.ANSWER)) {
-      return session.user().equals(own.user());
+    try (RedisSession session = RedisSession.open(replicaLogin, RedisObserve.REPLY_TIMEOUT)) {
+      return session.user().equals(replicaLogin.user());
     } catch (RedisFailure e) {
       if (e.kind() != RedisFailure.Kind.LOGIN) {
         throw e;
@@ -149,10 +154,10 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
   }
 
   /** Checks that the node is still the source, and returns credentials that it accepts. */
-  private RedisLogin source(Node node) throws RedisFailure {
+  private RedisLogin loginForSource(Node node) throws RedisFailure {
     try (RedisSession session = connect(node)) {
       RedisServerState state = RedisObserve.state(session);
-      if (!state.isMaster() || !state.runId().equals(step.argument(RedisSteps.SOURCE_RUN))) {
+      if (!state.isMaster() || !state.runId().equals(step.argument(RedisSteps.SOURCE_RUN_ID))) {
         throw changed("%s is not the source".formatted(node.name()));
       }
       return new RedisLogin(
@@ -164,11 +169,12 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
    * Sets {@code min-replicas-to-write}. A shorter {@code min-replicas-max-lag} is the user's choice
    * and is kept.
    */
-  private void need(RedisSession session, RedisServerState state) throws RedisFailure {
-    if (state.need().lag() == 0 || state.need().lag() > ShutOut.LAG) {
-      session.call("CONFIG", "SET", RedisServerState.LAG, String.valueOf(ShutOut.LAG));
+  private void setRequiredReplicas(RedisSession session, RedisServerState state)
+      throws RedisFailure {
+    if (state.minReplicas().lag() == 0 || state.minReplicas().lag() > FencingDelay.MAX_LAG) {
+      session.call("CONFIG", "SET", RedisServerState.MAX_LAG, String.valueOf(FencingDelay.MAX_LAG));
     }
-    session.call("CONFIG", "SET", RedisServerState.NEEDED, step.argument(RedisSteps.COUNT));
+    session.call("CONFIG", "SET", RedisServerState.MIN_REPLICAS, step.argument(RedisSteps.COUNT));
   }
 
   /**
@@ -190,7 +196,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     }
   }
 
-  private void prefer(RedisSession session) throws RedisFailure {
+  private void setPriority(RedisSession session) throws RedisFailure {
     session.call("CONFIG", "SET", "replica-priority", step.argument(RedisSteps.PRIORITY));
   }
 
@@ -206,10 +212,10 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
             .orElseThrow(() -> changed("the switchover target is not in the spec"));
     try (RedisSession successor = connect(to)) {
       boolean done = false;
-      session.call("CLIENT", "PAUSE", String.valueOf(PAUSE.toMillis()), "WRITE");
+      session.call("CLIENT", "PAUSE", String.valueOf(WRITE_PAUSE.toMillis()), "WRITE");
       try {
         awaitOffset(successor, session.info().number("master_repl_offset"));
-        follow(session, Address.NOBODY);
+        replicateFrom(session, Address.NO_SOURCE);
         done = true;
       } finally {
         if (!done) {
@@ -221,19 +227,19 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
 
   private void awaitOffset(RedisSession successor, long offset)
       throws RedisFailure, InterruptedException {
-    Instant end = nodes.now().plus(CATCH_UP);
+    Instant deadline = nodes.now().plus(CATCH_UP_TIMEOUT);
     while (successor.info().number("slave_repl_offset") < offset) {
-      if (nodes.now().isAfter(end)) {
+      if (nodes.now().isAfter(deadline)) {
         throw PluginException.retryable(
             "%s did not catch up with %s within %d s"
-                .formatted(step.argument(RedisSteps.TO), step.node(), CATCH_UP.toSeconds()),
+                .formatted(step.argument(RedisSteps.TO), step.node(), CATCH_UP_TIMEOUT.toSeconds()),
             null);
       }
-      Thread.sleep(BETWEEN_LOOKS);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
-  private boolean takesWrites(Node node) throws RedisFailure {
+  private boolean isWritable(Node node) throws RedisFailure {
     if (node.attendant().isPresent()) {
       return false;
     }

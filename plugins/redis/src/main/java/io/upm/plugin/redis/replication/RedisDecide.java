@@ -2,7 +2,10 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.Questions;
 import io.upm.plugin.redis.replication.RedisSituation.Facts;
-import io.upm.plugin.redis.replication.RedisSituation.Known;
+import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
+import io.upm.plugin.redis.replication.sentinel.ExternalSentinels;
+import io.upm.plugin.redis.replication.sentinel.ManagedSentinels;
+import io.upm.plugin.redis.replication.sentinel.StandaloneSentinels;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;
@@ -17,27 +20,29 @@ import java.util.Optional;
  * replicas, and start a requested switchover. A server is recorded as the source before UPM makes
  * it writable. DESIGN.md gives the reasons.
  */
-final class RedisDecide {
+public final class RedisDecide {
   private final RedisSituation situation;
 
-  RedisDecide(RedisSituation situation) {
+  public RedisDecide(RedisSituation situation) {
     this.situation = situation;
   }
 
   static Decision decide(RedisSituation situation) {
-    return new Attended(situation).dismissal().orElseGet(() -> byWhoDecides(situation));
+    return new StandaloneSentinels(situation)
+        .releaseRemovedSentinels()
+        .orElseGet(() -> byFailoverMode(situation));
   }
 
-  private static Decision byWhoDecides(RedisSituation situation) {
-    if (situation.isMonitored()) {
-      return Monitored.decide(situation);
+  private static Decision byFailoverMode(RedisSituation situation) {
+    if (situation.hasManagedSentinels()) {
+      return ManagedSentinels.decide(situation);
     }
     if (!situation.spec().sentinel().isEmpty()) {
-      return RedisWatched.decide(situation);
+      return ExternalSentinels.decide(situation);
     }
     var decide = new RedisDecide(situation);
     return decide
-        .twins()
+        .awaitDistinctServers()
         .or(() -> situation.memory().intent().map(decide::resume))
         .orElseGet(() ->
             situation
@@ -55,43 +60,43 @@ final class RedisDecide {
     };
   }
 
-  Optional<Decision> twins() {
+  public Optional<Decision> awaitDistinctServers() {
     return situation.twins(
         RedisSteps.SERVER,
         "both addresses lead to the same process",
         "correct the hosts in the spec");
   }
 
-  Decision withSource(String name) {
+  public Decision withSource(String name) {
     if (situation.member(name).isEmpty()) {
       return situation.awaitListed(name);
     }
     return situation
         .known(name)
         .map(source ->
-            situation.facts().isRun(source)
+            situation.facts().isSourceRun(source)
                 ? withSource(source)
-                : RedisFailover.ofRestarted(situation, source))
-        .orElseGet(() -> RedisFailover.ofLost(situation, name));
+                : RedisFailover.onSourceRestarted(situation, source))
+        .orElseGet(() -> RedisFailover.onSourceUnreachable(situation, name));
   }
 
-  private Decision withSource(Known source) {
-    var witnesses = new Witnesses(situation, source);
+  private Decision withSource(ReachableServer source) {
+    var inSyncReplicas = new InSyncReplicas(situation, source);
     return Questions.<Decision>first(
-            () -> successor(source),
-            () -> rivals(source),
-            () -> open(source),
-            () -> history(source),
-            () -> isolation(source),
-            () -> replicas(source),
-            new Misled(situation)::next,
-            () -> promise(source),
-            witnesses::admit,
-            witnesses::dismiss,
-            () -> RedisSwitchover.consider(situation, source),
-            () -> apart(),
+            () -> adoptManualPromotion(source),
+            () -> demoteOtherWriters(source),
+            () -> makeWritable(source),
+            () -> recordReplicationId(source),
+            () -> recordIsolation(source),
+            () -> configureReplicas(source),
+            new RerouteDelay(situation)::next,
+            () -> reconcileRequiredAcks(source),
+            inSyncReplicas::admit,
+            inSyncReplicas::releaseIsolated,
+            () -> RedisSwitchover.startIfRequested(situation, source),
+            () -> awaitForeignDataRemoval(),
             situation::awaitUnknown,
-            () -> trouble(source))
+            () -> awaitReplication(source))
         .orElseGet(Decision.Nothing::new);
   }
 
@@ -99,12 +104,12 @@ final class RedisDecide {
    * Adopts a server that a user promoted manually, if the recorded source already replicates from
    * it.
    */
-  private Optional<Decision> successor(Known source) {
+  private Optional<Decision> adoptManualPromotion(ReachableServer source) {
     return situation
         .first(other ->
             other.belongs()
                 && other.state().isMaster()
-                && situation.follows(source, other.member()))
+                && situation.replicatesFrom(source, other.member()))
         .map(other ->
             situation.adopt(
                 other,
@@ -115,16 +120,16 @@ final class RedisDecide {
    * Makes any other writable server read-only, such as an old source that is back. Its writes would
    * be lost.
    */
-  private Optional<Decision> rivals(Known source) {
+  private Optional<Decision> demoteOtherWriters(ReachableServer source) {
     return situation
         .first(other ->
             !other.name().equals(source.name())
                 && other.state().isMaster()
                 && !other.state().isLoading()
-                && !isApart(situation, other))
+                && !hasForeignData(situation, other))
         .map(other ->
             new Perform(
-                RedisSteps.close(
+                RedisSteps.makeReadOnly(
                     other,
                     "%s is writable, but %s is the source"
                         .formatted(other.name(), source.name()))));
@@ -134,23 +139,23 @@ final class RedisDecide {
    * Whether the server is a master with keys that never belonged to this topology. Replication
    * would delete them, so UPM doesn't touch it.
    */
-  static boolean isApart(RedisSituation situation, Known server) {
+  public static boolean hasForeignData(RedisSituation situation, ReachableServer server) {
     boolean related =
         situation.facts().isMember(server)
             || situation.known().stream()
                 .filter(other -> !other.name().equals(server.name()))
-                .anyMatch(other -> other.state().history().shares(server.state().history()));
+                .anyMatch(other -> other.state().history().isRelatedTo(server.state().history()));
     return server.state().isMaster() && server.state().keys() > 0 && !related;
   }
 
-  Optional<Decision> open(Known source) {
+  public Optional<Decision> makeWritable(ReachableServer source) {
     return source.state().isMaster()
         ? Optional.empty()
         : Optional.of(
             new Perform(
-                RedisSteps.open(
+                RedisSteps.makeWritable(
                     source,
-                    situation.where(other -> isApart(situation, other)),
+                    situation.where(other -> hasForeignData(situation, other)),
                     "%s is the source, and no other server is writable".formatted(source.name()))));
   }
 
@@ -158,21 +163,22 @@ final class RedisDecide {
    * Records the source's replication ID. A promoted server gets a new one, which continues the
    * previous history.
    */
-  Optional<Decision> history(Known source) {
+  public Optional<Decision> recordReplicationId(ReachableServer source) {
     String id = source.state().history().id();
     Facts facts = situation.facts();
-    return id.equals(facts.history())
+    return id.equals(facts.replicationId())
         ? Optional.empty()
         : Optional.of(
             situation.remember(
-                facts.writing(id), "%s has a new replication ID".formatted(source.name())));
+                facts.withReplicationId(id),
+                "%s has a new replication ID".formatted(source.name())));
   }
 
   /**
    * Records an isolation before acting on it. Until the server is detached, it may be the only
    * replica that acknowledges a write.
    */
-  private Optional<Decision> isolation(Known source) {
+  private Optional<Decision> recordIsolation(ReachableServer source) {
     return situation.members().stream()
         .filter(member -> !member.name().equals(source.name()))
         .filter(member -> member.isolated() != situation.facts().knowsIsolationOf(member.name()))
@@ -180,36 +186,39 @@ final class RedisDecide {
         .map(member ->
             member.isolated()
                 ? situation.remember(
-                    situation.facts().leaving(member.name()),
+                    situation.facts().withLeaving(member.name()),
                     ("%s is isolated, and counts towards the quorum until other replicas have"
                             + " the writes that it acknowledged")
                         .formatted(member.name()))
                 : situation.remember(
-                    situation.facts().belonging(member.name()),
+                    situation.facts().withoutIsolation(member.name()),
                     "%s is no longer isolated".formatted(member.name())));
   }
 
-  private Optional<Decision> replicas(Known source) {
-    for (Known server : situation.known()) {
+  private Optional<Decision> configureReplicas(ReachableServer source) {
+    for (ReachableServer server : situation.known()) {
       RedisServerState state = server.state();
       // A server that is loading its data rejects commands.
-      if (server.name().equals(source.name()) || state.isLoading() || isApart(situation, server)) {
+      if (server.name().equals(source.name())
+          || state.isLoading()
+          || hasForeignData(situation, server)) {
         continue;
       }
-      if (!server.belongs() && !state.isClosed()) {
-        return Optional.of(
-            new Perform(RedisSteps.close(server, "%s is isolated".formatted(server.name()))));
-      }
-      boolean encrypts = situation.encrypts(server, source);
-      if (server.belongs()
-          && !new Misled(situation).holds(server)
-          && (!situation.follows(server, source.member()) || state.tls().used() != encrypts)) {
+      if (!server.belongs() && !state.isDetached()) {
         return Optional.of(
             new Perform(
-                RedisSteps.follow(
+                RedisSteps.makeReadOnly(server, "%s is isolated".formatted(server.name()))));
+      }
+      boolean useTls = situation.shouldUseTls(server, source);
+      if (server.belongs()
+          && !new RerouteDelay(situation).delays(server)
+          && (!situation.replicatesFrom(server, source.member()) || state.tls().used() != useTls)) {
+        return Optional.of(
+            new Perform(
+                RedisSteps.replicate(
                     server,
                     source,
-                    encrypts,
+                    useTls,
                     "%s must replicate from %s".formatted(server.name(), source.name()))));
       }
     }
@@ -220,38 +229,41 @@ final class RedisDecide {
    * Keeps {@code min-replicas-to-write} at half of the replicas, so that a failover can fence the
    * source by detaching them. The recorded value never exceeds the value in effect on the source.
    */
-  Optional<Decision> promise(Known source) {
-    long replicas = situation.replicas(source.name());
-    int wanted = Math.toIntExact(replicas / 2);
-    RedisServerState.Need need = source.state().need();
-    int inForce = need.replicas();
+  public Optional<Decision> reconcileRequiredAcks(ReachableServer source) {
+    long replicas = situation.replicaCount(source.name());
+    int desired = Math.toIntExact(replicas / 2);
+    RedisServerState.MinReplicas minReplicas = source.state().minReplicas();
+    int effective = minReplicas.replicas();
     Facts facts = situation.facts();
-    int sure = Math.min(wanted, inForce);
-    boolean timed = sure == 0 || facts.promise() == 0 || facts.lag() == need.lag();
-    if (facts.promise() > sure || inForce == wanted && facts.promise() < wanted || !timed) {
+    int guaranteed = Math.min(desired, effective);
+    boolean lagRecorded =
+        guaranteed == 0 || facts.requiredAcks() == 0 || facts.lag() == minReplicas.lag();
+    if (facts.requiredAcks() > guaranteed
+        || effective == desired && facts.requiredAcks() < desired
+        || !lagRecorded) {
       return Optional.of(
           situation.remember(
-              facts.promising(sure, need.lag()),
-              sure == 0
+              facts.withRequiredAcks(guaranteed, minReplicas.lag()),
+              guaranteed == 0
                   ? "%s accepts writes without replicas".formatted(source.name())
                   : "%s accepts writes only with %d replicas that lag by at most %d s"
-                      .formatted(source.name(), sure, need.lag())));
+                      .formatted(source.name(), guaranteed, minReplicas.lag())));
     }
-    boolean possible = wanted < inForce || situation.followers(source).size() >= wanted;
-    boolean due = inForce != wanted || wanted > 0 && need.lag() > ShutOut.LAG;
+    boolean possible = desired < effective || situation.connectedReplicas(source).size() >= desired;
+    boolean due = effective != desired || desired > 0 && minReplicas.lag() > FencingDelay.MAX_LAG;
     return due && possible
         ? Optional.of(
             new Perform(
-                RedisSteps.need(
+                RedisSteps.requireReplicas(
                     source,
-                    wanted,
-                    "writes must require %d of %d replicas".formatted(wanted, replicas))))
+                    desired,
+                    "writes must require %d of %d replicas".formatted(desired, replicas))))
         : Optional.empty();
   }
 
-  Optional<Decision> apart() {
+  public Optional<Decision> awaitForeignDataRemoval() {
     return situation
-        .first(server -> server.belongs() && isApart(situation, server))
+        .first(server -> server.belongs() && hasForeignData(situation, server))
         .map(server ->
             situation.waitFor(
                 "%s has no foreign data. It has %d keys that no other server has"
@@ -259,10 +271,10 @@ final class RedisDecide {
                 "run FLUSHALL on it if you don't need the keys, or remove it from the spec"));
   }
 
-  Optional<Decision> trouble(Known source) {
+  public Optional<Decision> awaitReplication(ReachableServer source) {
     return situation
         .first(server ->
-            server.belongs() && !server.name().equals(source.name()) && !server.state().linked())
+            server.belongs() && !server.name().equals(source.name()) && !server.state().isLinkUp())
         .map(server ->
             situation.waitFor(
                 "%s replicates from %s".formatted(server.name(), source.name()),

@@ -1,10 +1,10 @@
 package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.WriteQuorum;
-import io.upm.plugin.redis.Series;
+import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.plugin.redis.replication.RedisServerState.Volume;
 import io.upm.plugin.redis.replication.RedisSituation.Facts;
-import io.upm.plugin.redis.replication.RedisSituation.Known;
+import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Intent;
@@ -34,13 +34,13 @@ import java.util.Optional;
  * <p>The invariant is that no write confirmed by {@code WAIT} for the required acks is lost.
  * DESIGN.md has the proof.
  */
-final class RedisFailover {
+public final class RedisFailover {
   static final String KIND = "failover";
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** A replica notices the source's failure slightly later than UPM does. */
-  private static final Duration AGAIN = Duration.ofMillis(300);
+  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(300);
 
   /**
    * The number of missed pings after which a replica counts as disconnected. One ping may just be
@@ -48,61 +48,63 @@ final class RedisFailover {
    * no answer either, or if a replica's agent measured the gap and the source's host accepts no
    * connection.
    */
-  private static final int MISSED = 2;
+  private static final int MISSED_PINGS = 2;
 
-  private static final int MISSED_OF_HUNG = 1;
+  private static final int MISSED_PINGS_IF_HUNG = 1;
 
   /** Intent note: the failed source. */
   private static final String FROM = "from";
 
   /** Intent note: when enough replicas had been detached from the failed source. */
-  static final String CUT = "cutAt";
+  static final String DETACHED_AT = "cutAt";
 
   private final RedisSituation situation;
   private final String source;
-  private final List<Known> witnesses;
+  private final List<ReachableServer> inSyncReplicas;
 
   private RedisFailover(RedisSituation situation, String source) {
     this.situation = situation;
     this.source = source;
     Facts facts = situation.facts();
-    this.witnesses =
+    this.inSyncReplicas =
         situation.where(server ->
             server.belongs()
                 && !server.name().equals(source)
                 && !server.state().isMaster()
                 && !server.state().isLoading()
                 && !server.state().syncing()
-                && server.state().history().id().equals(facts.history())
-                && facts.isWitness(server));
+                && server.state().history().id().equals(facts.replicationId())
+                && facts.isInSync(server));
   }
 
   /** The source has a new run id. Its old process has ended, so it needs no fencing. */
-  static Decision ofRestarted(RedisSituation situation, Known source) {
+  public static Decision onSourceRestarted(RedisSituation situation, ReachableServer source) {
     if (source.state().isMaster()) {
       // UPM did not start this process, so it is too late to keep it read-only.
       return situation.adopt(
           source, "%s was restarted and is already writable".formatted(source.name()));
     }
     var failover = new RedisFailover(situation, source.name());
-    if (failover.isSure()) {
+    if (failover.quorumHasAllWrites()) {
       return failover.promote("was restarted");
     }
-    return situation.unknown().isEmpty() ? failover.compare(source) : failover.awaitOthers();
+    return situation.unknown().isEmpty()
+        ? failover.chooseMostAdvanced(source)
+        : failover.awaitInSyncReplicas();
   }
 
   /**
    * All servers have restarted. Compares their data once they have loaded it, unless the source's
    * AOF is complete.
    */
-  private Decision compare(Known restarted) {
+  private Decision chooseMostAdvanced(ReachableServer restarted) {
     Optional<Decision> wait =
-        Fullest.isComplete(restarted)
+        MostAdvanced.hasCompleteAof(restarted)
             ? Optional.empty()
-            : situation.loading().or(() -> awaitAgent(restarted));
+            : situation.awaitLoading().or(() -> awaitVolumeReport(restarted));
     return wait.orElseGet(() ->
         situation.adopt(
-            new Fullest(situation).after(restarted),
+            new MostAdvanced(situation).afterRestartOf(restarted),
             "too few replicas were in sync when the source stopped, so the server with"
                 + " the most recent data is chosen"));
   }
@@ -111,16 +113,16 @@ final class RedisFailover {
    * Waits for agents to report on their volumes. If any server has an AOF, the age of all data
    * files matters, unless the source's files are complete or lost.
    */
-  private Optional<Decision> awaitAgent(Known restarted) {
-    boolean appended = situation.any(one -> one.belongs() && one.state().files().appends());
-    boolean old = restarted.state().files().volume() == Volume.OLD;
+  private Optional<Decision> awaitVolumeReport(ReachableServer restarted) {
+    boolean anyAof = situation.any(one -> one.belongs() && one.state().files().hasAof());
+    boolean staleVolume = restarted.state().files().volume() == Volume.STALE;
     return situation
         .where(one ->
             one.equals(restarted)
-                ? appended || one.state().keys() == 0
-                : appended && old && one.belongs())
+                ? anyAof || one.state().keys() == 0
+                : anyAof && staleVolume && one.belongs())
         .stream()
-        .filter(one -> one.state().files().volume() == Volume.UNTOLD)
+        .filter(one -> one.state().files().volume() == Volume.UNREPORTED)
         .filter(one -> situation.any(other -> other.state().keys() > 0))
         .findFirst()
         .map(one ->
@@ -136,8 +138,8 @@ final class RedisFailover {
    * The source is unreachable, possibly only from UPM. Starts a failover once that is safe, and
    * waits otherwise.
    */
-  static Decision ofLost(RedisSituation situation, String source) {
-    Optional<String> busy = situation.busy(source);
+  static Decision onSourceUnreachable(RedisSituation situation, String source) {
+    Optional<String> busy = situation.busyWith(source);
     if (busy.isPresent()) {
       // The running script's writes will be acknowledged, and a new source would never get them.
       return situation.waitFor(
@@ -147,31 +149,31 @@ final class RedisFailover {
               .formatted(source));
     }
     var failover = new RedisFailover(situation, source);
-    Optional<Known> witness = failover.hearing();
-    if (witness.isPresent()) {
+    Optional<ReachableServer> stillConnected = failover.replicaConnectedToSource();
+    if (stillConnected.isPresent()) {
       return new Decision.WaitFor(
           ("UPM can reach source %s. There is no failover, because replica %s is still"
                   + " connected to it")
-              .formatted(source, witness.get().name()),
-          situation.at().plus(AGAIN),
+              .formatted(source, stillConnected.get().name()),
+          situation.at().plus(RECHECK_INTERVAL),
           "check the network between the runtime and " + source);
     }
-    boolean ended = situation.seen().ended().contains(source);
-    if (!ended && situation.facts().promise() == 0) {
+    boolean ended = situation.observation().ended().contains(source);
+    if (!ended && situation.facts().requiredAcks() == 0) {
       return situation.waitFor(
           "source %s is reachable".formatted(source),
           "restore the source. It may still accept writes, and with fewer than three"
               + " servers UPM can't fence it");
     }
-    if (!failover.isSure()) {
-      return failover.awaitOthers();
+    if (!failover.quorumHasAllWrites()) {
+      return failover.awaitInSyncReplicas();
     }
-    return ended ? failover.promote("has stopped") : failover.begin();
+    return ended ? failover.promote("has stopped") : failover.startFailover();
   }
 
-  private Decision leave(List<Known> attached) {
+  private Decision detach(List<ReachableServer> attached) {
     return new Perform(
-        RedisSteps.leave(
+        RedisSteps.detachReplicas(
             attached,
             "source %s is unreachable from UPM and from its replicas, and must be fenced"
                 .formatted(source)));
@@ -181,24 +183,26 @@ final class RedisFailover {
    * The replicas to detach. Isolated ones are included, because they could keep the source
    * writable.
    */
-  private List<Known> attached() {
+  private List<ReachableServer> attachedReplicas() {
     return situation.where(one ->
         !one.state().isMaster()
-            && !one.state().isClosed()
-            && (witnesses.contains(one) || one.member().isolated()));
+            && !one.state().isDetached()
+            && (inSyncReplicas.contains(one) || one.member().isolated()));
   }
 
   /**
    * Records the failover before detaching any replica. A source that loses only some replicas may
    * reject writes, and must not be left in that state.
    */
-  private Decision begin() {
+  private Decision startFailover() {
     var notes = new HashMap<>(Map.of(FROM, source));
-    if (attached().isEmpty()) {
-      notes.putAll(cutNotes());
+    if (attachedReplicas().isEmpty()) {
+      notes.putAll(detachNotes());
     }
     return new Decision.Remember(
-        situation.memory().withIntent(situation.intent(KIND, best().name(), LIMIT, notes)),
+        situation
+            .memory()
+            .withIntent(situation.intent(KIND, bestCandidate().name(), TIMEOUT, notes)),
         "source %s is unreachable from UPM and from its replicas, and must be fenced"
             .formatted(source));
   }
@@ -210,29 +214,30 @@ final class RedisFailover {
   }
 
   private Decision next(Intent intent) {
-    if (situation.known(source).isPresent() || situation.busy(source).isPresent()) {
-      return abandon("%s is reachable again".formatted(source));
+    if (situation.known(source).isPresent() || situation.busyWith(source).isPresent()) {
+      return abort("%s is reachable again".formatted(source));
     }
     if (!situation.at().isBefore(intent.deadline())) {
-      return abandon("it did not finish within %d s".formatted(LIMIT.toSeconds()));
+      return abort("it did not finish within %d s".formatted(TIMEOUT.toSeconds()));
     }
-    String cut = intent.notes().getOrDefault(CUT, "");
-    List<Known> attached = attached();
+    String detachedAt = intent.notes().getOrDefault(DETACHED_AT, "");
+    List<ReachableServer> attached = attachedReplicas();
     if (!attached.isEmpty()) {
       // A step that a previous runtime started may have reattached a replica.
-      return cut.isEmpty() ? leave(attached) : noteCut(intent, Map.of());
+      return detachedAt.isEmpty() ? detach(attached) : recordDetach(intent, Map.of());
     }
-    if (!isSure()) {
-      return new Decision.WaitFor(missing(), intent.deadline(), "restore the missing replicas");
+    if (!quorumHasAllWrites()) {
+      return new Decision.WaitFor(
+          describeMissingReplicas(), intent.deadline(), "restore the missing replicas");
     }
-    if (cut.isEmpty()) {
-      return noteCut(intent, cutNotes());
+    if (detachedAt.isEmpty()) {
+      return recordDetach(intent, detachNotes());
     }
-    Instant shutOut = Instant.parse(cut).plus(ShutOut.after(situation.facts().lag()));
-    return situation.at().isBefore(shutOut)
+    Instant fencedAt = Instant.parse(detachedAt).plus(FencingDelay.forLag(situation.facts().lag()));
+    return situation.at().isBefore(fencedAt)
         ? new Decision.WaitFor(
             "%s rejects writes because it has too few replicas".formatted(source),
-            shutOut,
+            fencedAt,
             "no action is needed")
         : promote("is unreachable and has been fenced");
   }
@@ -241,8 +246,8 @@ final class RedisFailover {
    * Naming the successor routes clients to it during the fencing delay, so they are connected when
    * it becomes writable.
    */
-  private Map<String, String> cutNotes() {
-    return Map.of(CUT, situation.at().toString(), Intent.SUCCESSOR, best().name());
+  private Map<String, String> detachNotes() {
+    return Map.of(DETACHED_AT, situation.at().toString(), Intent.SUCCESSOR, bestCandidate().name());
   }
 
   /**
@@ -250,10 +255,10 @@ final class RedisFailover {
    *
    * @param detachedAt the new notes; empty while a replica is still attached
    */
-  private Decision noteCut(Intent intent, Map<String, String> cut) {
+  private Decision recordDetach(Intent intent, Map<String, String> detachedAt) {
     var notes = new HashMap<>(intent.notes());
-    notes.keySet().removeAll(List.of(CUT, Intent.SUCCESSOR));
-    notes.putAll(cut);
+    notes.keySet().removeAll(List.of(DETACHED_AT, Intent.SUCCESSOR));
+    notes.putAll(detachedAt);
     return new Decision.Remember(
         situation
             .memory()
@@ -265,77 +270,80 @@ final class RedisFailover {
                     intent.began(),
                     intent.deadline(),
                     notes)),
-        cut.isEmpty()
+        detachedAt.isEmpty()
             ? "%s has a replica again, which must be detached".formatted(source)
             : "%s has too few replicas left to accept writes".formatted(source));
   }
 
-  private Decision abandon(String why) {
+  private Decision abort(String reason) {
     return new Decision.Remember(
-        new Misled(situation).after(source).withoutIntent(),
-        "the failover from %s is aborted: %s".formatted(source, why));
+        new RerouteDelay(situation).afterFailover(source).withoutIntent(),
+        "the failover from %s is aborted: %s".formatted(source, reason));
   }
 
-  private Decision promote(String why) {
-    Known successor = best();
+  private Decision promote(String reason) {
+    ReachableServer successor = bestCandidate();
     return situation.adopt(
         successor,
-        new Facts(new Misled(situation).after(successor.name())),
-        "%s is promoted because source %s %s".formatted(successor.name(), source, why));
+        new Facts(new RerouteDelay(situation).afterFailover(successor.name())),
+        "%s is promoted because source %s %s".formatted(successor.name(), source, reason));
   }
 
   /**
    * Whether every write that {@code WAIT} confirmed is on a reachable in-sync replica. If so,
    * detaching those replicas also leaves the source with fewer than it requires.
    */
-  private boolean isSure() {
-    return !witnesses.isEmpty() && quorum().isProvenBy(witnessNames());
+  private boolean quorumHasAllWrites() {
+    return !inSyncReplicas.isEmpty() && quorum().isProvenBy(inSyncReplicaNames());
   }
 
   private WriteQuorum quorum() {
-    return new WriteQuorum(situation.confirmers(source), Math.max(1, situation.facts().promise()));
+    return new WriteQuorum(
+        situation.possibleAckers(source), Math.max(1, situation.facts().requiredAcks()));
   }
 
-  private List<String> witnessNames() {
-    return witnesses.stream().map(Known::name).toList();
+  private List<String> inSyncReplicaNames() {
+    return inSyncReplicas.stream().map(ReachableServer::name).toList();
   }
 
   /**
    * The in-sync replica with the highest offset. Ties go to a nonzero priority, then to the oldest
    * release series, whose data all others can read, then to the preferred source.
    */
-  private Known best() {
-    Comparator<Known> order = Comparator.comparingLong(one -> one.state().history().offset());
-    String wish = situation.wished();
-    return witnesses.stream()
+  private ReachableServer bestCandidate() {
+    Comparator<ReachableServer> order =
+        Comparator.comparingLong(one -> one.state().history().offset());
+    String preferred = situation.preferredSource();
+    return inSyncReplicas.stream()
         .max(
             order
-                .thenComparing(one -> one.state().mayLead())
-                .thenComparing(one -> -Series.number(one.state().version()))
-                .thenComparing(one -> one.name().equals(wish)))
+                .thenComparing(one -> one.state().isPromotable())
+                .thenComparing(one -> -RedisReleaseSeries.number(one.state().version()))
+                .thenComparing(one -> one.name().equals(preferred)))
         .orElseThrow();
   }
 
-  private Optional<Known> hearing() {
-    int missed = situation.seen().hung().contains(source) ? MISSED_OF_HUNG : MISSED;
+  private Optional<ReachableServer> replicaConnectedToSource() {
+    int missed =
+        situation.observation().hung().contains(source) ? MISSED_PINGS_IF_HUNG : MISSED_PINGS;
     return situation
         .member(source)
         .flatMap(member ->
-            situation.first(
-                one -> situation.follows(one, member) && one.state().missed() < missed));
+            situation.first(one ->
+                situation.replicatesFrom(one, member) && one.state().missedPings() < missed));
   }
 
-  private Decision awaitOthers() {
+  private Decision awaitInSyncReplicas() {
     return situation.waitFor(
-        missing(),
+        describeMissingReplicas(),
         ("restore %s or the missing replicas. To accept data loss instead, set"
                 + " isolated: true and lost: true on those replicas")
             .formatted(source));
   }
 
-  private String missing() {
+  private String describeMissingReplicas() {
     return ("replica %s is available and in sync. Failover is blocked because it may"
             + " have writes from %s that no other replica has")
-        .formatted(String.join(" or ", quorum().unheard(witnessNames())), source);
+        .formatted(String.join(" or ", quorum().unheard(inSyncReplicaNames())), source);
   }
 }

@@ -19,21 +19,23 @@ public final class RedisLogins {
   private RedisLogins() {}
 
   /** Logs in with the current password, and falls back to previous ones. */
-  public static RedisSession session(Endpoint endpoint, Credential credential, Duration limit)
+  public static RedisSession session(Endpoint endpoint, Credential credential, Duration timeout)
       throws RedisFailure {
     // The timeout applies to each reply, for the whole session.
     return new FirstPassword<>(RedisFailure.class, failure -> failure.kind() == Kind.LOGIN)
         .open(
             credential,
-            limit,
+            timeout,
             (password, left) ->
                 RedisSession.open(
                     new RedisLogin(endpoint.host(), endpoint.port(), credential.user(), password),
-                    limit));
+                    timeout));
   }
 
   /** Describes why a step failed, for {@link GuardedStep}. */
   public static Optional<String> explain(Exception failure) {
-    return failure instanceof RedisFailure told ? Optional.of(told.sentence()) : Optional.empty();
+    return failure instanceof RedisFailure redisFailure
+        ? Optional.of(redisFailure.message())
+        : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.replication;
 
+import io.upm.plugin.redis.replication.sentinel.SentinelState;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Collection;
@@ -52,7 +53,7 @@ public record RedisObservation(
    * The source's replication offset, or {@link Long#MAX_VALUE} if there is no source or a server
    * did not answer.
    */
-  static long writtenBy(Collection<Reading<RedisServerState>> readings) {
+  static long sourceOffset(Collection<Reading<RedisServerState>> readings) {
     return readings.stream().allMatch(Reading::known)
         ? readings.stream()
             .flatMap(reading -> reading.value().stream())

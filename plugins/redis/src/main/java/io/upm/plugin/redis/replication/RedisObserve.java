@@ -1,10 +1,12 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.client.Busy;
+import io.upm.plugin.redis.client.BusyReply;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.engine.RedisHealthFacts;
 import io.upm.plugin.redis.replication.RedisServerState.Volume;
+import io.upm.plugin.redis.replication.sentinel.SentinelState;
+import io.upm.plugin.redis.replication.sentinel.SentinelTarget;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
@@ -32,29 +34,29 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads the state of all servers in parallel. */
-final class RedisObserve {
+public final class RedisObserve {
   /** A frozen or partitioned server delays every observation by this long. */
-  static final Duration LIMIT = Duration.ofSeconds(2);
+  public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * The timeout for connecting and for each reply. It is shorter than the overall timeout, so that
    * the cause of a failure can be reported.
    */
-  static final Duration ANSWER = Duration.ofMillis(1500);
+  public static final Duration REPLY_TIMEOUT = Duration.ofMillis(1500);
 
   /** The timeout for a server that its own agent or a replica can't reach either. */
-  private static final Duration DOUBTFUL = Duration.ofMillis(500);
+  private static final Duration SUSPECT_TIMEOUT = Duration.ofMillis(500);
 
   /**
    * The TCP connect timeout for a source whose pings a replica misses. A server that is only slow
    * connects within it.
    */
-  private static final Duration HANDSHAKE = Duration.ofMillis(250);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(250);
 
   /**
    * The reply timeout when a Sentinel is queried too. Sentinels don't wait for UPM's observation.
    */
-  private static final Duration SHORT_ANSWER = Duration.ofMillis(900);
+  private static final Duration SENTINEL_REPLY_TIMEOUT = Duration.ofMillis(900);
 
   /** The settings that hold the address that a replica announces to its source. */
   static final String ANNOUNCED_HOST = "replica-announce-ip";
@@ -66,16 +68,16 @@ final class RedisObserve {
   private final Credential credential;
 
   /** Whether any replica's agent reports a missed ping from the source. */
-  private final boolean missed;
+  private final boolean replicaMissesPings;
 
   /** The servers whose host refused the connection. */
-  private final Set<String> absent = ConcurrentHashMap.newKeySet();
+  private final Set<String> connectionRefused = ConcurrentHashMap.newKeySet();
 
   /** The suspect sources whose host did not answer at all. */
-  private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
+  private final Set<String> partitioned = ConcurrentHashMap.newKeySet();
 
   /** The state of a node's server and Sentinel. Each is empty if the node doesn't run it. */
-  private record Answer(
+  private record NodeState(
       Optional<Reading<RedisServerState>> server,
       Optional<Reading<SentinelState>> sentinel,
       Optional<Address> announced) {}
@@ -84,60 +86,61 @@ final class RedisObserve {
     this.nodes = nodes;
     this.spec = spec;
     this.credential = nodes.credential(RedisLogins.MANAGEMENT);
-    this.missed =
-        nodes.all().stream().anyMatch(node -> says(node, RedisHealthFacts.SOURCE_HEARD, "no"));
+    this.replicaMissesPings =
+        nodes.all().stream()
+            .anyMatch(node -> agentReports(node, RedisHealthFacts.SOURCE_PINGS, "no"));
   }
 
   static RedisObservation observe(Nodes nodes, RedisReplicationSpec spec) {
-    return new RedisObserve(nodes, spec).all();
+    return new RedisObserve(nodes, spec).readAll();
   }
 
-  private RedisObservation all() {
+  private RedisObservation readAll() {
     var servers = new LinkedHashMap<String, Reading<RedisServerState>>();
     var sentinels = new HashMap<String, Reading<SentinelState>>();
     var dismissed = new HashMap<String, Reading<SentinelState>>();
     var announced = new HashMap<String, Address>();
-    Map<String, Reading<Answer>> answers = nodes.readAll(LIMIT, this::answer);
+    Map<String, Reading<NodeState>> answers = nodes.readAll(TIMEOUT, this::readNode);
     for (Node node : nodes.all()) {
       String name = node.name();
-      Reading<Answer> answer = Objects.requireNonNull(answers.get(name));
+      Reading<NodeState> answer = Objects.requireNonNull(answers.get(name));
       if (node.attendant().isEmpty()) {
-        servers.put(name, part(answer, Answer::server));
+        servers.put(name, part(answer, NodeState::server));
       }
-      if (Watch.of(node, spec).isPresent()) {
-        boolean wanted = node.attendant().isEmpty() || spec.sentinel().contains(name);
-        (wanted ? sentinels : dismissed).put(name, part(answer, Answer::sentinel));
+      if (SentinelTarget.of(node, spec).isPresent()) {
+        boolean inSpec = node.attendant().isEmpty() || spec.sentinel().contains(name);
+        (inSpec ? sentinels : dismissed).put(name, part(answer, NodeState::sentinel));
       } else if (spec.sentinel().contains(name) && isSentinel(node)) {
-        sentinels.put(name, Reading.unknown(answer.at(), Watch.NOT_MEANT));
+        sentinels.put(name, Reading.unknown(answer.at(), SentinelTarget.NOT_LINKED));
       }
-      answer.value().flatMap(Answer::announced).ifPresent(at -> announced.put(name, at));
+      answer.value().flatMap(NodeState::announced).ifPresent(at -> announced.put(name, at));
     }
     return new RedisObservation(
         nodes.now(),
-        complete(servers),
-        silent(servers, this::isGone),
-        silent(servers, node -> isHung(node) || cutOff.contains(node.name())),
+        refine(servers),
+        unreachableWhere(servers, this::hasProcessEnded),
+        unreachableWhere(servers, node -> isHung(node) || partitioned.contains(node.name())),
         sentinels,
         dismissed,
         announced);
   }
 
   private static <T> Reading<T> part(
-      Reading<Answer> answer, Function<Answer, Optional<Reading<T>>> part) {
+      Reading<NodeState> answer, Function<NodeState, Optional<Reading<T>>> part) {
     return answer.value().flatMap(part).orElseGet(() -> Reading.unknown(answer.at(), answer.why()));
   }
 
-  private Answer answer(Node node) throws RedisFailure {
-    Optional<Watch> watch = Watch.of(node, spec);
+  private NodeState readNode(Node node) throws RedisFailure {
+    Optional<SentinelTarget> watch = SentinelTarget.of(node, spec);
     if (node.attendant().isPresent()) {
-      return new Answer(Optional.empty(), watch.map(this::sentinel), Optional.empty());
+      return new NodeState(Optional.empty(), watch.map(this::readSentinel), Optional.empty());
     }
     if (watch.isPresent()) {
-      return pair(node, watch.get());
+      return readServerAndSentinel(node, watch.get());
     }
     try (RedisSession session = session(node)) {
       Map<String, String> settings = settings(session);
-      return new Answer(
+      return new NodeState(
           Optional.of(Reading.of(RedisServerState.of(session.info(), settings), nodes.now())),
           Optional.empty(),
           Optional.of(
@@ -145,59 +148,58 @@ final class RedisObserve {
                   settings.getOrDefault(ANNOUNCED_HOST, ""),
                   Integer.parseInt(settings.getOrDefault(ANNOUNCED_PORT, "0")))));
     } catch (RedisFailure e) {
-      note(node, e);
+      recordFailure(node, e);
       throw e;
     }
   }
 
   /** Skips the Sentinel if the server times out. The other Sentinels have the same information. */
-  private Answer pair(Node node, Watch watch) {
+  private NodeState readServerAndSentinel(Node node, SentinelTarget watch) {
     Reading<RedisServerState> server =
-        reading(node.endpoint(), RedisObserve::state, e -> note(node, e));
-    return new Answer(
+        reading(node.endpoint(), RedisObserve::state, e -> recordFailure(node, e));
+    return new NodeState(
         Optional.of(server),
         Optional.of(
-            server.why().contains(RedisFailure.LATE)
+            server.why().contains(RedisFailure.TIMED_OUT)
                 ? Reading.unknown(server.at(), server.why())
-                : sentinel(watch)),
+                : readSentinel(watch)),
         Optional.empty());
   }
 
-  private Reading<SentinelState> sentinel(Watch watch) {
+  private Reading<SentinelState> readSentinel(SentinelTarget watch) {
     return reading(watch.at(), session -> SentinelState.read(session, watch), _ -> {});
   }
 
   /** A query to run in a session. */
   @FunctionalInterface
-  private interface Question<T> {
-    T ask(RedisSession session) throws RedisFailure;
+  private interface Query<T> {
+    T run(RedisSession session) throws RedisFailure;
   }
 
-  private <T> Reading<T> reading(
-      Endpoint endpoint, Question<T> question, Consumer<RedisFailure> failed) {
-    try (RedisSession session = RedisLogins.session(endpoint, credential, SHORT_ANSWER)) {
-      return Reading.of(question.ask(session), nodes.now());
+  private <T> Reading<T> reading(Endpoint endpoint, Query<T> query, Consumer<RedisFailure> failed) {
+    try (RedisSession session = RedisLogins.session(endpoint, credential, SENTINEL_REPLY_TIMEOUT)) {
+      return Reading.of(query.run(session), nodes.now());
     } catch (RedisFailure e) {
       failed.accept(e);
-      return Reading.unknown(nodes.now(), e.sentence());
+      return Reading.unknown(nodes.now(), e.message());
     }
   }
 
-  private Map<String, Reading<RedisServerState>> complete(
+  private Map<String, Reading<RedisServerState>> refine(
       Map<String, Reading<RedisServerState>> first) {
-    long most = RedisObservation.writtenBy(first.values());
+    long sourceOffset = RedisObservation.sourceOffset(first.values());
     var readings = new LinkedHashMap<String, Reading<RedisServerState>>();
     first.forEach((name, reading) ->
         readings.put(
             name,
             withBusy(
                 name,
-                withAgent(
+                withAgentFacts(
                     name,
                     reading
                         .value()
-                        .filter(state -> state.mayLack(most))
-                        .map(state -> again(name, reading))
+                        .filter(state -> state.mayBeBehind(sourceOffset))
+                        .map(state -> reread(name, reading))
                         .orElse(reading)))));
     return readings;
   }
@@ -212,19 +214,21 @@ final class RedisObserve {
         : nodes
             .find(name)
             .flatMap(Node::health)
-            .flatMap(health -> Busy.in(health.facts().getOrDefault(RedisHealthFacts.PROBE, "")))
+            .flatMap(
+                health -> BusyReply.findIn(health.facts().getOrDefault(RedisHealthFacts.PROBE, "")))
             .map(busy -> Reading.<RedisServerState>unknown(reading.at(), busy))
             .orElse(reading);
   }
 
-  private Reading<RedisServerState> withAgent(String name, Reading<RedisServerState> reading) {
+  private Reading<RedisServerState> withAgentFacts(String name, Reading<RedisServerState> reading) {
     return reading
         .value()
         .flatMap(state ->
             nodes
                 .find(name)
-                .map(
-                    node -> state.on(volume(node, state), until(node, state), isDeaf(node, state))))
+                .map(node ->
+                    state.withAgentFacts(
+                        volume(node, state), dataWrittenAt(node, state), missesPings(node, state))))
         .map(state -> Reading.of(state, reading.at()))
         .orElse(reading);
   }
@@ -237,22 +241,23 @@ final class RedisObserve {
     if (!node.managed()) {
       return Volume.NEW;
     }
-    return facts(node, state)
+    return agentFacts(node, state)
         .map(facts ->
             switch (facts.getOrDefault(RedisHealthFacts.VOLUME, "")) {
               case RedisHealthFacts.USED -> Volume.USED;
-              case RedisHealthFacts.OLD -> Volume.OLD;
+              case RedisHealthFacts.STALE -> Volume.STALE;
               default -> Volume.NEW;
             })
-        .orElse(Volume.UNTOLD);
+        .orElse(Volume.UNREPORTED);
   }
 
-  private static boolean isDeaf(Node node, RedisServerState state) {
-    return facts(node, state).isPresent() && says(node, RedisHealthFacts.SOURCE_HEARD, "no");
+  private static boolean missesPings(Node node, RedisServerState state) {
+    return agentFacts(node, state).isPresent()
+        && agentReports(node, RedisHealthFacts.SOURCE_PINGS, "no");
   }
 
-  private static Instant until(Node node, RedisServerState state) {
-    return facts(node, state)
+  private static Instant dataWrittenAt(Node node, RedisServerState state) {
+    return agentFacts(node, state)
         .map(facts -> facts.getOrDefault(RedisHealthFacts.DATA_UNTIL, ""))
         .filter(until -> !until.isEmpty())
         .map(Instant::parse)
@@ -260,10 +265,10 @@ final class RedisObserve {
   }
 
   /** The agent's health facts, if they are about this run of the server. */
-  private static Optional<Map<String, String>> facts(Node node, RedisServerState state) {
+  private static Optional<Map<String, String>> agentFacts(Node node, RedisServerState state) {
     return node.health()
         .map(Health::facts)
-        .filter(facts -> state.runId().equals(facts.get(RedisHealthFacts.RUN)));
+        .filter(facts -> state.runId().equals(facts.get(RedisHealthFacts.RUN_ID)));
   }
 
   /**
@@ -271,9 +276,9 @@ final class RedisObserve {
    * source. The second reading shows whether it really lags or, if the source has stopped,
    * everything that it received.
    */
-  private Reading<RedisServerState> again(String name, Reading<RedisServerState> before) {
+  private Reading<RedisServerState> reread(String name, Reading<RedisServerState> before) {
     try {
-      return Reading.of(nodes.on(name, LIMIT, this::read), nodes.now());
+      return Reading.of(nodes.on(name, TIMEOUT, this::read), nodes.now());
     } catch (PluginException e) {
       // The first reading is still valid.
       return before;
@@ -287,31 +292,31 @@ final class RedisObserve {
   }
 
   private RedisSession session(Node node) throws RedisFailure {
-    boolean doubtful = missed && leads(node);
-    if (doubtful) {
-      knock(node);
+    boolean suspect = replicaMissesPings && isReportedWritable(node);
+    if (suspect) {
+      probeTcp(node);
     }
     return RedisLogins.session(
-        node.endpoint(), credential, doubtful || isHung(node) ? DOUBTFUL : ANSWER);
+        node.endpoint(), credential, suspect || isHung(node) ? SUSPECT_TIMEOUT : REPLY_TIMEOUT);
   }
 
   /**
    * Distinguishes a partitioned host from a slow server, whose kernel still accepts connections.
    */
-  private void knock(Node node) throws RedisFailure {
+  private void probeTcp(Node node) throws RedisFailure {
     // Resolve the name first, because slow DNS says nothing about the host.
     var address = new InetSocketAddress(node.endpoint().host(), node.endpoint().port());
-    cutOff.add(node.name());
+    partitioned.add(node.name());
     try (var socket = new Socket()) {
-      socket.connect(address, Math.toIntExact(HANDSHAKE.toMillis()));
-      cutOff.remove(node.name());
+      socket.connect(address, Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
+      partitioned.remove(node.name());
     } catch (SocketTimeoutException e) {
-      throw new RedisFailure(RedisFailure.Kind.SILENT, RedisFailure.LATE);
+      throw new RedisFailure(RedisFailure.Kind.SILENT, RedisFailure.TIMED_OUT);
     } catch (IOException e) {
       // An observation that times out interrupts this thread. The session reports any other
       // failure.
       if (!Thread.currentThread().isInterrupted()) {
-        cutOff.remove(node.name());
+        partitioned.remove(node.name());
       }
     }
   }
@@ -327,7 +332,7 @@ final class RedisObserve {
     return settings;
   }
 
-  private Set<String> silent(
+  private Set<String> unreachableWhere(
       Map<String, Reading<RedisServerState>> readings, Predicate<Node> condition) {
     return nodes.all().stream()
         .filter(node -> {
@@ -339,15 +344,16 @@ final class RedisObserve {
         .collect(Collectors.toSet());
   }
 
-  private void note(Node server, RedisFailure failure) {
+  private void recordFailure(Node server, RedisFailure failure) {
     if (failure.kind() == RedisFailure.Kind.ABSENT) {
-      absent.add(server.name());
+      connectionRefused.add(server.name());
     }
   }
 
   /** The agent's report may be stale, so the server's port must also refuse connections. */
-  private boolean isGone(Node node) {
-    return absent.contains(node.name()) && says(node, RedisHealthFacts.LISTENING, "no");
+  private boolean hasProcessEnded(Node node) {
+    return connectionRefused.contains(node.name())
+        && agentReports(node, RedisHealthFacts.LISTENING, "no");
   }
 
   private static boolean isSentinel(Node node) {
@@ -357,14 +363,14 @@ final class RedisObserve {
   /** Whether the process is running but doesn't answer its agent. */
   private static boolean isHung(Node node) {
     return node.health().filter(health -> !health.alive()).isPresent()
-        && !says(node, RedisHealthFacts.LISTENING, "no");
+        && !agentReports(node, RedisHealthFacts.LISTENING, "no");
   }
 
-  private static boolean leads(Node node) {
-    return says(node, RedisHealthFacts.READ_ONLY, "false");
+  private static boolean isReportedWritable(Node node) {
+    return agentReports(node, RedisHealthFacts.READ_ONLY, "false");
   }
 
-  private static boolean says(Node node, String fact, String value) {
+  private static boolean agentReports(Node node, String fact, String value) {
     return node.fact(fact).filter(value::equals).isPresent();
   }
 }

@@ -38,7 +38,7 @@ public final class RedisReplication
           List.of(new Column("SOURCE", ".status.source")));
 
   /** The default {@code down-after-milliseconds} of the Sentinels. */
-  private static final int PATIENCE = 3000;
+  private static final int DOWN_AFTER_MILLIS = 3000;
 
   @Override
   public TopologyDescriptor<RedisReplicationSpec> descriptor() {
@@ -106,7 +106,7 @@ public final class RedisReplication
                     set.units().stream()
                         .filter(unit -> !unit.name().equals(source.name()))
                         .map(unit -> replica(unit, current)),
-                    leaving(set, current, memory))
+                    replicasBeingRemoved(set, current, memory))
                 .toList(),
             new ClientServices(set.serviceType()),
             current.map(RedisReplicationSpec::sentinel).orElse(List.of()),
@@ -117,7 +117,7 @@ public final class RedisReplication
    * Units that are being removed are isolated first. They stay in the spec until other replicas
    * have every write that they acknowledged. Isolation is not possible with Sentinels.
    */
-  private static Stream<Replica> leaving(
+  private static Stream<Replica> replicasBeingRemoved(
       SetView set, Optional<RedisReplicationSpec> current, Memory memory) {
     var facts = new Facts(memory);
     return current
@@ -144,13 +144,15 @@ public final class RedisReplication
     return RedisEngine.hasSentinels(set.mode())
         ? current
             .flatMap(RedisReplicationSpec::monitor)
-            .or(() -> Optional.of(new Monitor(set.name(), RedisEngine.SENTINEL.number(), PATIENCE)))
+            .or(() ->
+                Optional.of(
+                    new Monitor(set.name(), RedisEngine.SENTINEL.number(), DOWN_AFTER_MILLIS)))
         : Optional.empty();
   }
 
   /** Keeps an isolation that the user set, and ends that of a reverted scale-in. */
   private static Replica replica(Endpoint unit, Optional<RedisReplicationSpec> current) {
-    Optional<Replica> present =
+    Optional<Replica> existing =
         current.stream()
             .flatMap(spec -> spec.replica().stream())
             .filter(replica -> replica.name().equals(unit.name()))
@@ -161,8 +163,8 @@ public final class RedisReplication
         unit.port(),
         Optional.empty(),
         Optional.empty(),
-        present.filter(Replica::isIsolatedByUser).isPresent(),
-        present.filter(Replica::lost).isPresent(),
+        existing.filter(Replica::isIsolatedByUser).isPresent(),
+        existing.filter(Replica::lost).isPresent(),
         Optional.empty());
   }
 
@@ -172,15 +174,15 @@ public final class RedisReplication
   }
 
   private Endpoint source(SetView set, Optional<RedisReplicationSpec> current, Memory memory) {
-    Optional<String> present =
+    Optional<String> existing =
         current
             .map(spec -> spec.source().name())
-            .map(wished ->
+            .map(preferred ->
                 new SourceWish(memory)
-                    .standing(wished)
+                    .standing(preferred)
                     .filter(name -> memory.intent().isEmpty() && isUnit(set, name))
-                    .orElse(wished));
-    return SourceWish.preferred(set, present, name -> successor(current.orElseThrow(), name));
+                    .orElse(preferred));
+    return SourceWish.preferred(set, existing, name -> successor(current.orElseThrow(), name));
   }
 
   private static boolean isUnit(SetView set, String name) {

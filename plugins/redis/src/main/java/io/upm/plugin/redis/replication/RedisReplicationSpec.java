@@ -148,7 +148,8 @@ public record RedisReplicationSpec(
    * @param at the address at which replicas connect to it
    * @param lost whether the user accepts losing writes that only this server has
    */
-  record Member(String name, String host, int port, Address at, boolean isolated, boolean lost)
+  public record Member(
+      String name, String host, int port, Address at, boolean isolated, boolean lost)
       implements Participant {
     @Override
     public boolean belongs() {

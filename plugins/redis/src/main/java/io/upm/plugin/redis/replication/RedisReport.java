@@ -1,9 +1,11 @@
 package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.NodeReports;
-import io.upm.plugin.redis.Series;
-import io.upm.plugin.redis.client.Busy;
-import io.upm.plugin.redis.replication.RedisSituation.Known;
+import io.upm.plugin.redis.RedisReleaseSeries;
+import io.upm.plugin.redis.client.BusyReply;
+import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
+import io.upm.plugin.redis.replication.sentinel.SentinelState;
+import io.upm.plugin.redis.replication.sentinel.StandaloneSentinels;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.Reading;
@@ -21,7 +23,7 @@ final class RedisReport {
   static final String NONE = NodeReports.NO_ROLE;
 
   private final RedisSituation situation;
-  private final Optional<Known> source;
+  private final Optional<ReachableServer> source;
 
   private RedisReport(RedisSituation situation) {
     this.situation = situation;
@@ -30,18 +32,19 @@ final class RedisReport {
             .memory()
             .source()
             .flatMap(situation::known)
-            .filter(one -> situation.facts().isRun(one) && one.state().isMaster());
+            .filter(one -> situation.facts().isSourceRun(one) && one.state().isMaster());
   }
 
   static TopologyReport report(RedisSituation situation) {
-    return new RedisReport(situation).all();
+    return new RedisReport(situation).build();
   }
 
-  private TopologyReport all() {
+  private TopologyReport build() {
     List<NodeReport> nodes =
-        situation.reports(this::known, why -> Busy.in(why).orElse("unknown: " + why));
+        situation.reports(
+            this::reportReachable, why -> BusyReply.findIn(why).orElse("unknown: " + why));
     boolean ready = source.isPresent() && nodes.stream().allMatch(NodeReport::ready);
-    return new Attended(situation)
+    return new StandaloneSentinels(situation)
         .problem()
         .filter(_ -> ready)
         .map(problem -> new TopologyReport(nodes, false, problem))
@@ -53,46 +56,48 @@ final class RedisReport {
       return situation
           .memory()
           .source()
-          .flatMap(name -> situation.busy(name).map(busy -> "%s is %s".formatted(name, busy)))
+          .flatMap(name -> situation.busyWith(name).map(busy -> "%s is %s".formatted(name, busy)))
           .orElse("no server accepts writes");
     }
     String name = source.get().name();
     return NodeReports.firstProblem(nodes)
         .orElse(
-            name.equals(situation.wished())
+            name.equals(situation.preferredSource())
                 ? "all servers match the spec"
-                : "the source is %s; the spec prefers %s".formatted(name, situation.wished()));
+                : "the source is %s; the spec prefers %s"
+                    .formatted(name, situation.preferredSource()));
   }
 
-  private NodeReport known(Known server) {
+  private NodeReport reportReachable(ReachableServer server) {
     if (source.filter(one -> one.name().equals(server.name())).isPresent()) {
-      return node(server, SOURCE, shortage(server), Optional.of(Route.READWRITE));
+      return node(server, SOURCE, replicaShortage(server), Optional.of(Route.READWRITE));
     }
     if (!server.belongs()) {
       return node(
           server,
           NONE,
-          server.state().isClosed() ? "" : "it is isolated, but not yet detached",
+          server.state().isDetached() ? "" : "it is isolated, but not yet detached",
           Optional.empty());
     }
-    boolean follows = source.filter(one -> situation.follows(server, one.member())).isPresent();
+    boolean replicates =
+        source.filter(one -> situation.replicatesFrom(server, one.member())).isPresent();
     return node(
         server,
-        follows ? REPLICA : NONE,
-        problem(server, follows),
-        serves(server, follows) ? Optional.of(Route.READONLY) : Optional.empty());
+        replicates ? REPLICA : NONE,
+        problem(server, replicates),
+        servesReads(server, replicates) ? Optional.of(Route.READONLY) : Optional.empty());
   }
 
   /**
    * Replicas that UPM can't reach may still be connected to the source, so they count as connected.
    */
-  private String shortage(Known server) {
-    int needed = server.state().needed();
+  private String replicaShortage(ReachableServer server) {
+    int needed = server.state().requiredReplicas();
     long possible =
-        situation.replicas(server.name())
+        situation.replicaCount(server.name())
             - situation
                 .where(one ->
-                    one.belongs() && !one.name().equals(server.name()) && !one.state().linked())
+                    one.belongs() && !one.name().equals(server.name()) && !one.state().isLinkUp())
                 .size();
     return possible < needed
         ? "it rejects writes: it requires %d connected replicas, and has %d"
@@ -100,43 +105,45 @@ final class RedisReport {
         : "";
   }
 
-  private String problem(Known server, boolean follows) {
+  private String problem(ReachableServer server, boolean replicates) {
     if (server.state().isMaster()) {
-      return RedisDecide.isApart(situation, server)
+      return RedisDecide.hasForeignData(situation, server)
           ? "it has foreign data, so UPM doesn't change it"
           : "it is writable but is not the source";
     }
     if (server.state().isLoading()) {
       return "it is loading its data";
     }
-    if (!follows) {
+    if (!replicates) {
       return "it doesn't replicate from the source";
     }
     if (server.state().syncing()) {
       return "a full sync is in progress";
     }
-    if (!server.state().linked()) {
-      return Series.silence(server.state().version(), source.map(one -> one.state().version()));
+    if (!server.state().isLinkUp()) {
+      return RedisReleaseSeries.describeLinkDown(
+          server.state().version(), source.map(one -> one.state().version()));
     }
     // A replica can't be promoted until it is in sync.
-    return situation.facts().isWitness(server) ? "" : "it is catching up with the source";
+    return situation.facts().isInSync(server) ? "" : "it is catching up with the source";
   }
 
   /**
    * While there is no source, in-sync replicas have the newest data, so they keep serving reads.
    */
-  private boolean serves(Known server, boolean follows) {
+  private boolean servesReads(ReachableServer server, boolean replicates) {
     if (server.state().isMaster() || server.state().syncing()) {
       return false;
     }
-    return follows
-        ? server.state().linked()
-        : source.isEmpty() && situation.facts().isWitness(server);
+    return replicates
+        ? server.state().isLinkUp()
+        : source.isEmpty() && situation.facts().isInSync(server);
   }
 
-  private NodeReport node(Known server, String role, String problem, Optional<Route> route) {
+  private NodeReport node(
+      ReachableServer server, String role, String problem, Optional<Route> route) {
     RedisServerState.History history = server.state().history();
-    String all = problem.isEmpty() ? sentinel(server) : problem;
+    String all = problem.isEmpty() ? sentinelProblem(server) : problem;
     return new NodeReport(
         server.name(),
         role,
@@ -149,8 +156,8 @@ final class RedisReport {
   }
 
   /** Describes the problem of the Sentinel in the server's Pod, or returns an empty string. */
-  private String sentinel(Known server) {
-    Reading<SentinelState> reading = situation.seen().sentinels().get(server.name());
+  private String sentinelProblem(ReachableServer server) {
+    Reading<SentinelState> reading = situation.observation().sentinels().get(server.name());
     if (reading == null) {
       return "";
     }
@@ -167,11 +174,11 @@ final class RedisReport {
     details.put("version", state.version());
     state
         .upstream()
-        .filter(one -> !one.equals(Address.NOBODY))
+        .filter(one -> !one.equals(Address.NO_SOURCE))
         .ifPresent(upstream -> {
           details.put("sourceHost", upstream.host());
           details.put("sourcePort", upstream.port());
-          details.put("masterLinkStatus", state.linked() ? "up" : "down");
+          details.put("masterLinkStatus", state.isLinkUp() ? "up" : "down");
           details.put("masterSyncInProgress", state.syncing());
         });
     return details;

@@ -1,6 +1,6 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.client.Info;
+import io.upm.plugin.redis.client.RedisInfo;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -22,35 +22,35 @@ import java.util.Optional;
  * @param priority {@code replica-priority}: Sentinels promote the lowest, and never 0
  * @param tls its TLS settings
  */
-record RedisServerState(
+public record RedisServerState(
     String runId,
     String version,
     Optional<Address> upstream,
-    int missed,
+    int missedPings,
     boolean syncing,
     History history,
     long keys,
     Files files,
-    Need need,
-    int followers,
+    MinReplicas minReplicas,
+    int connectedReplicas,
     int priority,
     Tls tls) {
 
   /** The setting for the number of replicas that a write requires. */
-  static final String NEEDED = "min-replicas-to-write";
+  static final String MIN_REPLICAS = "min-replicas-to-write";
 
   /** The setting for the seconds of lag after which a replica no longer counts. */
-  static final String LAG = "min-replicas-max-lag";
+  static final String MAX_LAG = "min-replicas-max-lag";
 
   private static final String PRIORITY = "replica-priority";
 
-  private static final String PING = "repl-ping-replica-period";
+  private static final String PING_PERIOD = "repl-ping-replica-period";
 
   /** The number of missed pings of a replica whose link is down. */
-  static final int APART = Integer.MAX_VALUE;
+  public static final int DISCONNECTED = Integer.MAX_VALUE;
 
   /** The number of missed pings at which a link counts as down. */
-  private static final int MISSED = 3;
+  private static final int MAX_MISSED_PINGS = 3;
 
   /**
    * The replicas that a source requires to accept writes.
@@ -58,15 +58,15 @@ record RedisServerState(
    * @param replicas their number; 0 if the check is disabled, or too slow for a failover to rely on
    * @param lag the seconds of lag after which a replica no longer counts
    */
-  record Need(int replicas, int lag) {
-    static final Need NONE = new Need(0, 0);
+  public record MinReplicas(int replicas, int lag) {
+    static final MinReplicas NONE = new MinReplicas(0, 0);
 
     /** In Redis, a lag of 0 disables the check. */
-    static Need of(Map<String, String> settings) {
-      int lag = Integer.parseInt(settings.getOrDefault(LAG, "0"));
-      return lag == 0 || lag > ShutOut.LONGEST_LAG
-          ? new Need(0, lag)
-          : new Need(Integer.parseInt(settings.getOrDefault(NEEDED, "0")), lag);
+    static MinReplicas of(Map<String, String> settings) {
+      int lag = Integer.parseInt(settings.getOrDefault(MAX_LAG, "0"));
+      return lag == 0 || lag > FencingDelay.LONGEST_SUPPORTED_LAG
+          ? new MinReplicas(0, lag)
+          : new MinReplicas(Integer.parseInt(settings.getOrDefault(MIN_REPLICAS, "0")), lag);
     }
   }
 
@@ -77,9 +77,9 @@ record RedisServerState(
    * @param previousId {@code master_replid2}, the stream that this one continues
    * @param offset the offset in bytes
    */
-  record History(String id, String former, long offset) {
-    boolean shares(History other) {
-      return id.equals(other.id) || id.equals(other.former) || former.equals(other.id);
+  public record History(String id, String previousId, long offset) {
+    boolean isRelatedTo(History other) {
+      return id.equals(other.id) || id.equals(other.previousId) || previousId.equals(other.id);
     }
   }
 
@@ -94,16 +94,16 @@ record RedisServerState(
    * @param writtenAt when the files that it started from were last written, by its node's clock;
    *     {@link Instant#EPOCH} if unknown
    */
-  record Files(boolean loading, boolean appends, Volume volume, Instant until) {
-    Files(boolean loading, boolean appends, Volume volume) {
-      this(loading, appends, volume, Instant.EPOCH);
+  record Files(boolean loading, boolean hasAof, Volume volume, Instant writtenAt) {
+    Files(boolean loading, boolean hasAof, Volume volume) {
+      this(loading, hasAof, volume, Instant.EPOCH);
     }
 
-    static Files of(Info info) {
+    static Files of(RedisInfo info) {
       // During a full sync, a replica loads the source's data and not its own files.
-      boolean synced = info.is("master_sync_in_progress", "1");
+      boolean fullSync = info.is("master_sync_in_progress", "1");
       return new Files(
-          info.is("loading", "1") && !synced, info.is("aof_enabled", "1"), Volume.UNTOLD);
+          info.is("loading", "1") && !fullSync, info.is("aof_enabled", "1"), Volume.UNREPORTED);
     }
   }
 
@@ -114,9 +114,9 @@ record RedisServerState(
     /** The volume has the server's current data, even if there are no keys. */
     USED,
     /** The volume has the server's data, but the loaded files may lack later writes. */
-    OLD,
+    STALE,
     /** The agent has not reported since the server started. */
-    UNTOLD
+    UNREPORTED
   }
 
   /**
@@ -126,8 +126,8 @@ record RedisServerState(
    * @param hasCa whether it can verify a source's certificate
    * @param used whether it replicates over TLS
    */
-  record Tls(int port, boolean trusts, boolean used) {
-    static final Tls NONE = new Tls(0, false, false);
+  public record Tls(int port, boolean hasCa, boolean used) {
+    public static final Tls NONE = new Tls(0, false, false);
 
     static Tls of(Map<String, String> settings) {
       return new Tls(
@@ -148,8 +148,8 @@ record RedisServerState(
    *
    * @param settings the replica and TLS settings
    */
-  static RedisServerState of(Info info, Map<String, String> settings) {
-    int ping = Integer.parseInt(settings.getOrDefault(PING, String.valueOf(PING_SECONDS)));
+  static RedisServerState of(RedisInfo info, Map<String, String> settings) {
+    int ping = Integer.parseInt(settings.getOrDefault(PING_PERIOD, String.valueOf(PING_SECONDS)));
     boolean master = info.is("role", "master");
     Optional<Address> upstream =
         master
@@ -159,7 +159,7 @@ record RedisServerState(
         info.get("run_id"),
         info.get("redis_version"),
         upstream,
-        missed(info, ping),
+        missedPings(info, ping),
         info.is("master_sync_in_progress", "1"),
         new History(
             info.get("master_replid"),
@@ -167,29 +167,29 @@ record RedisServerState(
             info.number(master ? "master_repl_offset" : "slave_repl_offset")),
         info.keys(),
         Files.of(info),
-        Need.of(settings),
+        MinReplicas.of(settings),
         (int) info.number("connected_slaves"),
         Integer.parseInt(settings.getOrDefault(PRIORITY, "100")),
         Tls.of(settings));
   }
 
   /** Redis counts whole seconds, so one second is subtracted for rounding. */
-  private static int missed(Info info, int ping) {
+  private static int missedPings(RedisInfo info, int ping) {
     return info.is("master_link_status", "up")
         ? (int) Math.max(0, info.number("master_last_io_seconds_ago") - 1) / ping
-        : APART;
+        : DISCONNECTED;
   }
 
   /** Whether it is connected to its source and receives its writes. */
-  boolean linked() {
-    return missed < MISSED;
+  public boolean isLinkUp() {
+    return missedPings < MAX_MISSED_PINGS;
   }
 
-  int needed() {
-    return need.replicas();
+  int requiredReplicas() {
+    return minReplicas.replicas();
   }
 
-  boolean isMaster() {
+  public boolean isMaster() {
     return upstream.isEmpty();
   }
 
@@ -197,22 +197,22 @@ record RedisServerState(
    * Whether it is an attached replica behind the given offset, and so may have received more since
    * it was read.
    */
-  boolean mayLack(long written) {
-    return !isMaster() && !isClosed() && history.offset() < written;
+  boolean mayBeBehind(long sourceOffset) {
+    return !isMaster() && !isDetached() && history.offset() < sourceOffset;
   }
 
   /** A priority of 0 means that the user doesn't want it promoted. */
-  boolean mayLead() {
+  boolean isPromotable() {
     return priority != 0;
   }
 
   /** Whether it is read-only and replicates from no source. */
-  boolean isClosed() {
-    return upstream.filter(Address.NOBODY::equals).isPresent();
+  public boolean isDetached() {
+    return upstream.filter(Address.NO_SOURCE::equals).isPresent();
   }
 
   /** Whether it is still loading its data, which can't be compared until then. */
-  boolean isLoading() {
+  public boolean isLoading() {
     return files.loading();
   }
 
@@ -221,18 +221,18 @@ record RedisServerState(
    *
    * @param missedPing whether it has missed a ping, which the agent detects before Redis does
    */
-  RedisServerState on(Volume volume, Instant until, boolean deaf) {
+  RedisServerState withAgentFacts(Volume volume, Instant until, boolean missedPing) {
     return new RedisServerState(
         runId,
         version,
         upstream,
-        Math.max(missed, deaf ? 1 : 0),
+        Math.max(missedPings, missedPing ? 1 : 0),
         syncing,
         history,
         keys,
-        new Files(files.loading(), files.appends(), volume, until),
-        need,
-        followers,
+        new Files(files.loading(), files.hasAof(), volume, until),
+        minReplicas,
+        connectedReplicas,
         priority,
         tls);
   }

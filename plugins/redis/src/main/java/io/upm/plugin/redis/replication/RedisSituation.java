@@ -3,8 +3,11 @@ package io.upm.plugin.redis.replication;
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.kit.topology.Survey;
-import io.upm.plugin.redis.client.Busy;
+import io.upm.plugin.redis.client.BusyReply;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Member;
+import io.upm.plugin.redis.replication.sentinel.SentinelState;
+import io.upm.plugin.redis.replication.sentinel.SentinelTarget;
+import io.upm.plugin.redis.replication.sentinel.Sentinels;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
@@ -20,88 +23,94 @@ import java.util.stream.Collectors;
 /**
  * The input of a decision: the spec, the observation and the persisted state, with queries on them.
  */
-final class RedisSituation extends Survey<Member, RedisServerState, RedisSituation.Known> {
+public final class RedisSituation
+    extends Survey<Member, RedisServerState, RedisSituation.ReachableServer> {
   private final RedisReplicationSpec spec;
-  private final RedisObservation seen;
+  private final RedisObservation observation;
 
   /** Whether {@code spec.sentinel} names a Unit of type {@code redis-sentinel}. */
-  private final boolean units;
+  private final boolean hasSentinelUnits;
 
-  private final boolean attended;
+  private final boolean standaloneSentinels;
   private final Sentinels sentinels;
 
   /** A server that answered. */
-  record Known(Member member, RedisServerState state)
+  public record ReachableServer(Member member, RedisServerState state)
       implements Respondent<Member, RedisServerState> {}
 
-  RedisSituation(RedisReplicationSpec spec, RedisObservation seen, Memory memory) {
-    super(spec.members(), seen.servers(), seen.at(), memory, Known::new);
+  RedisSituation(RedisReplicationSpec spec, RedisObservation observation, Memory memory) {
+    super(spec.members(), observation.servers(), observation.at(), memory, ReachableServer::new);
     this.spec = spec;
-    this.seen = seen;
-    this.units = spec.sentinel().stream().anyMatch(seen.sentinels()::containsKey);
-    this.attended = units || spec.sentinel().stream().anyMatch(facts()::hasSentinel);
-    var readings = new HashMap<>(seen.sentinels());
-    if (attended) {
-      String why = units ? Watch.NOT_MEANT : "the Unit doesn't exist";
+    this.observation = observation;
+    this.hasSentinelUnits = spec.sentinel().stream().anyMatch(observation.sentinels()::containsKey);
+    this.standaloneSentinels =
+        hasSentinelUnits || spec.sentinel().stream().anyMatch(facts()::hasSentinel);
+    var readings = new HashMap<>(observation.sentinels());
+    if (standaloneSentinels) {
+      String why = hasSentinelUnits ? SentinelTarget.NOT_LINKED : "the Unit doesn't exist";
       spec.sentinel().forEach(unit -> readings.putIfAbsent(unit, Reading.unknown(at(), why)));
     }
     this.sentinels = sentinels(readings);
   }
 
-  RedisReplicationSpec spec() {
+  public RedisReplicationSpec spec() {
     return spec;
   }
 
-  RedisObservation seen() {
-    return seen;
+  public RedisObservation observation() {
+    return observation;
   }
 
   /** The name of the source that the spec prefers. */
-  String wished() {
+  String preferredSource() {
     return spec.source().name();
   }
 
   /** Describes the script or function that the server is running, if it replies BUSY. */
-  Optional<String> busy(String name) {
-    return Busy.in(reading(name).why());
+  Optional<String> busyWith(String name) {
+    return BusyReply.findIn(reading(name).why());
   }
 
-  List<Known> followers(Known source) {
-    return where(
-        server -> server.belongs() && follows(server, source.member()) && server.state().linked());
+  List<ReachableServer> connectedReplicas(ReachableServer source) {
+    return where(server ->
+        server.belongs() && replicatesFrom(server, source.member()) && server.state().isLinkUp());
   }
 
   /** Whether the Sentinels are Units that UPM runs, or ran until they were deleted. */
-  boolean isAttended() {
-    return attended;
+  public boolean hasStandaloneSentinels() {
+    return standaloneSentinels;
   }
 
   /**
    * Whether the server announces the spec's address to its source. Only standalone Sentinels need
    * that.
    */
-  boolean isAnnounced(Known server) {
-    Address said = seen.announced().get(server.name());
-    return !units || said == null || said.equals(server.member().at());
+  public boolean isAnnounced(ReachableServer server) {
+    Address value = observation.announced().get(server.name());
+    return !hasSentinelUnits || value == null || value.equals(server.member().at());
   }
 
   /** Whether Sentinels that UPM configures are responsible for failover. */
-  boolean isMonitored() {
-    return spec.monitor().isPresent() || isAttended();
+  boolean hasManagedSentinels() {
+    return spec.monitor().isPresent() || hasStandaloneSentinels();
   }
 
   /**
    * Maps a server's own address to its address in the spec. A newly started server announces its
    * own address until UPM changes that, so Sentinels may know it by either.
    */
-  Address usual(Address address) {
-    return attended || !seen.dismissed().isEmpty()
-        ? members().stream().filter(address::isOwnOf).map(Member::at).findFirst().orElse(address)
+  Address canonicalAddress(Address address) {
+    return standaloneSentinels || !observation.dismissed().isEmpty()
+        ? members().stream()
+            .filter(address::isEndpointOf)
+            .map(Member::at)
+            .findFirst()
+            .orElse(address)
         : address;
   }
 
   /** The Sentinels in the spec. */
-  Sentinels sentinels() {
+  public Sentinels sentinels() {
     return sentinels;
   }
 
@@ -109,9 +118,9 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
    * Also includes Sentinels that were removed from the spec, which may have performed the latest
    * failover.
    */
-  Sentinels allSentinels() {
-    var readings = new HashMap<>(seen.sentinels());
-    readings.putAll(seen.dismissed());
+  public Sentinels allSentinels() {
+    var readings = new HashMap<>(observation.sentinels());
+    readings.putAll(observation.dismissed());
     return sentinels(readings);
   }
 
@@ -119,14 +128,15 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
     readings.replaceAll((name, reading) ->
         reading
             .value()
-            .map(state -> Reading.of(state.with(this::usual), reading.at()))
+            .map(state ->
+                Reading.of(state.withCanonicalAddresses(this::canonicalAddress), reading.at()))
             .orElse(reading));
     return new Sentinels(readings);
   }
 
   /** Whether the replica replicates from the source, on its plain port or its TLS port. */
-  boolean follows(Known replica, Member source) {
-    Optional<Address> upstream = replica.state().upstream().map(this::usual);
+  public boolean replicatesFrom(ReachableServer replica, Member source) {
+    Optional<Address> upstream = replica.state().upstream().map(this::canonicalAddress);
     if (!replica.state().tls().used()) {
       return upstream.filter(source.at()::equals).isPresent();
     }
@@ -141,15 +151,15 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
    * Whether the replica should replicate over TLS. It never does with Sentinels, which know only
    * the plain port.
    */
-  boolean encrypts(Known replica, Known source) {
-    return !isMonitored()
+  boolean shouldUseTls(ReachableServer replica, ReachableServer source) {
+    return !hasManagedSentinels()
         && source.state().tls().port() > 0
         && replica.state().tls().port() > 0
-        && replica.state().tls().trusts();
+        && replica.state().tls().hasCa();
   }
 
   /** Waits for servers that are loading their data, which can't be compared until then. */
-  Optional<Decision> loading() {
+  Optional<Decision> awaitLoading() {
     return first(one -> one.belongs() && one.state().isLoading())
         .map(one ->
             waitFor(
@@ -158,7 +168,7 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
   }
 
   /** The number of servers that should replicate from the source. */
-  long replicas(String source) {
+  public long replicaCount(String source) {
     return members().stream()
         .filter(member -> !member.isolated() && !member.name().equals(source))
         .count();
@@ -168,7 +178,7 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
    * The replicas that may have the only other copy of an acknowledged write. An isolated replica is
    * included until others are known to have its writes.
    */
-  Set<String> confirmers(String source) {
+  Set<String> possibleAckers(String source) {
     return members().stream()
         .filter(member -> !member.lost())
         .filter(member -> !member.isolated() || !facts().hasLeft(member.name()))
@@ -177,53 +187,53 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  Facts facts() {
+  public Facts facts() {
     return new Facts(memory());
   }
 
-  Decision remember(Facts facts, String reason) {
+  public Decision remember(Facts facts, String reason) {
     return new Decision.Remember(facts.memory(), reason);
   }
 
   /** Records the server as the source, with a new epoch. A later step makes it writable. */
-  Decision adopt(Known source, String reason) {
+  public Decision adopt(ReachableServer source, String reason) {
     return adopt(source, facts(), reason);
   }
 
-  Decision adopt(Known source, Facts facts, String reason) {
-    Memory noted = new SourceWish(facts.adopting(source).memory()).noting(wished());
+  public Decision adopt(ReachableServer source, Facts facts, String reason) {
+    Memory noted = new SourceWish(facts.withSource(source).memory()).noting(preferredSource());
     return new Decision.Remember(
         noted.withEpoch(noted.epoch() + 1).withSource(source.name()).withoutIntent(), reason);
   }
 
   /** Typed access to the persisted facts in {@code status.facts}. */
-  record Facts(Memory memory) {
+  public record Facts(Memory memory) {
     /** The run id of the source's writable process. */
-    private static final String RUN = "sourceRunId";
+    private static final String SOURCE_RUN_ID = "sourceRunId";
 
     /** The source's replication ID. */
-    private static final String HISTORY = "history";
+    private static final String REPLICATION_ID = "history";
 
     /** The number of replicas that the source is known to require for a write. */
-    private static final String PROMISE = "promise";
+    private static final String REQUIRED_ACKS = "promise";
 
     /**
      * The source's {@code min-replicas-max-lag}, prefixed with the run id and required acks that it
      * applies to.
      */
-    private static final String LAG = "promiseLag";
+    private static final String MAX_LAG = "promiseLag";
 
     /**
      * Prefix of a server's name. The value is the run id with which it caught up with the source.
      */
-    private static final String WITNESS = "witness.";
+    private static final String IN_SYNC = "witness.";
 
     /**
      * Prefix of a server's name. The value is its run id and the source's offset that it must
      * reach. Under load a replica never equals its source, so it is compared with the offset from
      * an earlier observation.
      */
-    private static final String MARK = "mark.";
+    private static final String CATCH_UP_TARGET = "mark.";
 
     /** Prefix of the name of a server that has been the source or one of its replicas. */
     private static final String MEMBER = "member.";
@@ -255,31 +265,31 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
       return new Facts(memory.without(names));
     }
 
-    Facts adopting(Known source) {
-      String[] ofFormerSource =
+    Facts withSource(ReachableServer source) {
+      String[] previousSourceKeys =
           values().keySet().stream()
-              .filter(name -> name.startsWith(WITNESS) || name.startsWith(MARK))
+              .filter(name -> name.startsWith(IN_SYNC) || name.startsWith(CATCH_UP_TARGET))
               .toArray(String[]::new);
-      return without(ofFormerSource)
-          .without(PROMISE)
-          .with(RUN, source.state().runId())
+      return without(previousSourceKeys)
+          .without(REQUIRED_ACKS)
+          .with(SOURCE_RUN_ID, source.state().runId())
           .with(MEMBER + source.name(), "");
     }
 
-    boolean isRun(Known server) {
-      return server.state().runId().equals(values().get(RUN));
+    public boolean isSourceRun(ReachableServer server) {
+      return server.state().runId().equals(values().get(SOURCE_RUN_ID));
     }
 
-    String history() {
-      return values().getOrDefault(HISTORY, "");
+    String replicationId() {
+      return values().getOrDefault(REPLICATION_ID, "");
     }
 
-    Facts writing(String id) {
-      return with(HISTORY, id);
+    Facts withReplicationId(String id) {
+      return with(REPLICATION_ID, id);
     }
 
-    int promise() {
-      return Integer.parseInt(values().getOrDefault(PROMISE, "0"));
+    int requiredAcks() {
+      return Integer.parseInt(values().getOrDefault(REQUIRED_ACKS, "0"));
     }
 
     /**
@@ -287,12 +297,12 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
      *
      * @param lag the seconds of lag after which a replica no longer counts
      */
-    Facts promising(int replicas, int lag) {
+    Facts withRequiredAcks(int replicas, int lag) {
       if (replicas == 0) {
-        return without(PROMISE, LAG);
+        return without(REQUIRED_ACKS, MAX_LAG);
       }
-      Facts promising = with(PROMISE, String.valueOf(replicas));
-      return promising.with(LAG, promising.lagOf() + lag);
+      Facts withRequiredAcks = with(REQUIRED_ACKS, String.valueOf(replicas));
+      return withRequiredAcks.with(MAX_LAG, withRequiredAcks.lagPrefix() + lag);
     }
 
     /**
@@ -300,23 +310,23 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
      * records nor updates it, so the longest lag is assumed unless the record matches.
      */
     int lag() {
-      String said = values().getOrDefault(LAG, "");
-      return said.startsWith(lagOf())
-          ? Integer.parseInt(said.substring(lagOf().length()))
-          : ShutOut.LONGEST_LAG;
+      String value = values().getOrDefault(MAX_LAG, "");
+      return value.startsWith(lagPrefix())
+          ? Integer.parseInt(value.substring(lagPrefix().length()))
+          : FencingDelay.LONGEST_SUPPORTED_LAG;
     }
 
-    private String lagOf() {
-      return "%s/%d/".formatted(values().getOrDefault(RUN, ""), promise());
+    private String lagPrefix() {
+      return "%s/%d/".formatted(values().getOrDefault(SOURCE_RUN_ID, ""), requiredAcks());
     }
 
-    boolean isWitness(Known server) {
-      return server.state().runId().equals(values().get(WITNESS + server.name()));
+    public boolean isInSync(ReachableServer server) {
+      return server.state().runId().equals(values().get(IN_SYNC + server.name()));
     }
 
-    Facts witnessed(Known server) {
-      return unmarked(server.name())
-          .with(WITNESS + server.name(), server.state().runId())
+    Facts withInSync(ReachableServer server) {
+      return withoutCatchUpTarget(server.name())
+          .with(IN_SYNC + server.name(), server.state().runId())
           .with(MEMBER + server.name(), "");
     }
 
@@ -326,20 +336,21 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
      * @param runId the server run that the target applies to; empty for a server that is being
      *     isolated
      */
-    Facts marking(String server, String run, RedisServerState.History source) {
-      return with(MARK + server, "%s/%s/%d".formatted(run, source.id(), source.offset()));
+    Facts withCatchUpTarget(String server, String runId, RedisServerState.History source) {
+      return with(
+          CATCH_UP_TARGET + server, "%s/%s/%d".formatted(runId, source.id(), source.offset()));
     }
 
-    OptionalLong mark(String server, String run, RedisServerState.History source) {
-      String of = "%s/%s/".formatted(run, source.id());
-      String mark = values().getOrDefault(MARK + server, "");
-      return mark.startsWith(of)
-          ? OptionalLong.of(Long.parseLong(mark.substring(of.length())))
+    OptionalLong catchUpTarget(String server, String runId, RedisServerState.History source) {
+      String of = "%s/%s/".formatted(runId, source.id());
+      String catchUpTarget = values().getOrDefault(CATCH_UP_TARGET + server, "");
+      return catchUpTarget.startsWith(of)
+          ? OptionalLong.of(Long.parseLong(catchUpTarget.substring(of.length())))
           : OptionalLong.empty();
     }
 
-    Facts unmarked(String server) {
-      return without(MARK + server);
+    Facts withoutCatchUpTarget(String server) {
+      return without(CATCH_UP_TARGET + server);
     }
 
     boolean knowsIsolationOf(String server) {
@@ -354,27 +365,27 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
       return LEFT.equals(values().get(ISOLATED + server));
     }
 
-    Facts leaving(String server) {
-      return unmarked(server).with(ISOLATED + server, LEAVING);
+    Facts withLeaving(String server) {
+      return withoutCatchUpTarget(server).with(ISOLATED + server, LEAVING);
     }
 
-    Facts left(String server) {
-      return unmarked(server).with(ISOLATED + server, LEFT);
+    Facts withLeft(String server) {
+      return withoutCatchUpTarget(server).with(ISOLATED + server, LEFT);
     }
 
-    Facts belonging(String server) {
+    Facts withoutIsolation(String server) {
       return without(ISOLATED + server);
     }
 
-    long sentinelEpoch() {
+    public long sentinelEpoch() {
       return Long.parseLong(values().getOrDefault(SENTINEL_EPOCH, "0"));
     }
 
-    Facts sentinelEpoch(long least) {
-      return with(SENTINEL_EPOCH, String.valueOf(least));
+    public Facts sentinelEpoch(long minimum) {
+      return with(SENTINEL_EPOCH, String.valueOf(minimum));
     }
 
-    List<String> sentinels() {
+    public List<String> sentinels() {
       return values().keySet().stream()
           .filter(name -> name.startsWith(SENTINEL))
           .map(name -> name.substring(SENTINEL.length()))
@@ -386,15 +397,15 @@ final class RedisSituation extends Survey<Member, RedisServerState, RedisSituati
       return values().containsKey(SENTINEL + unit);
     }
 
-    Facts withSentinel(String unit) {
+    public Facts withSentinel(String unit) {
       return with(SENTINEL + unit, "");
     }
 
-    Facts withoutSentinel(String unit) {
+    public Facts withoutSentinel(String unit) {
       return without(SENTINEL + unit);
     }
 
-    boolean isMember(Known server) {
+    boolean isMember(ReachableServer server) {
       return values().containsKey(MEMBER + server.name());
     }
   }

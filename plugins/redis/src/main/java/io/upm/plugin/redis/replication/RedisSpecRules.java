@@ -13,11 +13,11 @@ final class RedisSpecRules {
 
   static List<Problem> check(RedisReplicationSpec spec) {
     var problems = new SpecProblems();
-    problems.reserve(Address.NOBODY);
+    problems.reserve(Address.NO_SOURCE);
     List<Member> members = spec.members();
-    for (int place = 0; place < members.size(); place++) {
-      String path = SpecProblems.sourceOrReplica(place);
-      Member member = members.get(place);
+    for (int index = 0; index < members.size(); index++) {
+      String path = SpecProblems.sourceOrReplica(index);
+      Member member = members.get(index);
       problems.server(path, member);
       problems.host(path + ".announceHost", member.at().host());
       problems.address(path, member, member.at());
@@ -36,7 +36,10 @@ final class RedisSpecRules {
 
   private static void withSentinels(RedisReplicationSpec spec, String name, SpecProblems problems) {
     problems.require(
-        name.matches(SentinelConfig.NAME), "spec.monitor.name", name, SentinelConfig.NAME_WORDS);
+        name.matches(SentinelConfig.NAME),
+        "spec.monitor.name",
+        name,
+        SentinelConfig.NAME_REQUIREMENT);
     problems.require(
         spec.sentinel().isEmpty(),
         "spec.sentinel",

@@ -2,82 +2,82 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.ServerIdentity;
-import io.upm.plugin.redis.replication.RedisSituation.Known;
+import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
 import io.upm.spi.topology.Step;
 import java.util.List;
 import java.util.Map;
 
 /** Creates the steps of a replication topology as data. {@link RedisAct} executes them. */
-final class RedisSteps {
+public final class RedisSteps {
   /** Makes a server read-only, with no source. */
-  static final String CLOSE = "follow-nobody";
+  static final String MAKE_READ_ONLY = "follow-nobody";
 
   /** Detaches several replicas at once, so that their source rejects writes. */
-  static final String LEAVE = "leave-source";
+  static final String DETACH_REPLICAS = "leave-source";
 
   /** Makes a server writable. */
-  static final String OPEN = "open-for-writes";
+  static final String MAKE_WRITABLE = "open-for-writes";
 
   /** Makes a server replicate from the source. */
-  static final String FOLLOW = "follow";
+  static final String REPLICATE = "follow";
 
   /** Sets the number of replicas that a write requires. */
-  static final String NEED = "need-replicas";
+  static final String REQUIRE_REPLICAS = "need-replicas";
 
   /** Pauses writes until the switchover target has caught up, then makes the source read-only. */
   static final String HAND_OVER = "hand-over";
 
   /** Makes Sentinels monitor the source. */
-  static final String WATCH = "set-up-sentinels";
+  public static final String CONFIGURE_SENTINELS = "set-up-sentinels";
 
   /** Asks a Sentinel to fail over. */
-  static final String FAIL_OVER = "have-sentinels-fail-over";
+  public static final String FAIL_OVER = "have-sentinels-fail-over";
 
   /** Makes a Sentinel rediscover the replicas and the other Sentinels. */
-  static final String RESET = "reset-sentinel";
+  public static final String RESET = "reset-sentinel";
 
   /** Makes a Sentinel stop monitoring. */
-  static final String DISMISS = "dismiss-sentinel";
+  public static final String RELEASE_SENTINEL = "dismiss-sentinel";
 
   /** Makes a server announce the spec's address to its source, and so to the Sentinels. */
   static final String ANNOUNCE = "announce";
 
   /** Sets a replica's {@code replica-priority}. */
-  static final String PREFER = "set-priority";
+  static final String SET_PRIORITY = "set-priority";
 
   /**
    * The run id that the step was decided for. The step is not applied to a server that has
    * restarted since.
    */
-  static final String RUN = "runId";
+  static final String RUN_ID = "runId";
 
   static final ServerIdentity<RedisServerState> SERVER =
-      new ServerIdentity<>(RUN, RedisServerState::runId, "it was restarted");
+      new ServerIdentity<>(RUN_ID, RedisServerState::runId, "it was restarted");
 
   static final String SOURCE = "source";
-  static final String SOURCE_RUN = "sourceRunId";
-  static final String HOST = "sourceHost";
-  static final String PORT = "sourcePort";
+  static final String SOURCE_RUN_ID = "sourceRunId";
+  public static final String HOST = "sourceHost";
+  public static final String PORT = "sourcePort";
   static final String ENCRYPTED = "encrypted";
   static final String COUNT = "replicas";
   static final String TO = "to";
 
-  static final String QUORUM = "quorum";
+  public static final String QUORUM = "quorum";
   static final String PRIORITY = "priority";
 
   /** Comma-separated names of the replicas or Sentinels that the step applies to. */
-  static final String REPLICAS = "names";
+  public static final String REPLICAS = "names";
 
   /** Comma-separated names of masters that have foreign data. */
-  static final String APART = "apart";
+  static final String FOREIGN = "apart";
 
   /** Whether to disconnect the clients, because they may have connected to this server to write. */
-  static final String CUT = "cutClients";
+  static final String DISCONNECT_CLIENTS = "cutClients";
 
   private RedisSteps() {}
 
-  static Step close(Known server, String reason) {
-    return SERVER.step(CLOSE, server, Map.of(), reason);
+  static Step makeReadOnly(ReachableServer server, String reason) {
+    return SERVER.step(MAKE_READ_ONLY, server, Map.of(), reason);
   }
 
   /**
@@ -85,36 +85,41 @@ final class RedisSteps {
    *
    * @param replicas the replicas to detach; one that has restarted since is already detached
    */
-  static Step leave(List<Known> replicas, String reason) {
+  static Step detachReplicas(List<ReachableServer> replicas, String reason) {
     return SERVER.step(
-        LEAVE, replicas.getFirst(), Map.of(REPLICAS, Respondent.names(replicas, ",")), reason);
-  }
-
-  static Step open(Known server, List<Known> apart, String reason) {
-    return SERVER.step(OPEN, server, Map.of(APART, Respondent.names(apart, ",")), reason);
-  }
-
-  static Step follow(Known replica, Known source, boolean encrypted, String reason) {
-    int port = encrypted ? source.state().tls().port() : source.member().at().port();
-    boolean wrote = replica.state().isMaster() || replica.state().isClosed();
-    return SERVER.step(
-        FOLLOW,
-        replica,
-        Map.of(
-            SOURCE, source.name(),
-            SOURCE_RUN, source.state().runId(),
-            HOST, source.member().at().host(),
-            PORT, String.valueOf(port),
-            ENCRYPTED, String.valueOf(encrypted),
-            CUT, String.valueOf(wrote)),
+        DETACH_REPLICAS,
+        replicas.getFirst(),
+        Map.of(REPLICAS, Respondent.names(replicas, ",")),
         reason);
   }
 
-  static Step need(Known source, int replicas, String reason) {
-    return SERVER.step(NEED, source, Map.of(COUNT, String.valueOf(replicas)), reason);
+  static Step makeWritable(ReachableServer server, List<ReachableServer> foreign, String reason) {
+    return SERVER.step(
+        MAKE_WRITABLE, server, Map.of(FOREIGN, Respondent.names(foreign, ",")), reason);
   }
 
-  static Step handOver(Known source, Known successor, String reason) {
+  public static Step replicate(
+      ReachableServer replica, ReachableServer source, boolean encrypted, String reason) {
+    int port = encrypted ? source.state().tls().port() : source.member().at().port();
+    boolean mayHaveWriters = replica.state().isMaster() || replica.state().isDetached();
+    return SERVER.step(
+        REPLICATE,
+        replica,
+        Map.of(
+            SOURCE, source.name(),
+            SOURCE_RUN_ID, source.state().runId(),
+            HOST, source.member().at().host(),
+            PORT, String.valueOf(port),
+            ENCRYPTED, String.valueOf(encrypted),
+            DISCONNECT_CLIENTS, String.valueOf(mayHaveWriters)),
+        reason);
+  }
+
+  static Step requireReplicas(ReachableServer source, int replicas, String reason) {
+    return SERVER.step(REQUIRE_REPLICAS, source, Map.of(COUNT, String.valueOf(replicas)), reason);
+  }
+
+  static Step handOver(ReachableServer source, ReachableServer successor, String reason) {
     return SERVER.step(HAND_OVER, source, Map.of(TO, successor.name()), reason);
   }
 
@@ -123,9 +128,10 @@ final class RedisSteps {
    *
    * @param sentinels the names of their nodes
    */
-  static Step watch(List<String> sentinels, Known source, int quorum, String reason) {
+  public static Step configureSentinels(
+      List<String> sentinels, ReachableServer source, int quorum, String reason) {
     return new Step(
-        WATCH,
+        CONFIGURE_SENTINELS,
         sentinels.getFirst(),
         Map.of(
             REPLICAS, String.join(",", sentinels),
@@ -135,25 +141,25 @@ final class RedisSteps {
         reason);
   }
 
-  static Step failOver(String sentinel, String reason) {
+  public static Step failOver(String sentinel, String reason) {
     return new Step(FAIL_OVER, sentinel, Map.of(), reason);
   }
 
-  static Step reset(String sentinel, String reason) {
+  public static Step reset(String sentinel, String reason) {
     return new Step(RESET, sentinel, Map.of(), reason);
   }
 
-  static Step dismiss(String sentinel, String reason) {
-    return new Step(DISMISS, sentinel, Map.of(), reason);
+  public static Step releaseSentinel(String sentinel, String reason) {
+    return new Step(RELEASE_SENTINEL, sentinel, Map.of(), reason);
   }
 
-  static Step announce(Known server, String reason) {
+  public static Step announce(ReachableServer server, String reason) {
     Address at = server.member().at();
     return SERVER.step(
         ANNOUNCE, server, Map.of(HOST, at.host(), PORT, String.valueOf(at.port())), reason);
   }
 
-  static Step prefer(Known server, int priority, String reason) {
-    return SERVER.step(PREFER, server, Map.of(PRIORITY, String.valueOf(priority)), reason);
+  public static Step setPriority(ReachableServer server, int priority, String reason) {
+    return SERVER.step(SET_PRIORITY, server, Map.of(PRIORITY, String.valueOf(priority)), reason);
   }
 }

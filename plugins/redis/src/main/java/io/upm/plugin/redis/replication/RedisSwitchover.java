@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.topology.SourceWish;
-import io.upm.plugin.redis.replication.RedisSituation.Known;
+import io.upm.plugin.redis.replication.RedisSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
 import io.upm.spi.topology.Decision.Remember;
@@ -18,76 +18,79 @@ import java.util.Optional;
  * then is the target promoted, so no acknowledged write is lost. A source that a failover promoted
  * stays until {@code spec.source} changes: there is no automatic failback.
  */
-final class RedisSwitchover {
-  static final String KIND = "switchover";
+public final class RedisSwitchover {
+  public static final String KIND = "switchover";
 
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final String FROM = "from";
   private static final String FROM_RUN = "fromRunId";
 
   private final RedisSituation situation;
   private final Intent intent;
-  private final Means before;
-  private final Means promotion;
+  private final Phase preparation;
+  private final Phase promotion;
 
   /**
    * A phase of the switchover that differs with Sentinels. It returns its next decision, if there
    * is one.
    */
   @FunctionalInterface
-  interface Means {
-    Optional<Decision> next(Known candidate, Known source, Intent intent);
+  interface Phase {
+    Optional<Decision> next(ReachableServer candidate, ReachableServer source, Intent intent);
   }
 
-  private RedisSwitchover(RedisSituation situation, Intent intent, Means before, Means promotion) {
+  private RedisSwitchover(
+      RedisSituation situation, Intent intent, Phase preparation, Phase promotion) {
     this.situation = situation;
     this.intent = intent;
-    this.before = before;
+    this.preparation = preparation;
     this.promotion = promotion;
   }
 
   /** Starts a switchover if the preferred source has changed, or reports what blocks it. */
-  static Optional<Decision> consider(RedisSituation situation, Known source) {
-    String wanted = situation.wished();
-    var wish = new SourceWish(situation.memory());
-    if (wish.isUnchanged(wanted)) {
+  public static Optional<Decision> startIfRequested(
+      RedisSituation situation, ReachableServer source) {
+    String target = situation.preferredSource();
+    var preference = new SourceWish(situation.memory());
+    if (preference.isUnchanged(target)) {
       return Optional.empty();
     }
-    if (wanted.equals(source.name())) {
+    if (target.equals(source.name())) {
       return Optional.of(
           new Remember(
-              wish.settled(wanted),
-              "the preferred source %s is already the source".formatted(wanted)));
+              preference.settled(target),
+              "the preferred source %s is already the source".formatted(target)));
     }
     return Optional.of(
-        wish.pause(wanted, situation.at())
-            .or(() -> obstacle(situation, source, wanted))
-            .orElseGet(() -> begin(situation, source, wanted)));
+        preference
+            .pause(target, situation.at())
+            .or(() -> awaitEligibleTarget(situation, source, target))
+            .orElseGet(() -> start(situation, source, target)));
   }
 
-  private static Optional<Decision> obstacle(
-      RedisSituation situation, Known source, String wanted) {
-    boolean fit =
+  private static Optional<Decision> awaitEligibleTarget(
+      RedisSituation situation, ReachableServer source, String target) {
+    boolean eligible =
         situation
-            .known(wanted)
-            .filter(one -> situation.follows(one, source.member()) && one.state().linked())
+            .known(target)
+            .filter(one -> situation.replicatesFrom(one, source.member()) && one.state().isLinkUp())
             .isPresent();
-    return fit
+    return eligible
         ? Optional.empty()
         : Optional.of(
             situation.waitFor(
                 "%s replicates from %s, which the switchover requires"
-                    .formatted(wanted, source.name()),
+                    .formatted(target, source.name()),
                 "fix replication on %s, or set spec.source back to %s"
-                    .formatted(wanted, source.name())));
+                    .formatted(target, source.name())));
   }
 
-  private static Decision begin(RedisSituation situation, Known source, String wanted) {
+  private static Decision start(RedisSituation situation, ReachableServer source, String target) {
     Map<String, String> notes = Map.of(FROM, source.name(), FROM_RUN, source.state().runId());
     return new Remember(
-        situation.memory().withIntent(situation.intent(KIND, wanted, LIMIT, notes)),
-        "a switchover to %s from %s was requested".formatted(wanted, source.name()));
+        situation.memory().withIntent(situation.intent(KIND, target, TIMEOUT, notes)),
+        "a switchover to %s from %s was requested".formatted(target, source.name()));
   }
 
   /** Continues or aborts a switchover in progress. */
@@ -110,54 +113,55 @@ final class RedisSwitchover {
    * @param promotion promotes the target after that; the switchover is aborted if it returns
    *     nothing
    */
-  static Decision resume(RedisSituation situation, Intent intent, Means before, Means promotion) {
-    return new RedisSwitchover(situation, intent, before, promotion).next();
+  public static Decision resume(
+      RedisSituation situation, Intent intent, Phase preparation, Phase promotion) {
+    return new RedisSwitchover(situation, intent, preparation, promotion).next();
   }
 
   private Decision next() {
-    Optional<Known> candidate = situation.known(intent.target());
-    Optional<Known> old = situation.known(intent.notes().getOrDefault(FROM, ""));
-    if (!situation.wished().equals(intent.target())) {
-      return abandon("spec.source has changed again");
+    Optional<ReachableServer> candidate = situation.known(intent.target());
+    Optional<ReachableServer> oldSource = situation.known(intent.notes().getOrDefault(FROM, ""));
+    if (!situation.preferredSource().equals(intent.target())) {
+      return abort("spec.source has changed again");
     }
     if (candidate.isEmpty()) {
-      return abandon("%s is unreachable".formatted(intent.target()));
+      return abort("%s is unreachable".formatted(intent.target()));
     }
-    if (old.isEmpty()) {
-      return abandon("%s is unreachable".formatted(intent.notes().get(FROM)));
+    if (oldSource.isEmpty()) {
+      return abort("%s is unreachable".formatted(intent.notes().get(FROM)));
     }
-    if (!old.get().state().runId().equals(intent.notes().get(FROM_RUN))) {
-      return abandon("%s was restarted".formatted(old.get().name()));
+    if (!oldSource.get().state().runId().equals(intent.notes().get(FROM_RUN))) {
+      return abort("%s was restarted".formatted(oldSource.get().name()));
     }
-    return step(candidate.get(), old.get());
+    return step(candidate.get(), oldSource.get());
   }
 
-  private Decision step(Known candidate, Known old) {
-    if (old.state().isMaster()) {
+  private Decision step(ReachableServer candidate, ReachableServer oldSource) {
+    if (oldSource.state().isMaster()) {
       return situation.at().isBefore(intent.deadline())
-          ? before
-              .next(candidate, old, intent)
+          ? preparation
+              .next(candidate, oldSource, intent)
               .orElseGet(() ->
                   new Perform(
                       RedisSteps.handOver(
-                          old,
+                          oldSource,
                           candidate,
-                          "%s is taking over from %s".formatted(candidate.name(), old.name()))))
-          : abandon("%s did not catch up in time".formatted(candidate.name()));
+                          "%s is taking over from %s"
+                              .formatted(candidate.name(), oldSource.name()))))
+          : abort("%s did not catch up in time".formatted(candidate.name()));
     }
-    boolean complete =
-        candidate.state().history().shares(old.state().history())
-            && candidate.state().history().offset() >= old.state().history().offset();
-    return complete
+    boolean caughtUp =
+        candidate.state().history().isRelatedTo(oldSource.state().history())
+            && candidate.state().history().offset() >= oldSource.state().history().offset();
+    return caughtUp
         ? promotion
-            .next(candidate, old, intent)
-            .orElseGet(
-                () -> abandon("the Sentinels did not promote %s".formatted(candidate.name())))
-        : abandon("%s is missing writes from %s".formatted(candidate.name(), old.name()));
+            .next(candidate, oldSource, intent)
+            .orElseGet(() -> abort("the Sentinels did not promote %s".formatted(candidate.name())))
+        : abort("%s is missing writes from %s".formatted(candidate.name(), oldSource.name()));
   }
 
   /** The old source is still the recorded one, so a later step makes it writable again. */
-  private Decision abandon(String why) {
-    return new SourceWish(situation.memory()).abandon(intent, why, situation.at());
+  private Decision abort(String reason) {
+    return new SourceWish(situation.memory()).abandon(intent, reason, situation.at());
   }
 }

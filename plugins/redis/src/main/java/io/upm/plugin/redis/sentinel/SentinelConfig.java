@@ -24,7 +24,8 @@ public final class SentinelConfig implements ConfigRenderer {
   /** The valid master names. Sentinels split their messages at commas and spaces. */
   public static final String NAME = "[A-Za-z0-9._-]{1,63}";
 
-  public static final String NAME_WORDS = "up to 63 letters, digits, dots, dashes and underscores";
+  public static final String NAME_REQUIREMENT =
+      "up to 63 letters, digits, dots, dashes and underscores";
 
   @Override
   public List<Problem> check(ConfigInput input) {
@@ -36,7 +37,7 @@ public final class SentinelConfig implements ConfigRenderer {
             "spec.env." + SentinelEngine.REPLICATION,
             "",
             "the name of the RedisReplication whose spec.sentinel lists these units")
-        .require(name.matches(NAME), "spec.env." + SentinelEngine.MASTER, name, NAME_WORDS)
+        .require(name.matches(NAME), "spec.env." + SentinelEngine.MASTER, name, NAME_REQUIREMENT)
         .problems();
   }
 

@@ -3,8 +3,8 @@ package io.upm.plugin.redis.assumption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.Password;
@@ -91,7 +91,7 @@ record AskedRedis(EngineBox box, int port, Path directory) {
     }
   }
 
-  Info info() throws RedisFailure {
-    return Info.parse(call("INFO"));
+  RedisInfo info() throws RedisFailure {
+    return RedisInfo.parse(call("INFO"));
   }
 }

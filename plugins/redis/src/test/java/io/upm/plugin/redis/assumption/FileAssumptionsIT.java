@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.redis.client.Info;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.testkit.DataSafety;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +79,7 @@ final class FileAssumptionsIT {
 
     server.start("--key-load-delay", "50000", "--loading-process-events-interval-bytes", "1024");
 
-    Info info = server.info();
+    RedisInfo info = server.info();
     assertThat(info.get("loading")).isEqualTo("1");
     assertThat(info.keys()).isLessThan(KEYS);
     assertThat(info.get("master_replid")).isNotEqualTo(history);

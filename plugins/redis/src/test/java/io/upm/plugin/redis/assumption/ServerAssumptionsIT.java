@@ -92,8 +92,8 @@ final class ServerAssumptionsIT {
     server.call("CLIENT", "PAUSE", "60000", "WRITE");
     server.call("GET", "k");
     try (RedisSession writer = server.session(AskedRedis.PATIENCE)) {
-      writer.within(Duration.ofMillis(100));
-      assertThatThrownBy(() -> writer.call("SET", "k", "v")).hasMessage(RedisFailure.LATE);
+      writer.setTimeout(Duration.ofMillis(100));
+      assertThatThrownBy(() -> writer.call("SET", "k", "v")).hasMessage(RedisFailure.TIMED_OUT);
     }
 
     server.call("CLIENT", "UNPAUSE");

@@ -21,6 +21,6 @@ class RedisFailureTest {
     RedisFailure failure = RedisFailure.of(new JedisDataException(answer));
 
     assertThat(failure.kind()).isEqualTo(RedisFailure.Kind.REFUSED);
-    assertThat(failure.passes()).isEqualTo(passes);
+    assertThat(failure.isTransient()).isEqualTo(passes);
   }
 }

@@ -1,8 +1,8 @@
 package io.upm.plugin.redis.cluster;
 
-import io.upm.plugin.redis.client.Info;
-import io.upm.plugin.redis.cluster.ClusterPeer.At;
-import io.upm.plugin.redis.engine.Succession;
+import io.upm.plugin.redis.client.RedisInfo;
+import io.upm.plugin.redis.cluster.ClusterPeer.NodeAddress;
+import io.upm.plugin.redis.engine.FailoverBeforeStart;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,15 +120,15 @@ class Bus {
     servers.values().stream()
         .filter(one -> !former.contains(FormerRule.STARTS_A_KILLED_SOURCE_AT_ONCE))
         .filter(one -> one.up && one.master.filter(server.id::equals).isPresent())
-        .filter(one -> Succession.hasMore(info(one), Optional.empty(), Instant.EPOCH))
+        .filter(one -> FailoverBeforeStart.hasNewerData(info(one), Optional.empty(), Instant.EPOCH))
         .findFirst()
         .ifPresent(heir -> takeOver(heir, server.slots));
     restart(server, false);
     server.keys.clear();
   }
 
-  private static Info info(Server replica) {
-    return Info.parse(
+  private static RedisInfo info(Server replica) {
+    return RedisInfo.parse(
         "role:slave\nmaster_link_down_since_seconds:%d\ndb0:keys=%d,expires=0"
             .formatted(replica.fed ? 0 : -1, replica.count()));
   }
@@ -309,7 +309,7 @@ class Bus {
     }
     return new ClusterPeer(
         id,
-        new At(host(from, id, view), 6379, 16379),
+        new NodeAddress(host(from, id, view), 6379, 16379),
         flags,
         view.master(),
         view.epoch(),

@@ -93,7 +93,7 @@ class ClusterHistoryTest {
       if (what < 40) {
         int patience = random.nextInt(4) == 0 ? random.nextInt(80) : Integer.MAX_VALUE;
         Decision decision = model.turn(patience);
-        moves += decision.toString().contains(ClusterSteps.MOVE) ? 1 : 0;
+        moves += decision.toString().contains(ClusterSteps.MIGRATE_SLOTS) ? 1 : 0;
         log.add("turn %d %s".formatted(patience, decision));
       } else if (what < 60) {
         log.add("gossip");

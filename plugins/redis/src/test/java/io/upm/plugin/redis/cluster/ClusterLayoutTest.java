@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterLayoutTest {
   @Test
   void aUnitsMatesAreTheOthersOfItsShard() {
-    assertThat(ClusterLayout.mates(0, 9)).containsExactlyInAnyOrder(3, 8);
-    assertThat(ClusterLayout.mates(7, 9)).containsExactly(6);
-    assertThat(ClusterLayout.mates(1, 3)).isEmpty();
+    assertThat(ClusterLayout.shardPeers(0, 9)).containsExactlyInAnyOrder(3, 8);
+    assertThat(ClusterLayout.shardPeers(7, 9)).containsExactly(6);
+    assertThat(ClusterLayout.shardPeers(1, 3)).isEmpty();
   }
 
   @ParameterizedTest

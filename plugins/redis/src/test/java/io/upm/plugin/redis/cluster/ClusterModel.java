@@ -172,15 +172,15 @@ final class ClusterModel extends Bus {
           follow(server, step.argument(ClusterSteps.TO_ID));
         }
       }
-      case ClusterSteps.PART -> {
+      case ClusterSteps.RESET_REPLICA -> {
         if (server.master.isPresent() && left.getAsInt() > 0) {
           server.master = Optional.empty();
           server.keys.clear();
           server.peers.clear();
         }
       }
-      case ClusterSteps.MOVE -> move(step, server, left);
-      case ClusterSteps.SETTLE -> {
+      case ClusterSteps.MIGRATE_SLOTS -> move(step, server, left);
+      case ClusterSteps.CLEAR_MIGRATION -> {
         int slot = Integer.parseInt(step.argument(ClusterSteps.SLOTS));
         server.leaving.remove(slot);
         server.coming.remove(slot);
@@ -310,7 +310,8 @@ final class ClusterModel extends Bus {
 
   /** Groups of servers with slots that know nothing of each other. */
   long clusters() {
-    List<ClusterSituation.Known> known = new ClusterSituation(spec, observe(), memory).known();
+    List<ClusterSituation.ReachableServer> known =
+        new ClusterSituation(spec, observe(), memory).known();
     return ClusterGroup.of(known).stream().filter(ClusterGroup::hasSlots).count();
   }
 }

@@ -2,8 +2,8 @@ package io.upm.plugin.redis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.redis.client.Info;
-import io.upm.plugin.redis.cluster.ClusterPeer.At;
+import io.upm.plugin.redis.client.RedisInfo;
+import io.upm.plugin.redis.cluster.ClusterPeer.NodeAddress;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -21,14 +21,15 @@ class ClusterPeerTest {
 
     ClusterMemberState state =
         ClusterMemberState.of(
-            Info.parse("db0:keys=3,expires=0"), nodes, "cluster_state:ok", "", Map.of());
+            RedisInfo.parse("db0:keys=3,expires=0"), nodes, "cluster_state:ok", "", Map.of());
 
     assertThat(state.self().slots()).hasToString("0-4,6-5460");
-    assertThat(state.self().leaving()).isEqualTo(Map.of(5, "e83d7a"));
-    assertThat(state.self().coming()).isEqualTo(Map.of(9, "300d67"));
+    assertThat(state.self().migrating()).isEqualTo(Map.of(5, "e83d7a"));
+    assertThat(state.self().importing()).isEqualTo(Map.of(9, "300d67"));
     assertThat(state.others()).hasSize(2);
-    assertThat(state.peer("e83d7a").orElseThrow().isLost()).isTrue();
-    assertThat(state.peer("4fa075").orElseThrow().at()).isEqualTo(new At("fd00::3", 17014, 27014));
+    assertThat(state.peer("e83d7a").orElseThrow().hasFailed()).isTrue();
+    assertThat(state.peer("4fa075").orElseThrow().at())
+        .isEqualTo(new NodeAddress("fd00::3", 17014, 27014));
     assertThat(state.peer("4fa075").orElseThrow().master()).contains("e83d7a");
     assertThat(state.keys()).isEqualTo(3);
     assertThat(state.serving()).isTrue();
@@ -42,18 +43,18 @@ class ClusterPeerTest {
         e83d7a 10.0.0.8:6379@16379,n1.svc master - 0 0 6 connected 0-16383
         """;
     String client = "id=3 addr=10.0.0.1:41912 laddr=10.0.0.9:6379 fd=11 name= age=0";
-    Info info = Info.parse("role:slave\nmaster_host:10.0.0.5\nmaster_link_status:down");
+    RedisInfo info = RedisInfo.parse("role:slave\nmaster_host:10.0.0.5\nmaster_link_status:down");
 
     ClusterMemberState state =
         ClusterMemberState.of(info, nodes, "", client, Map.of("cluster-announce-ip", ""));
-    assertThat(state.at()).isEqualTo(new At("10.0.0.9", 6379, 16379));
-    assertThat(state.isMistaken()).isTrue();
-    assertThat(state.isAstray()).as("its master is elsewhere").isTrue();
+    assertThat(state.address()).isEqualTo(new NodeAddress("10.0.0.9", 6379, 16379));
+    assertThat(state.announcesStaleAddress()).isTrue();
+    assertThat(state.replicatesFromStaleAddress()).as("its master is elsewhere").isTrue();
 
     ClusterMemberState told =
         ClusterMemberState.of(info, nodes, "", client, Map.of("cluster-announce-ip", "10.0.0.7"));
-    assertThat(told.at().host()).as("what it was told to say").isEqualTo("10.0.0.7");
-    assertThat(told.isMistaken()).isFalse();
+    assertThat(told.address().host()).as("what it was told to say").isEqualTo("10.0.0.7");
+    assertThat(told.announcesStaleAddress()).isFalse();
   }
 
   /** As after a restart of all Pods: nobody answers at the former addresses, nor refuses. */
@@ -66,7 +67,7 @@ class ClusterPeerTest {
         868a1e 10.0.0.5:6379@16379,n1.svc master - 0 1798107086566 2 connected 5-8
         """;
 
-    ClusterMemberState state = ClusterMemberState.of(Info.parse(""), nodes, "", "", Map.of());
+    ClusterMemberState state = ClusterMemberState.of(RedisInfo.parse(""), nodes, "", "", Map.of());
 
     assertThat(state.peer("b589f6").orElseThrow().connected()).isFalse();
     assertThat(state.peer("868a1e").orElseThrow().connected()).isTrue();
@@ -76,13 +77,13 @@ class ClusterPeerTest {
   void aServerThatIsAloneIsWhereItWasAsked() {
     ClusterMemberState state =
         ClusterMemberState.of(
-            Info.parse(""),
+            RedisInfo.parse(""),
             "f62575 :17000@27000,n0.svc myself,master - 0 0 0 connected",
             "cluster_state:fail",
             "id=3 addr=10.0.0.1:41912 laddr=[fd00::7]:17000 fd=11 name= age=0",
             Map.of());
 
-    assertThat(state.at()).isEqualTo(new At("fd00::7", 17000, 27000));
+    assertThat(state.address()).isEqualTo(new NodeAddress("fd00::7", 17000, 27000));
     assertThat(state.serving()).isFalse();
   }
 }

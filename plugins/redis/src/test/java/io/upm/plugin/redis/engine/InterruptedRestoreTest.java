@@ -59,7 +59,7 @@ class InterruptedRestoreTest {
     snapshot("replaced-20261122T101500.123Z", "old");
 
     if (byRestore) {
-      InterruptedRestore.settle(layout);
+      InterruptedRestore.cleanUp(layout);
     } else {
       assertThat(lifecycle.isInitialized(instance)).isTrue();
     }
@@ -74,7 +74,7 @@ class InterruptedRestoreTest {
     snapshot("redis", "old");
 
     assertThat(lifecycle.isInitialized(instance)).isTrue();
-    InterruptedRestore.settle(layout);
+    InterruptedRestore.cleanUp(layout);
 
     assertThat(volume.resolve("redis/dump.rdb")).hasContent("old");
     assertThat(volume.resolve("restored")).doesNotExist();

@@ -2,7 +2,7 @@ package io.upm.plugin.redis.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.redis.client.Info;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.spi.instance.Health;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,8 +19,8 @@ class RedisHealthFactsTest {
   })
   void aReplicaInAClusterIsReadyOnceItHasHeardItsMaster(
       String role, String cluster, String link, String downSince, boolean ready) {
-    Info info =
-        Info.parse(
+    RedisInfo info =
+        RedisInfo.parse(
             """
             role:%s
             loading:0

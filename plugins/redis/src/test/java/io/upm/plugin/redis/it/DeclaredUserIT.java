@@ -94,7 +94,8 @@ final class DeclaredUserIT {
       assertThatThrownBy(() -> apply(unit, own, "+get", null))
           .isInstanceOf(PluginException.class)
           .hasMessageContaining("a system account of the UnitSet");
-      assertThatThrownBy(() -> new DropAclUser().run(new DropAclUser.Wanted(own), context(unit)))
+      assertThatThrownBy(
+              () -> new DropAclUser().run(new DropAclUser.Parameters(own), context(unit)))
           .hasMessageContaining("a system account of the UnitSet");
     }
     assertThatThrownBy(() -> apply(unit, "+nosuchcommand", null))
@@ -105,7 +106,7 @@ final class DeclaredUserIT {
 
   private void isDropped(RedisUnit unit) {
     for (int repeated = 0; repeated < 2; repeated++) {
-      new DropAclUser().run(new DropAclUser.Wanted("shop"), context(unit));
+      new DropAclUser().run(new DropAclUser.Parameters("shop"), context(unit));
     }
     assertThatThrownBy(() -> unit.session("shop", "next")).hasMessageContaining("WRONGPASS");
     unit.box().own();
@@ -121,7 +122,7 @@ final class DeclaredUserIT {
       RedisUnit unit, String name, String rules, @Nullable Boolean discardFormer) {
     return new ApplyAclUser()
         .run(
-            new ApplyAclUser.Wanted(name, "shop", new Options(rules), discardFormer),
+            new ApplyAclUser.Parameters(name, "shop", new Options(rules), discardFormer),
             context(unit));
   }
 

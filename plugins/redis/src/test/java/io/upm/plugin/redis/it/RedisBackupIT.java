@@ -68,7 +68,7 @@ final class RedisBackupIT {
             () -> assertThat(unit.call("GET", "before")).isEqualTo("1"));
         assertThat(unit.call("EXISTS", "after")).isEqualTo("0");
       }
-      new RedisSnapshot().run(new RedisSnapshot.Wanted(), context);
+      new RedisSnapshot().run(new RedisSnapshot.Parameters(), context);
       assertThat(
               unit.lifecycle()
                   .metrics()
@@ -121,13 +121,13 @@ final class RedisBackupIT {
       Path taken = RedisDataLayout.of(unit.instance()).server().resolve(RedisDataLayout.SNAPSHOT);
       Files.createDirectories(taken.resolve("by something else"));
 
-      assertThatThrownBy(() -> new RedisSnapshot().run(new RedisSnapshot.Wanted(), context))
+      assertThatThrownBy(() -> new RedisSnapshot().run(new RedisSnapshot.Parameters(), context))
           .hasMessageContaining("It rejects writes until a snapshot succeeds");
       assertThatThrownBy(() -> unit.call("SET", "k", "v")).hasMessageContaining("MISCONF");
 
       Files.delete(taken.resolve("by something else"));
       Files.delete(taken);
-      new RedisSnapshot().run(new RedisSnapshot.Wanted(), context);
+      new RedisSnapshot().run(new RedisSnapshot.Parameters(), context);
       assertThat(unit.call("SET", "k", "v")).isEqualTo("OK");
     }
   }
@@ -145,7 +145,7 @@ final class RedisBackupIT {
       ActionResult snapshot =
           new RedisSnapshot()
               .run(
-                  new RedisSnapshot.Wanted(),
+                  new RedisSnapshot.Parameters(),
                   new RedisUnitContext(unit).withStore(new FolderStore(unit.box())));
 
       assertThat(snapshot.values()).containsEntry("keys", "2");

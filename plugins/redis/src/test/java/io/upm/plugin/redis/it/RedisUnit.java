@@ -293,7 +293,7 @@ final class RedisUnit implements AutoCloseable {
     try (RedisSession session = RedisSession.open(login, ANSWER)) {
       return session.call(words);
     } catch (RedisFailure e) {
-      throw new IllegalStateException(String.join(" ", words) + ": " + e.sentence(), e);
+      throw new IllegalStateException(String.join(" ", words) + ": " + e.message(), e);
     }
   }
 
@@ -302,7 +302,7 @@ final class RedisUnit implements AutoCloseable {
     try (RedisSession session = session("admin")) {
       return session.call(words);
     } catch (RedisFailure e) {
-      throw new IllegalStateException(String.join(" ", words) + ": " + e.sentence(), e);
+      throw new IllegalStateException(String.join(" ", words) + ": " + e.message(), e);
     }
   }
 

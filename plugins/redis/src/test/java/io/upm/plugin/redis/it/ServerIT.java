@@ -126,7 +126,7 @@ final class ServerIT {
       session.call("CONFIG", "SET", name, value);
       return Optional.empty();
     } catch (RedisFailure e) {
-      return Optional.of(e.sentence());
+      return Optional.of(e.message());
     }
   }
 

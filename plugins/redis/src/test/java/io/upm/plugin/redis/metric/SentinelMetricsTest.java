@@ -2,14 +2,14 @@ package io.upm.plugin.redis.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.redis.client.Info;
+import io.upm.plugin.redis.client.RedisInfo;
 import org.junit.jupiter.api.Test;
 
 class SentinelMetricsTest {
   @Test
   void tellsOfEachSourceThatItWatches() {
-    Info info =
-        Info.parse(
+    RedisInfo info =
+        RedisInfo.parse(
             """
             # Sentinel
             sentinel_masters:2

@@ -42,9 +42,9 @@ class AclRulesTest {
   @Test
   void aPasswordIsNotRepeated() {
     var options = new ApplyAclUser.Options("on >secret ~* +@all");
-    var wanted = new ApplyAclUser.Wanted("shop", "key", options, null);
+    var wanted = new ApplyAclUser.Parameters("shop", "key", options, null);
 
-    assertThat(AclRules.holdPassword("~a>b &c#d (%R~e +get)")).isFalse();
+    assertThat(AclRules.containsPassword("~a>b &c#d (%R~e +get)")).isFalse();
     assertThatThrownBy(wanted::rules)
         .isInstanceOf(PluginException.class)
         .hasMessageContaining("put it in the Secret")

@@ -39,7 +39,7 @@ class LostSourceTest {
                 model
                         .memory
                         .intent()
-                        .filter(intent -> intent.notes().containsKey(RedisFailover.CUT))
+                        .filter(intent -> intent.notes().containsKey(RedisFailover.DETACHED_AT))
                         .isPresent()
                     ? seen.with(seen.at().plus(early), seen.servers())
                     : seen;
@@ -85,12 +85,12 @@ class LostSourceTest {
     assertThat(successor(model)).isEmpty();
     model.turn();
     assertThat(model.turn()).isInstanceOf(Decision.WaitFor.class);
-    assertThat(model.server("b").state().isClosed()).isFalse();
-    assertThat(model.server("c").state().isClosed()).as("its clients would come back").isTrue();
+    assertThat(model.server("b").state().isDetached()).isFalse();
+    assertThat(model.server("c").state().isDetached()).as("its clients would come back").isTrue();
 
     model.pass(Duration.ofSeconds(2));
     assertThat(model.settle()).isInstanceOf(Decision.Nothing.class);
-    assertThat(model.server("c").state().linked()).isTrue();
+    assertThat(model.server("c").state().isLinkUp()).isTrue();
   }
 
   private static Optional<String> successor(RedisModel model) {

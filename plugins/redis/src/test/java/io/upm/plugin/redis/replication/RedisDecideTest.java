@@ -66,7 +66,7 @@ class RedisDecideTest {
       model.pass(Duration.ofMillis(500));
     }
 
-    assertThat(model.now).isAfterOrEqualTo(began.plus(ShutOut.after(ShutOut.LAG)));
+    assertThat(model.now).isAfterOrEqualTo(began.plus(FencingDelay.forLag(FencingDelay.MAX_LAG)));
     assertThat(old.takesWrites()).isFalse();
     model.settle();
     assertThat(model.writable()).containsExactly("b");
@@ -86,8 +86,8 @@ class RedisDecideTest {
 
     model.settle();
 
-    assertThat(source.lag).isEqualTo(ShutOut.LAG);
-    assertThat(new RedisSituation.Facts(model.memory).lag()).isEqualTo(ShutOut.LAG);
+    assertThat(source.lag).isEqualTo(FencingDelay.MAX_LAG);
+    assertThat(new RedisSituation.Facts(model.memory).lag()).isEqualTo(FencingDelay.MAX_LAG);
     source.lag = 1;
     model.settle();
     assertThat(source.lag).as("somebody's choice").isEqualTo(1);
@@ -321,12 +321,12 @@ class RedisDecideTest {
     RedisModel.Server old = model.server("a");
     old.restart();
     old.data = new ArrayList<>(List.of(1));
-    old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.UNTOLD);
+    old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.UNREPORTED);
     assertThat(model.settle())
         .asString()
         .contains("its volume has the latest data", "port 2214 of a, or restart its Pod");
 
-    old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.OLD);
+    old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.STALE);
     model.settle();
 
     assertThat(model.writable()).containsExactly("b");
@@ -342,7 +342,7 @@ class RedisDecideTest {
       three.write(three.server("a"), List.of(three.server("b"), three.server("c")));
       three.servers.values().forEach(RedisModel.Server::restart);
       three.server("a").files =
-          new RedisServerState.Files(false, true, RedisServerState.Volume.OLD, three.now);
+          new RedisServerState.Files(false, true, RedisServerState.Volume.STALE, three.now);
       three.server("c").files =
           new RedisServerState.Files(
               false, true, RedisServerState.Volume.USED, three.now.plusSeconds(seconds));
@@ -376,7 +376,7 @@ class RedisDecideTest {
     model.servers.values().forEach(RedisModel.Server::restart);
     RedisModel.Server old = model.server("a");
     old.data.clear();
-    old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.UNTOLD);
+    old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.UNREPORTED);
     assertThat(model.settle()).asString().contains("its volume has the latest data");
 
     old.files = new RedisServerState.Files(false, true, RedisServerState.Volume.NEW);

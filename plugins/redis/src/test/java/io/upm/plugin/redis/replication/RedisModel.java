@@ -26,9 +26,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Servers as far as decisions see them, with clients that write and wait for replicas. */
-final class RedisModel {
+public final class RedisModel {
   /** Of a server that has read its append-only file. */
-  static final Files READ = new Files(false, true, Volume.USED);
+  public static final Files READ = new Files(false, true, Volume.USED);
 
   final Map<String, Server> servers = new LinkedHashMap<>();
   final List<String> journal = new ArrayList<>();
@@ -123,14 +123,14 @@ final class RedisModel {
     /** What it says to everybody instead of an answer; empty when it answers. */
     String busy = "";
 
-    Optional<Address> upstream = Optional.of(Address.NOBODY);
+    Optional<Address> upstream = Optional.of(Address.NO_SOURCE);
     List<Integer> data = new ArrayList<>();
     String history;
     String former = "";
     int needed;
 
     /** As its file has it. */
-    int lag = ShutOut.LONGEST_LAG;
+    int lag = FencingDelay.LONGEST_SUPPORTED_LAG;
 
     int priority = 100;
     String version = "7.0.15";
@@ -146,7 +146,7 @@ final class RedisModel {
     /** It still reads its files, and has read none of its keys. */
     void beginsToRead() {
       restart();
-      files = new Files(true, files.appends(), Volume.USED);
+      files = new Files(true, files.hasAof(), Volume.USED);
     }
 
     void hasRead() {
@@ -168,9 +168,9 @@ final class RedisModel {
       run = fresh("run");
       history = fresh("history");
       former = "";
-      upstream = Optional.of(Address.NOBODY);
+      upstream = Optional.of(Address.NO_SOURCE);
       needed = 0;
-      lag = ShutOut.LONGEST_LAG;
+      lag = FencingDelay.LONGEST_SUPPORTED_LAG;
       heard.clear();
     }
 
@@ -207,12 +207,12 @@ final class RedisModel {
           run,
           version,
           upstream,
-          linked ? 0 : RedisServerState.APART,
+          linked ? 0 : RedisServerState.DISCONNECTED,
           false,
           new History(history, former, keys),
           keys,
           files,
-          new RedisServerState.Need(needed, lag),
+          new RedisServerState.MinReplicas(needed, lag),
           (int) servers.values().stream().filter(other -> other.hears(this)).count(),
           priority,
           RedisServerState.Tls.NONE);
@@ -333,30 +333,31 @@ final class RedisModel {
   private void act(Step step) {
     Server server = server(step.node());
     switch (step.kind()) {
-      case RedisSteps.CLOSE -> server.upstream = Optional.of(Address.NOBODY);
-      case RedisSteps.LEAVE ->
+      case RedisSteps.MAKE_READ_ONLY -> server.upstream = Optional.of(Address.NO_SOURCE);
+      case RedisSteps.DETACH_REPLICAS ->
           List.of(step.argument(RedisSteps.REPLICAS).split(",", -1))
               .forEach(name ->
-                  Objects.requireNonNull(servers.get(name)).upstream = Optional.of(Address.NOBODY));
-      case RedisSteps.OPEN -> {
+                  Objects.requireNonNull(servers.get(name)).upstream =
+                      Optional.of(Address.NO_SOURCE));
+      case RedisSteps.MAKE_WRITABLE -> {
         server.needed = 0;
         server.upstream = Optional.empty();
         server.former = server.history;
         server.history = fresh("history");
       }
-      case RedisSteps.FOLLOW ->
+      case RedisSteps.REPLICATE ->
           server.upstream =
               Optional.of(
                   new Address(
                       step.argument(RedisSteps.HOST),
                       Integer.parseInt(step.argument(RedisSteps.PORT))));
-      case RedisSteps.NEED -> {
-        server.lag = Math.min(server.lag, ShutOut.LAG);
+      case RedisSteps.REQUIRE_REPLICAS -> {
+        server.lag = Math.min(server.lag, FencingDelay.MAX_LAG);
         server.needed = Integer.parseInt(step.argument(RedisSteps.COUNT));
       }
       case RedisSteps.HAND_OVER -> {
         if (replicate(server(step.argument(RedisSteps.TO))) == 1) {
-          server.upstream = Optional.of(Address.NOBODY);
+          server.upstream = Optional.of(Address.NO_SOURCE);
         }
       }
       default -> throw new AssertionError(step.toString());

@@ -2,7 +2,7 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.redis.replication.RedisServerState.Files;
 import io.upm.plugin.redis.replication.RedisServerState.History;
-import io.upm.plugin.redis.replication.RedisServerState.Need;
+import io.upm.plugin.redis.replication.RedisServerState.MinReplicas;
 import io.upm.plugin.redis.replication.RedisServerState.Volume;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
@@ -40,7 +40,7 @@ enum RedisMutant {
     RedisObservation see(RedisObservation observed, Memory memory) {
       return with(
           observed,
-          state -> new History(state.history().id(), state.history().former(), Long.MAX_VALUE));
+          state -> new History(state.history().id(), state.history().previousId(), Long.MAX_VALUE));
     }
   },
 
@@ -64,7 +64,7 @@ enum RedisMutant {
   LEAVES_RIVALS_OPEN {
     @Override
     Decision say(Decision decision) {
-      return decision instanceof Perform(Step step) && step.kind().equals(RedisSteps.CLOSE)
+      return decision instanceof Perform(Step step) && step.kind().equals(RedisSteps.MAKE_READ_ONLY)
           ? new Decision.Nothing()
           : decision;
     }
@@ -88,7 +88,7 @@ enum RedisMutant {
 
     private static Files read(RedisServerState state) {
       Volume volume = state.keys() == 0 ? Volume.NEW : Volume.USED;
-      return new Files(false, state.files().appends(), volume);
+      return new Files(false, state.files().hasAof(), volume);
     }
   },
 
@@ -104,7 +104,7 @@ enum RedisMutant {
   TRUSTS_OUTDATED_FILES {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
-      return changed(observed, state -> trusted(state, state.files().appends()));
+      return changed(observed, state -> trusted(state, state.files().hasAof()));
     }
   },
 
@@ -115,8 +115,8 @@ enum RedisMutant {
       return changed(
           observed,
           state ->
-              state.need().lag() == 0
-                  ? with(state, new Need(SimulatedNeed.BY_HAND, ShutOut.LAG))
+              state.minReplicas().lag() == 0
+                  ? with(state, new MinReplicas(SimulatedNeed.BY_HAND, FencingDelay.MAX_LAG))
                   : state);
     }
   };
@@ -154,31 +154,31 @@ enum RedisMutant {
     Volume volume = state.files().volume();
     return in(
         state.history(),
-        new Files(state.isLoading(), appends, volume == Volume.OLD ? Volume.USED : volume),
+        new Files(state.isLoading(), appends, volume == Volume.STALE ? Volume.USED : volume),
         state);
   }
 
   private static RedisServerState in(History history, Files files, RedisServerState state) {
-    return copy(state, history, files, state.need());
+    return copy(state, history, files, state.minReplicas());
   }
 
-  private static RedisServerState with(RedisServerState state, Need need) {
+  private static RedisServerState with(RedisServerState state, MinReplicas need) {
     return copy(state, state.history(), state.files(), need);
   }
 
   private static RedisServerState copy(
-      RedisServerState state, History history, Files files, Need need) {
+      RedisServerState state, History history, Files files, MinReplicas need) {
     return new RedisServerState(
         state.runId(),
         state.version(),
         state.upstream(),
-        state.missed(),
+        state.missedPings(),
         state.syncing(),
         history,
         state.keys(),
         files,
         need,
-        state.followers(),
+        state.connectedReplicas(),
         state.priority(),
         state.tls());
   }

@@ -41,11 +41,11 @@ class RedisReplicationSimulationTest {
         .as("what was come across")
         .containsEntry("histories", HISTORIES)
         .containsKeys(
-            RedisSteps.CLOSE,
-            RedisSteps.LEAVE,
-            RedisSteps.OPEN,
-            RedisSteps.FOLLOW,
-            RedisSteps.NEED,
+            RedisSteps.MAKE_READ_ONLY,
+            RedisSteps.DETACH_REPLICAS,
+            RedisSteps.MAKE_WRITABLE,
+            RedisSteps.REPLICATE,
+            RedisSteps.REQUIRE_REPLICAS,
             RedisSteps.HAND_OVER,
             "data lost",
             "given all data");

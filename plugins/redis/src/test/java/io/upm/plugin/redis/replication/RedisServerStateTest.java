@@ -2,7 +2,7 @@ package io.upm.plugin.redis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.plugin.redis.client.Info;
+import io.upm.plugin.redis.client.RedisInfo;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,16 +15,17 @@ class RedisServerStateTest {
   void aSourceThatDoesNotMindItsReplicasInTimePromisesNothing(String lag, int needed) {
     var settings = Map.of("min-replicas-to-write", "1", "min-replicas-max-lag", lag);
 
-    assertThat(RedisServerState.of(Info.parse("role:master"), settings).needed()).isEqualTo(needed);
+    assertThat(RedisServerState.of(RedisInfo.parse("role:master"), settings).requiredReplicas())
+        .isEqualTo(needed);
   }
 
   @Test
   void oneThatIsGivenAllDataDoesNotReadItsOwn() {
     String replica = "role:slave\r\nmaster_host:a\r\nmaster_port:1\r\nloading:1\r\n";
 
-    assertThat(RedisServerState.of(Info.parse(replica), Map.of()).isLoading()).isTrue();
+    assertThat(RedisServerState.of(RedisInfo.parse(replica), Map.of()).isLoading()).isTrue();
     assertThat(
-            RedisServerState.of(Info.parse(replica + "master_sync_in_progress:1"), Map.of())
+            RedisServerState.of(RedisInfo.parse(replica + "master_sync_in_progress:1"), Map.of())
                 .isLoading())
         .isFalse();
   }

@@ -214,6 +214,6 @@ final class SimulatedFiles {
   }
 
   Files state() {
-    return new Files(loading(), enabled, blank ? Volume.NEW : old ? Volume.OLD : Volume.USED);
+    return new Files(loading(), enabled, blank ? Volume.NEW : old ? Volume.STALE : Volume.USED);
   }
 }

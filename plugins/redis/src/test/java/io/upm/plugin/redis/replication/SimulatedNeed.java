@@ -1,6 +1,6 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.RedisServerState.Need;
+import io.upm.plugin.redis.replication.RedisServerState.MinReplicas;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,7 +14,7 @@ final class SimulatedNeed {
   private static final Duration CRON = Duration.ofSeconds(1);
 
   private int replicas;
-  private int lag = ShutOut.LONGEST_LAG;
+  private int lag = FencingDelay.LONGEST_SUPPORTED_LAG;
   private int good;
   private Instant counted = Instant.EPOCH;
 
@@ -25,7 +25,7 @@ final class SimulatedNeed {
   /** As its file has it. */
   void reset() {
     replicas = 0;
-    lag = ShutOut.LONGEST_LAG;
+    lag = FencingDelay.LONGEST_SUPPORTED_LAG;
     good = 0;
   }
 
@@ -42,7 +42,7 @@ final class SimulatedNeed {
   }
 
   void set(int number) {
-    lag = lag == 0 ? ShutOut.LAG : Math.min(lag, ShutOut.LAG);
+    lag = lag == 0 ? FencingDelay.MAX_LAG : Math.min(lag, FencingDelay.MAX_LAG);
     replicas = number;
   }
 
@@ -59,12 +59,12 @@ final class SimulatedNeed {
     }
   }
 
-  Need state() {
-    return Need.of(
+  MinReplicas state() {
+    return MinReplicas.of(
         Map.of(
-            RedisServerState.NEEDED,
+            RedisServerState.MIN_REPLICAS,
             String.valueOf(replicas),
-            RedisServerState.LAG,
+            RedisServerState.MAX_LAG,
             String.valueOf(lag)));
   }
 

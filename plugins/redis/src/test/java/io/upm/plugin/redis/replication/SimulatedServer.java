@@ -36,7 +36,7 @@ final class SimulatedServer {
   int life;
 
   /** Empty for a master. */
-  Optional<Address> upstream = Optional.of(Address.NOBODY);
+  Optional<Address> upstream = Optional.of(Address.NO_SOURCE);
 
   final SimulatedNeed need = new SimulatedNeed();
   final SimulatedFiles files;
@@ -113,7 +113,7 @@ final class SimulatedServer {
         runId(),
         "7.0.15",
         upstream,
-        connectedTo >= 0 ? silence : RedisServerState.APART,
+        connectedTo >= 0 ? silence : RedisServerState.DISCONNECTED,
         syncedAt != null,
         isLoading() ? new History(runId(), "", 0) : new History(id, former, offset),
         files.keys(),
@@ -180,7 +180,7 @@ final class SimulatedServer {
       return false;
     }
     successor.receive(this);
-    follow(Address.NOBODY);
+    follow(Address.NO_SOURCE);
     return true;
   }
 
@@ -214,7 +214,7 @@ final class SimulatedServer {
 
   /** An append-only file has each write, and knows no place in a history, as a snapshot does. */
   void start() {
-    upstream = Optional.of(Address.NOBODY);
+    upstream = Optional.of(Address.NO_SOURCE);
     need.reset();
     pausedUntil = Instant.EPOCH;
     former = "";
@@ -335,7 +335,7 @@ final class SimulatedServer {
   }
 
   private boolean isClosed() {
-    return upstream.filter(Address.NOBODY::equals).isPresent();
+    return upstream.filter(Address.NO_SOURCE::equals).isPresent();
   }
 
   /** Gets what is new, and says so. */

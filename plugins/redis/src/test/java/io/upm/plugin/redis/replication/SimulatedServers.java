@@ -124,10 +124,10 @@ final class SimulatedServers
   /** Replicas that were read a moment before their source are read once more. */
   @Override
   public RedisObservation observation(Map<String, Reading<RedisServerState>> first) {
-    long most = RedisObservation.writtenBy(first.values());
+    long most = RedisObservation.sourceOffset(first.values());
     var readings = new HashMap<>(first);
     readings.replaceAll((name, reading) ->
-        reading.value().filter(state -> state.mayLack(most) && answers(name)).isPresent()
+        reading.value().filter(state -> state.mayBeBehind(most) && answers(name)).isPresent()
             ? Reading.of(read(name), world.clock(World.RUNTIME))
             : reading);
     Set<String> ended =
@@ -147,14 +147,14 @@ final class SimulatedServers
   public void check(Step step) {
     looked.put(step, world.now());
     switch (step.kind()) {
-      case RedisSteps.OPEN -> checkOthers(step);
-      case RedisSteps.FOLLOW -> checkSource(step);
+      case RedisSteps.MAKE_WRITABLE -> checkOthers(step);
+      case RedisSteps.REPLICATE -> checkSource(step);
       default -> {}
     }
   }
 
   private void checkOthers(Step step) {
-    List<String> apart = List.of(step.argument(RedisSteps.APART).split(",", -1));
+    List<String> apart = List.of(step.argument(RedisSteps.FOREIGN).split(",", -1));
     servers.values().stream()
         .filter(other -> !other.name.equals(step.node()) && !apart.contains(other.name))
         .filter(other -> answers(other.name) && other.isMaster())
@@ -166,7 +166,8 @@ final class SimulatedServers
 
   private void checkSource(Step step) {
     SimulatedServer source = server(step.argument(RedisSteps.SOURCE));
-    boolean same = source.isMaster() && source.runId().equals(step.argument(RedisSteps.SOURCE_RUN));
+    boolean same =
+        source.isMaster() && source.runId().equals(step.argument(RedisSteps.SOURCE_RUN_ID));
     if (!answers(source.name) || !same) {
       throw changed(step, source.name + " is not the source");
     }
@@ -175,24 +176,25 @@ final class SimulatedServers
   @Override
   public void act(Step step) {
     SimulatedServer server = server(step.node());
-    if (step.kind().equals(RedisSteps.LEAVE)) {
+    if (step.kind().equals(RedisSteps.DETACH_REPLICAS)) {
       leave(step);
       return;
     }
-    if (!server.runId().equals(step.argument(RedisSteps.RUN))) {
+    if (!server.runId().equals(step.argument(RedisSteps.RUN_ID))) {
       throw changed(step, "it was restarted");
     }
-    if (server.isLoading() && !step.kind().equals(RedisSteps.NEED)) {
+    if (server.isLoading() && !step.kind().equals(RedisSteps.REQUIRE_REPLICAS)) {
       throw changed(step, "it reads its files");
     }
     switch (step.kind()) {
-      case RedisSteps.CLOSE -> server.follow(Address.NOBODY);
-      case RedisSteps.OPEN -> open(server, step);
-      case RedisSteps.FOLLOW -> {
+      case RedisSteps.MAKE_READ_ONLY -> server.follow(Address.NO_SOURCE);
+      case RedisSteps.MAKE_WRITABLE -> open(server, step);
+      case RedisSteps.REPLICATE -> {
         server.unpause();
         server.follow(server(step.argument(RedisSteps.SOURCE)).address());
       }
-      case RedisSteps.NEED -> server.need.set(Integer.parseInt(step.argument(RedisSteps.COUNT)));
+      case RedisSteps.REQUIRE_REPLICAS ->
+          server.need.set(Integer.parseInt(step.argument(RedisSteps.COUNT)));
       case RedisSteps.HAND_OVER -> handOver(server, step);
       default -> throw new IllegalArgumentException("there is no step " + step.kind());
     }
@@ -203,7 +205,9 @@ final class SimulatedServers
         List.of(step.argument(RedisSteps.REPLICAS).split(",", -1)).stream()
             .map(this::server)
             .toList();
-    replicas.stream().filter(one -> answers(one.name)).forEach(one -> one.follow(Address.NOBODY));
+    replicas.stream()
+        .filter(one -> answers(one.name))
+        .forEach(one -> one.follow(Address.NO_SOURCE));
     if (!replicas.stream().allMatch(one -> answers(one.name))) {
       throw changed(step, "a server does not answer");
     }

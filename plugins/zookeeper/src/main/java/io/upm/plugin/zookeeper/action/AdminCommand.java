@@ -2,7 +2,7 @@ package io.upm.plugin.zookeeper.action;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -13,14 +13,14 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Sends a four-letter-word command to the server, and returns the reply. */
-public final class AdminCommand implements AgentAction<AdminCommand.Word> {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+public final class AdminCommand implements AgentAction<AdminCommand.Parameters> {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** The reply is truncated, because it is stored in the call's status. */
-  private static final int LONGEST = 16_000;
+  private static final int MAX_RESULT_LENGTH = 16_000;
 
   /** Parameters of the action. */
-  public record Word(
+  public record Parameters(
       @JsonPropertyDescription(
               "conf, mntr, srvr, or a command that the parameter four_letter_words lists.")
           @NotNull
@@ -34,26 +34,29 @@ public final class AdminCommand implements AgentAction<AdminCommand.Word> {
   }
 
   @Override
-  public ActionDescriptor<Word> descriptor() {
+  public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        "admin-command", Word.class, false, ActionDescriptor.Engine.RUNNING, false);
+        "admin-command", Parameters.class, false, ActionDescriptor.Engine.RUNNING, false);
   }
 
   @Override
-  public ActionResult run(Word wanted, ActionContext context) {
-    String answer = FourLetters.beside(context.instance(), LIMIT).tell(wanted.command()).strip();
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    String answer =
+        FourLetterWords.local(context.instance(), TIMEOUT)
+            .sendOrThrow(parameters.command())
+            .strip();
     // The server closes the connection for an unknown command.
-    if ((answer.isEmpty() && !wanted.command().startsWith("wch"))
+    if ((answer.isEmpty() && !parameters.command().startsWith("wch"))
         || answer.contains("not in the whitelist")) {
       throw Place.wrong(
           "command",
-          wanted.command(),
+          parameters.command(),
           "conf, mntr, srvr, or a command that the parameter four_letter_words lists");
     }
-    return answer.length() > LONGEST
+    return answer.length() > MAX_RESULT_LENGTH
         ? new ActionResult(
-            "the truncated reply to " + wanted.command(),
-            Map.of("answer", answer.substring(0, LONGEST)))
-        : new ActionResult("the reply to " + wanted.command(), Map.of("answer", answer));
+            "the truncated reply to " + parameters.command(),
+            Map.of("answer", answer.substring(0, MAX_RESULT_LENGTH)))
+        : new ActionResult("the reply to " + parameters.command(), Map.of("answer", answer));
   }
 }

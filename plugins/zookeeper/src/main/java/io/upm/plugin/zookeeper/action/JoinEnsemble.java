@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.zookeeper.client.Membership;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -21,12 +21,12 @@ import java.util.Optional;
  * Assigns a volume to an ensemble, as the topology has decided. The seed Unit keeps its data. Any
  * other Unit moves its data aside, because it has a different history, and syncs from the leader.
  */
-public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsemble.Admission> {
+public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsemble.Parameters> {
   public static final String NAME = "join";
   private static final String UNWRITABLE = "the data volume can't be written";
 
   /** Parameters of the action. */
-  public record Admission(
+  public record Parameters(
       @JsonPropertyDescription(
               "Token of the volume state that this call was decided for. The topology sets it.")
           @NotNull
@@ -54,33 +54,35 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
   }
 
   @Override
-  public ActionDescriptor<Admission> descriptor() {
+  public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        NAME, Admission.class, true, ActionDescriptor.Engine.STOPPED, false);
+        NAME, Parameters.class, true, ActionDescriptor.Engine.STOPPED, false);
   }
 
   @Override
-  public ActionResult run(Admission wanted, ActionContext context) {
-    MemberFolder folder = MemberFolder.of(context.instance());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    MemberDirectory folder = MemberDirectory.of(context.instance());
     folder.exchange().finish();
-    Optional<VolumeNote> note = folder.note().filter(one -> one.token().equals(wanted.token()));
+    Optional<ZookeeperVolumeState> note =
+        folder.state().filter(one -> one.token().equals(parameters.token()));
     if (note.isEmpty()) {
       return new ActionResult(
           "the volume has changed since this call was decided, so nothing was done", Map.of());
     }
-    Membership members = Membership.parse(wanted.members(), Long.parseLong(wanted.version(), 16));
-    boolean founds = wanted.token().equals(wanted.ensemble());
+    Membership members =
+        Membership.parse(parameters.members(), Long.parseLong(parameters.version(), 16));
+    boolean bootstraps = parameters.token().equals(parameters.ensemble());
     var result =
         new ActionResult(
-            (founds ? "the unit bootstraps ensemble " : "the unit joins ensemble ")
-                + wanted.ensemble(),
+            (bootstraps ? "the unit bootstraps ensemble " : "the unit joins ensemble ")
+                + parameters.ensemble(),
             Map.of());
-    if (founds) {
-      FileWork.run(UNWRITABLE, () -> folder.found(note.get(), members, clock.instant()));
+    if (bootstraps) {
+      FileWork.run(UNWRITABLE, () -> folder.bootstrap(note.get(), members, clock.instant()));
       return result;
     }
-    if (!Files.exists(folder.history())) {
-      FileWork.run(UNWRITABLE, () -> folder.enter(wanted.ensemble(), members));
+    if (!Files.exists(folder.versionDirectory())) {
+      FileWork.run(UNWRITABLE, () -> folder.join(parameters.ensemble(), members));
       return result;
     }
     return folder
@@ -89,8 +91,8 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
             DataExchange.REPLACED,
             0,
             clock,
-            (made, _) -> {
-              new MemberFolder(made).enter(wanted.ensemble(), members);
+            (target, _) -> {
+              new MemberDirectory(target).join(parameters.ensemble(), members);
               return result;
             });
   }

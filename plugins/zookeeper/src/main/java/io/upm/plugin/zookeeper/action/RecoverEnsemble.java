@@ -5,10 +5,10 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
-import io.upm.plugin.zookeeper.engine.HistoryCheck;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
 import io.upm.plugin.zookeeper.engine.SnapshotLoader;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.plugin.zookeeper.engine.ZookeeperDataCheck;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ActionContext;
@@ -28,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * Selects this Unit's data as the start of a new ensemble. All other members then move their data
  * aside, so this data is checked first.
  */
-public record RecoverEnsemble(InstantSource clock) implements AgentAction<RecoverEnsemble.Consent> {
+public record RecoverEnsemble(InstantSource clock)
+    implements AgentAction<RecoverEnsemble.Parameters> {
   private static final String UNREADABLE = "the data volume can't be read";
 
   /** Parameters of the action. */
-  public record Consent(
+  public record Parameters(
       @JsonPropertyDescription(
               "Must be true. Accepts the loss of writes that only other units have. Their"
                   + " data is moved aside on their volumes.")
@@ -64,26 +65,26 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
   }
 
   @Override
-  public ActionDescriptor<Consent> descriptor() {
+  public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        "recover", Consent.class, true, ActionDescriptor.Engine.STOPPED, false);
+        "recover", Parameters.class, true, ActionDescriptor.Engine.STOPPED, false);
   }
 
   /** The files of a server that may be running are checked once it is stopped. */
   @Override
-  public void precheck(Consent wanted, ActionContext context) {
-    MemberFolder folder = MemberFolder.of(context.instance());
-    if (wanted.from() != null || !FileWork.get(UNREADABLE, folder::hasSnapshot)) {
-      checkFiles(wanted, folder);
+  public void precheck(Parameters parameters, ActionContext context) {
+    MemberDirectory folder = MemberDirectory.of(context.instance());
+    if (parameters.from() != null || !FileWork.get(UNREADABLE, folder::hasSnapshot)) {
+      checkFiles(parameters, folder);
     }
   }
 
   @Override
-  public ActionResult run(Consent wanted, ActionContext context) {
-    MemberFolder folder = MemberFolder.of(context.instance());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    MemberDirectory folder = MemberDirectory.of(context.instance());
     folder.exchange().finish();
     context.progress(new ActionContext.Progress(0, 0, "checking the data"));
-    HistoryCheck data = checkFiles(wanted, folder);
+    ZookeeperDataCheck data = checkFiles(parameters, folder);
     checkLoadable(data, context);
     ActionResult result =
         data.snapshot().isEmpty()
@@ -92,8 +93,9 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
             : new ActionResult(
                 "a new ensemble starts with this unit's data, up to zxid " + data.position(),
                 Map.of("zxid", data.position()));
-    VolumeNote chosen = VolumeNote.fresh(VolumeNote.Standing.CHOSEN);
-    if (wanted.from() == null && data.damage().isEmpty()) {
+    ZookeeperVolumeState chosen =
+        ZookeeperVolumeState.unassigned(ZookeeperVolumeState.Status.CHOSEN);
+    if (parameters.from() == null && data.damage().isEmpty()) {
       FileWork.run("the data volume can't be written", () -> folder.write(chosen));
       return result;
     }
@@ -103,17 +105,17 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
             DataExchange.REPLACED,
             data.logs().values().stream().mapToLong(Long::longValue).sum(),
             clock,
-            (made, _) -> {
-              var copy = new MemberFolder(made);
-              data.copyIntactPart(Files.createDirectories(copy.history()));
+            (target, _) -> {
+              var copy = new MemberDirectory(target);
+              data.copyIntactPart(Files.createDirectories(copy.versionDirectory()));
               copy.write(chosen);
               return result;
             });
   }
 
-  private static HistoryCheck checkFiles(Consent wanted, MemberFolder current) {
+  private static ZookeeperDataCheck checkFiles(Parameters parameters, MemberDirectory current) {
     List<String> replaced = FileWork.get(UNREADABLE, current::replacedWithData);
-    String from = wanted.from();
+    String from = parameters.from();
     if (from != null && !replaced.contains(from)) {
       String allowed =
           replaced.isEmpty()
@@ -121,9 +123,10 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
               : String.join(", ", replaced);
       throw PluginException.user(new Problem("spec.parameters.from", from, allowed).sentence());
     }
-    MemberFolder source = from == null ? current : current.replaced(from);
-    HistoryCheck data = FileWork.get(UNREADABLE, () -> HistoryCheck.of(source.history()));
-    Optional<String> refusal = refusal(wanted, data);
+    MemberDirectory source = from == null ? current : current.replaced(from);
+    ZookeeperDataCheck data =
+        FileWork.get(UNREADABLE, () -> ZookeeperDataCheck.of(source.versionDirectory()));
+    Optional<String> refusal = refusal(parameters, data);
     if (refusal.isPresent()) {
       throw PluginException.user(
           replaced.isEmpty() || from != null
@@ -135,8 +138,8 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
     return data;
   }
 
-  private static Optional<String> refusal(Consent wanted, HistoryCheck data) {
-    if (data.damage().isPresent() && !"true".equals(wanted.discardDamaged())) {
+  private static Optional<String> refusal(Parameters parameters, ZookeeperDataCheck data) {
+    if (data.damage().isPresent() && !"true".equals(parameters.discardDamaged())) {
       String lastResort =
           data.snapshot().isPresent()
               ? "keep the transactions up to zxid " + data.position()
@@ -147,7 +150,7 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
                   + " discardDamaged to \"true\" to %s")
               .formatted(data.damage().get(), lastResort));
     }
-    if (data.snapshot().isEmpty() && !"true".equals(wanted.allowEmpty())) {
+    if (data.snapshot().isEmpty() && !"true".equals(parameters.allowEmpty())) {
       return Optional.of(
           "this unit has no data: run recover on a unit that has data, or set the"
               + " parameter allowEmpty to \"true\" for an empty ensemble");
@@ -155,7 +158,7 @@ public record RecoverEnsemble(InstantSource clock) implements AgentAction<Recove
     return Optional.empty();
   }
 
-  private static void checkLoadable(HistoryCheck data, ActionContext context) {
+  private static void checkLoadable(ZookeeperDataCheck data, ActionContext context) {
     if (data.snapshot().isEmpty()) {
       return;
     }

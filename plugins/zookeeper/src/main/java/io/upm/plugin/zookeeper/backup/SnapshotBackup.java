@@ -6,10 +6,10 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.ServingMember;
-import io.upm.plugin.zookeeper.engine.HistoryFiles;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
+import io.upm.plugin.zookeeper.engine.ZookeeperDataFiles;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
@@ -43,14 +43,14 @@ public final class SnapshotBackup extends BackupAction<BackupParameters> {
   }
 
   @Override
-  public ActionResult run(BackupParameters wanted, ActionContext context) {
+  public ActionResult run(BackupParameters parameters, ActionContext context) {
     Instance instance = context.instance();
-    try (NewBackup backup = begin(wanted, context)) {
+    try (NewBackup backup = begin(parameters, context)) {
       return FileWork.get(
           "the data can't be read",
           () -> {
             try (var staging = StagingFolder.make(instance.layout().data(), ".backup-")) {
-              Map<String, String> position = gather(instance, staging.path());
+              Map<String, String> position = stageFiles(instance, staging.path());
               backup.putFile(SNAPSHOT, staging.path().resolve(SNAPSHOT));
               backup.putFile(LOG, staging.path().resolve(LOG));
               backup.publish(position);
@@ -60,20 +60,21 @@ public final class SnapshotBackup extends BackupAction<BackupParameters> {
     }
   }
 
-  private static Map<String, String> gather(Instance instance, Path staging) throws IOException {
-    var history = new HistoryFiles(MemberFolder.of(instance).history());
+  private static Map<String, String> stageFiles(Instance instance, Path staging)
+      throws IOException {
+    var history = new ZookeeperDataFiles(MemberDirectory.of(instance).versionDirectory());
     ServingMember before = serving(instance);
     long from = history.linkSnapshot(staging.resolve(SNAPSHOT));
     // This zxid is committed and covers the whole snapshot. The end of the log may be uncommitted.
-    ServingMember at = serving(instance);
-    int largest = history.copyLog(from, at.zxid(), staging.resolve(LOG));
+    ServingMember after = serving(instance);
+    int largest = history.copyLog(from, after.zxid(), staging.resolve(LOG));
     // A new leader may have made the server truncate its log or load another snapshot.
     if (before.zxid() >> 32 != serving(instance).zxid() >> 32) {
       throw PluginException.retryable("a new leader was elected during the backup", null);
     }
     return Map.of(
         "zxid",
-        at.position(),
+        after.position(),
         SNAPSHOT_ZXID,
         "0x" + Long.toHexString(from),
         LARGEST,
@@ -81,7 +82,7 @@ public final class SnapshotBackup extends BackupAction<BackupParameters> {
   }
 
   private static ServingMember serving(Instance instance) throws IOException {
-    return FourLetters.beside(instance, Duration.ofSeconds(10))
+    return FourLetterWords.local(instance, Duration.ofSeconds(10))
         .read()
         .orElseThrow(() ->
             PluginException.retryable("the server has no leader, so its data may be stale", null));

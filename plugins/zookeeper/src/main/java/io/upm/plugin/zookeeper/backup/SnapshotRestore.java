@@ -5,11 +5,11 @@ import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
-import io.upm.plugin.zookeeper.engine.HistoryCheck;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
 import io.upm.plugin.zookeeper.engine.SnapshotLoader;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
-import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
+import io.upm.plugin.zookeeper.engine.ZookeeperDataCheck;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -45,18 +45,19 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
   }
 
   @Override
-  public void precheck(RestoreParameters wanted, ActionContext context) {
-    DataExchange exchange = MemberFolder.of(context.instance()).exchange();
-    exchange.checkOverwrite(wanted.overwrite());
-    exchange.checkRoom(readable(wanted, context).bytes());
+  public void precheck(RestoreParameters parameters, ActionContext context) {
+    DataExchange exchange = MemberDirectory.of(context.instance()).exchange();
+    exchange.checkOverwrite(parameters.overwrite());
+    exchange.checkRoom(findReadableBackup(parameters, context).bytes());
   }
 
   /**
    * Checks the log's largest transaction from the manifest. The snapshot is test-loaded after the
    * download.
    */
-  private static FoundBackup readable(RestoreParameters wanted, ActionContext context) {
-    FoundBackup backup = FoundBackup.find(wanted.from(), ZookeeperEngine.DESCRIPTOR, context);
+  private static FoundBackup findReadableBackup(
+      RestoreParameters parameters, ActionContext context) {
+    FoundBackup backup = FoundBackup.find(parameters.from(), ZookeeperEngine.DESCRIPTOR, context);
     long largest =
         Long.parseLong(backup.manifest().position().getOrDefault(SnapshotBackup.LARGEST, "0"));
     ZookeeperConfig.requireBuffer(context.instance(), largest, "the backup");
@@ -64,23 +65,23 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
   }
 
   @Override
-  public ActionResult run(RestoreParameters wanted, ActionContext context) {
-    DataExchange exchange = MemberFolder.of(context.instance()).exchange();
+  public ActionResult run(RestoreParameters parameters, ActionContext context) {
+    DataExchange exchange = MemberDirectory.of(context.instance()).exchange();
     return exchange
-        .resume(NAME, wanted.overwrite())
+        .resume(NAME, parameters.overwrite())
         .orElseGet(() -> {
-          FoundBackup backup = readable(wanted, context);
+          FoundBackup backup = findReadableBackup(parameters, context);
           // restoreFrom also restores to every Unit that is added later or has lost its volume.
           // That must not roll back the ensemble.
-          Standing standing = exchange.hasData() ? Standing.CHOSEN : Standing.RESTORED;
+          Status status = exchange.hasData() ? Status.CHOSEN : Status.RESTORED;
           return exchange.replace(
               DataExchange.REPLACED,
               backup.bytes(),
               clock,
-              (made, _) -> {
-                var folder = new MemberFolder(made);
-                load(backup, Files.createDirectories(folder.history()), context);
-                folder.write(VolumeNote.fresh(standing));
+              (target, _) -> {
+                var folder = new MemberDirectory(target);
+                load(backup, Files.createDirectories(folder.versionDirectory()), context);
+                folder.write(ZookeeperVolumeState.unassigned(status));
                 return new ActionResult(
                     "backup %s is restored".formatted(backup.place()),
                     backup.manifest().position());
@@ -101,7 +102,7 @@ public record SnapshotRestore(InstantSource clock) implements AgentAction<Restor
     backup.getFile(
         SnapshotBackup.LOG, history.resolve("log." + Long.toHexString(zxid + 1)), _ -> {});
     context.progress(new ActionContext.Progress(0, 0, "checking"));
-    Optional<String> damage = HistoryCheck.of(history).damage();
+    Optional<String> damage = ZookeeperDataCheck.of(history).damage();
     if (damage.isPresent()) {
       throw PluginException.user(
           "the backup can't be loaded, because %s: restore another one".formatted(damage.get()));

@@ -30,7 +30,7 @@ public final class AdminSession implements AutoCloseable {
   private static final int SASL = 102;
   private static final int CLOSE = -11;
   private static final int SESSION_MILLIS = 10_000;
-  private static final int LONGEST_ANSWER = 1 << 20;
+  private static final int MAX_REPLY_BYTES = 1 << 20;
   public static final String WRONG_PASSWORD =
       "the server rejects the user or password: it loads the Secret's credentials"
           + " at its next restart";
@@ -51,11 +51,12 @@ public final class AdminSession implements AutoCloseable {
   }
 
   /** Logs in with SASL DIGEST-MD5, using the first password that the server accepts. */
-  public static AdminSession open(FourLetters server, Credential credential) throws IOException {
+  public static AdminSession open(FourLetterWords server, Credential credential)
+      throws IOException {
     return new FirstPassword<>(IOException.class, e -> WRONG_PASSWORD.equals(e.getMessage()))
         .open(
             credential,
-            server.limit(),
+            server.timeout(),
             (password, _) -> {
               var session = new AdminSession(server.connect());
               try {
@@ -78,7 +79,7 @@ public final class AdminSession implements AutoCloseable {
    */
   public void reconfigure(String joining, String leaving, long version) throws IOException {
     byte[] body =
-        join(
+        concat(
             text(joining),
             text(leaving),
             text(""),
@@ -108,17 +109,17 @@ public final class AdminSession implements AutoCloseable {
             "zookeeper",
             "zk-sasl-md5",
             null,
-            callbacks -> Stream.of(callbacks).forEach(one -> answer(one, user, password)));
+            callbacks -> Stream.of(callbacks).forEach(one -> handleCallback(one, user, password)));
     byte[] token = new byte[0];
     while (!sasl.isComplete()) {
-      ByteBuffer reply = request(SASL, sized(token));
+      ByteBuffer reply = request(SASL, lengthPrefixed(token));
       byte[] challenge = new byte[Math.max(0, reply.getInt())];
       reply.get(challenge);
       token = sasl.evaluateChallenge(challenge);
     }
   }
 
-  private static void answer(Callback callback, String user, Password password) {
+  private static void handleCallback(Callback callback, String user, Password password) {
     switch (callback) {
       case NameCallback name -> name.setName(user);
       case PasswordCallback secret -> secret.setPassword(password.reveal().toCharArray());
@@ -129,7 +130,7 @@ public final class AdminSession implements AutoCloseable {
 
   private ByteBuffer request(int type, byte[] body) throws IOException {
     ByteBuffer reply =
-        exchange(join(ByteBuffer.allocate(8).putInt(++requests).putInt(type).array(), body));
+        exchange(concat(ByteBuffer.allocate(8).putInt(++requests).putInt(type).array(), body));
     // The error code follows the request id and a zxid.
     int error = reply.position(12).getInt();
     if (error != 0) {
@@ -139,27 +140,29 @@ public final class AdminSession implements AutoCloseable {
   }
 
   private ByteBuffer exchange(byte[] packet) throws IOException {
-    socket.getOutputStream().write(sized(packet));
+    socket.getOutputStream().write(lengthPrefixed(packet));
     var in = new DataInputStream(socket.getInputStream());
     byte[] length = in.readNBytes(4);
     if (length.length < 4) {
       throw new EOFException("the server closed the connection");
     }
-    byte[] reply = new byte[Math.clamp(ByteBuffer.wrap(length).getInt(), 0, LONGEST_ANSWER)];
+    byte[] reply = new byte[Math.clamp(ByteBuffer.wrap(length).getInt(), 0, MAX_REPLY_BYTES)];
     in.readFully(reply);
     return ByteBuffer.wrap(reply);
   }
 
   /** Encodes a string. An empty string is sent as null. */
   private static byte[] text(String text) {
-    return text.isEmpty() ? ByteBuffer.allocate(4).putInt(-1).array() : sized(text.getBytes(UTF_8));
+    return text.isEmpty()
+        ? ByteBuffer.allocate(4).putInt(-1).array()
+        : lengthPrefixed(text.getBytes(UTF_8));
   }
 
-  private static byte[] sized(byte[] bytes) {
+  private static byte[] lengthPrefixed(byte[] bytes) {
     return ByteBuffer.allocate(4 + bytes.length).putInt(bytes.length).put(bytes).array();
   }
 
-  private static byte[] join(byte[]... parts) {
+  private static byte[] concat(byte[]... parts) {
     var all = new ByteArrayOutputStream();
     Stream.of(parts).forEach(all::writeBytes);
     return all.toByteArray();

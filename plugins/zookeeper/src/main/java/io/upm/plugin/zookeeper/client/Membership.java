@@ -55,23 +55,23 @@ public record Membership(SortedMap<Integer, String> servers, long version) {
     return new Membership(more, Math.max(0, version - 1));
   }
 
-  public boolean lists(int id) {
+  public boolean contains(int id) {
     return servers.containsKey(id);
   }
 
-  public boolean votes(int id) {
+  public boolean isVoter(int id) {
     return servers.getOrDefault(id, "").contains(":" + VOTER);
   }
 
   /** The ids of the voters. */
   public List<Integer> voters() {
-    return servers.keySet().stream().filter(this::votes).toList();
+    return servers.keySet().stream().filter(this::isVoter).toList();
   }
 
-  public String text(String between) {
+  public String text(String separator) {
     return servers.entrySet().stream()
         .map(server -> SERVER + server.getKey() + "=" + server.getValue())
-        .collect(Collectors.joining(between));
+        .collect(Collectors.joining(separator));
   }
 
   private static String address(String host, String role, int port) {

@@ -32,12 +32,12 @@ public record ServingMember(
    * serving for both.
    */
   static Optional<ServingMember> parse(String srvr, String conf) {
-    Map<String, String> said = new HashMap<>(FourLetters.pairs(srvr, ": "));
-    said.putAll(FourLetters.pairs(conf, "="));
-    if (!said.keySet().containsAll(List.of("Mode", "Zxid", "serverId", "dataDir", "version"))) {
+    Map<String, String> fields = new HashMap<>(FourLetterWords.pairs(srvr, ": "));
+    fields.putAll(FourLetterWords.pairs(conf, "="));
+    if (!fields.keySet().containsAll(List.of("Mode", "Zxid", "serverId", "dataDir", "version"))) {
       return Optional.empty();
     }
-    Function<String, String> value = name -> said.getOrDefault(name, "");
+    Function<String, String> value = name -> fields.getOrDefault(name, "");
     return Optional.of(
         new ServingMember(
             Integer.parseInt(value.apply("serverId")),
@@ -53,16 +53,16 @@ public record ServingMember(
     return last.matches("[0-9]+") ? Long.parseLong(last) : 0;
   }
 
-  public boolean leads() {
+  public boolean isLeader() {
     return mode.equals("leader");
   }
 
-  public boolean follows() {
+  public boolean isFollower() {
     return mode.equals("follower");
   }
 
-  public boolean votes() {
-    return members.votes(id);
+  public boolean isVoter() {
+    return members.isVoter(id);
   }
 
   /** The zxid in ZooKeeper's notation. */

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param ignoredTokens the tokens of restore or recover requests that came after their Units were
  *     released
  */
-record EnsembleMemory(String ensemble, long version, List<String> kept, List<String> passed) {
+record EnsembleMemory(
+    String ensemble, long version, List<String> kept, List<String> ignoredTokens) {
   static EnsembleMemory of(Memory memory) {
     Map<String, String> facts = memory.facts();
     return new EnsembleMemory(
@@ -35,19 +36,19 @@ record EnsembleMemory(String ensemble, long version, List<String> kept, List<Str
         "members",
         String.join(",", kept),
         "passed",
-        String.join(",", passed));
+        String.join(",", ignoredTokens));
   }
 
-  EnsembleMemory keeping(String unit, Optional<String> late) {
+  EnsembleMemory withKept(String unit, Optional<String> staleToken) {
     return new EnsembleMemory(
         ensemble,
         version,
         Stream.concat(kept.stream(), Stream.of(unit)).toList(),
-        Stream.concat(passed.stream(), late.stream()).toList());
+        Stream.concat(ignoredTokens.stream(), staleToken.stream()).toList());
   }
 
   /** Whether a Unit's Pod may be deleted. */
-  boolean releases(String unit) {
+  boolean isReleased(String unit) {
     return version >= 0 && !kept.contains(unit);
   }
 }

@@ -74,7 +74,7 @@ public record EnsembleSpec(
     return Integer.parseInt(server.name().substring(server.name().lastIndexOf('-') + 1)) + 1;
   }
 
-  static Membership alone(ListedServer server) {
+  static Membership singleMembership(ListedServer server) {
     return Membership.of(idOf(server), server.host(), server.port());
   }
 }

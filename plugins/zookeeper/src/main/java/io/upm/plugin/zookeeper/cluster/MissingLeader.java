@@ -4,7 +4,7 @@ import static io.upm.plugin.zookeeper.cluster.EnsembleSpec.idOf;
 
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.zookeeper.engine.StoredData;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.spi.topology.Decision;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,22 +15,22 @@ import java.util.Optional;
  * Advises the user on an ensemble without a leader. It suggests accepting data loss only if the
  * voters that may still have their data are not a majority. Has no side effects.
  */
-record MissingLeader(EnsembleScene scene) {
+record MissingLeader(EnsembleSituation situation) {
   Decision advise() {
-    return Decision.WaitFor.forUser("a leader is elected by a majority of the members", remedy());
+    return Decision.WaitFor.forUser("a leader is elected by a majority of the members", hint());
   }
 
-  private String remedy() {
+  private String hint() {
     List<Integer> voters = voters();
     List<Integer> lost =
-        scene.spec().all().stream().filter(this::hasLostData).map(EnsembleSpec::idOf).toList();
+        situation.spec().all().stream().filter(this::hasLostData).map(EnsembleSpec::idOf).toList();
     List<Integer> remaining = voters.stream().filter(id -> !lost.contains(id)).toList();
     boolean majorityLost =
         voters.isEmpty()
-            ? !lost.isEmpty() && scene.silent().isEmpty()
+            ? !lost.isEmpty() && situation.unreportedMembers().isEmpty()
             : remaining.size() <= voters.size() / 2;
     if (majorityLost) {
-      return "a majority of the members has lost its data or can't load it. " + recovery();
+      return "a majority of the members has lost its data or can't load it. " + recoveryHint();
     }
     if (!voters.isEmpty() && remaining.stream().filter(this::isUnit).count() <= voters.size() / 2) {
       return ("set spec.units to %d: the data belongs to an ensemble of %d members, and a"
@@ -43,48 +43,52 @@ record MissingLeader(EnsembleScene scene) {
 
   /** The voters of the latest configuration on any volume; empty if no agent reports one. */
   private List<Integer> voters() {
-    return scene.spec().all().stream()
+    return situation.spec().all().stream()
         .filter(server -> !hasOtherData(server))
-        .map(scene.look()::stored)
+        .map(situation.observation()::stored)
         .filter(stored -> !stored.voters().isEmpty())
         .max(Comparator.comparingLong(StoredData::membersVersion))
         .map(StoredData::voters)
         .orElse(List.of());
   }
 
-  private String recovery() {
+  private String recoveryHint() {
     Optional<ListedServer> best =
-        scene.spec().all().stream()
+        situation.spec().all().stream()
             .filter(server -> !hasOtherData(server))
-            .filter(server -> scene.look().stored(server).lastZxid().isPresent())
-            .filter(server -> scene.look().stored(server).damage().isEmpty())
-            .max(Comparator.comparing(one -> scene.look().stored(one).lastZxid().orElseThrow()));
-    if (best.isEmpty() || scene.spec().members().stream().anyMatch(this::isUnchecked)) {
+            .filter(server -> situation.observation().stored(server).lastZxid().isPresent())
+            .filter(server -> situation.observation().stored(server).damage().isEmpty())
+            .max(
+                Comparator.comparing(
+                    one -> situation.observation().stored(one).lastZxid().orElseThrow()));
+    if (best.isEmpty() || situation.spec().members().stream().anyMatch(this::isUnchecked)) {
       return "Restore a backup, or run the action recover on the unit with the highest zxid";
     }
     return "Restore a backup, or run the action recover on %s, which has the latest intact data (zxid %s)"
-        .formatted(best.get().name(), scene.look().stored(best.get()).position().orElseThrow());
+        .formatted(
+            best.get().name(), situation.observation().stored(best.get()).position().orElseThrow());
   }
 
   private boolean isUnchecked(ListedServer server) {
-    StoredData stored = scene.look().stored(server);
+    StoredData stored = situation.observation().stored(server);
     return !hasOtherData(server) && stored.lastZxid().isEmpty() && stored.damage().isEmpty();
   }
 
   private boolean hasLostData(ListedServer server) {
-    return hasOtherData(server) || scene.look().stored(server).startFailure().isPresent();
+    return hasOtherData(server)
+        || situation.observation().stored(server).startFailure().isPresent();
   }
 
   /** Whether its volume is known to be empty, or to belong to another ensemble. */
   private boolean hasOtherData(ListedServer server) {
-    if (!scene.known().ensemble().isEmpty()) {
-      return scene.isStranger(server);
+    if (!situation.recorded().ensemble().isEmpty()) {
+      return situation.lacksEnsembleData(server);
     }
-    Optional<VolumeNote> note = scene.look().volume(server);
-    return note.filter(one -> one.standing() != VolumeNote.Standing.MEMBER).isPresent();
+    Optional<ZookeeperVolumeState> note = situation.observation().volume(server);
+    return note.filter(one -> one.status() != ZookeeperVolumeState.Status.MEMBER).isPresent();
   }
 
   private boolean isUnit(int id) {
-    return scene.spec().all().stream().anyMatch(server -> idOf(server) == id);
+    return situation.spec().all().stream().anyMatch(server -> idOf(server) == id);
   }
 }

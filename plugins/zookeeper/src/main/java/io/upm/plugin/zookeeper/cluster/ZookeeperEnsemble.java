@@ -6,10 +6,10 @@ import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.kit.topology.SpecProblems;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.AdminSession;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.ServingMember;
 import io.upm.plugin.zookeeper.engine.StoredData;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Account;
@@ -33,10 +33,10 @@ import java.util.Optional;
  * Forms an ensemble from Units, and changes its members one at a time. ZooKeeper performs leader
  * elections itself.
  */
-public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, EnsembleLook> {
-  private static final Duration READ = Duration.ofSeconds(4);
-  private static final Duration SOON = Duration.ofMillis(100);
-  private static final Duration STEP = Duration.ofSeconds(15);
+public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, EnsembleObservation> {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(4);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(15);
   private static final TopologyDescriptor<EnsembleSpec> DESCRIPTOR =
       new TopologyDescriptor<>(
           ZookeeperEngine.KIND,
@@ -69,36 +69,37 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
   }
 
   @Override
-  public EnsembleLook observe(EnsembleSpec spec, Nodes nodes) {
-    var volumes = new HashMap<String, VolumeNote>();
+  public EnsembleObservation observe(EnsembleSpec spec, Nodes nodes) {
+    var volumes = new HashMap<String, ZookeeperVolumeState>();
     var stored = new HashMap<String, StoredData>();
     for (Node node : nodes.all()) {
       node.health().ifPresent(health -> stored.put(node.name(), StoredData.parse(health.facts())));
-      node.fact(VolumeNote.FACT)
-          .ifPresent(text -> volumes.put(node.name(), VolumeNote.parse(text)));
+      node.fact(ZookeeperVolumeState.FACT)
+          .ifPresent(text -> volumes.put(node.name(), ZookeeperVolumeState.parse(text)));
     }
-    var servers = nodes.readAll(READ, node -> ask(node, READ, FourLetters::read));
-    return new EnsembleLook(volumes, servers, stored);
+    var servers =
+        nodes.readAll(READ_TIMEOUT, node -> query(node, READ_TIMEOUT, FourLetterWords::read));
+    return new EnsembleObservation(volumes, servers, stored);
   }
 
   @Override
-  public Decision decide(EnsembleSpec spec, EnsembleLook look, Memory memory) {
-    var scene = new EnsembleScene(spec, look, memory);
-    return new EnsembleFounding(scene)
+  public Decision decide(EnsembleSpec spec, EnsembleObservation observation, Memory memory) {
+    var situation = new EnsembleSituation(spec, observation, memory);
+    return new EnsembleBootstrap(situation)
         .next()
-        .or(() -> scene.lead().map(lead -> new EnsembleChanges(scene, lead).next()))
-        .orElseGet(() -> new MissingLeader(scene).advise());
+        .or(() -> situation.leader().map(leader -> new EnsembleDecide(situation, leader).next()))
+        .orElseGet(() -> new MissingLeader(situation).advise());
   }
 
   @Override
   public void act(Step step, EnsembleSpec spec, Nodes nodes) {
     Credential admin = nodes.credential(ZookeeperEngine.ADMIN.purpose());
-    if (!isTakenAt(step.node(), step, admin, nodes)) {
-      passOn(step, admin, nodes);
+    if (!tryReconfigure(step.node(), step, admin, nodes)) {
+      reconfigureViaOtherMember(step, admin, nodes);
     }
-    String follower = step.arguments().get(EnsembleChanges.FOLLOWER);
+    String follower = step.arguments().get(EnsembleDecide.FOLLOWER);
     if (follower != null) {
-      nodes.on(follower, STEP, node -> awaitFollowing(node));
+      nodes.on(follower, STEP_TIMEOUT, node -> awaitFollowing(node));
     }
   }
 
@@ -106,30 +107,32 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
    * The leader is restarted last, so it may be the only member with a password that UPM no longer
    * knows. Another member then accepts the login and forwards the change to the leader.
    */
-  private static void passOn(Step step, Credential admin, Nodes nodes) {
-    String others = "";
+  private static void reconfigureViaOtherMember(Step step, Credential admin, Nodes nodes) {
+    String lastError = "";
     for (Node other : nodes.all()) {
       try {
-        if (!other.name().equals(step.node()) && isTakenAt(other.name(), step, admin, nodes)) {
+        if (!other.name().equals(step.node()) && tryReconfigure(other.name(), step, admin, nodes)) {
           return;
         }
       } catch (PluginException e) {
         // The configuration version prevents the change from being applied twice.
-        others = " (%s)".formatted(e.getMessage());
+        lastError = " (%s)".formatted(e.getMessage());
       }
     }
     throw PluginException.retryable(
         ("%s rejects the user or password, and no other member can forward the"
                 + " change%s: delete its Pod, so that it restarts with the Secret's"
                 + " credentials")
-            .formatted(step.node(), others),
+            .formatted(step.node(), lastError),
         null);
   }
 
   /** Returns false if the server rejects the password, and throws on any other failure. */
-  private static boolean isTakenAt(String name, Step step, Credential admin, Nodes nodes) {
+  private static boolean tryReconfigure(String name, Step step, Credential admin, Nodes nodes) {
     return nodes.on(
-        name, STEP, node -> ask(node, STEP, server -> reconfigure(server, step, admin)));
+        name,
+        STEP_TIMEOUT,
+        node -> query(node, STEP_TIMEOUT, server -> reconfigure(server, step, admin)));
   }
 
   /**
@@ -138,10 +141,12 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
    */
   private static boolean awaitFollowing(Node node) throws InterruptedException {
     for (int left = 100; left > 0; left--) {
-      if (ask(node, READ, FourLetters::read).filter(ServingMember::follows).isPresent()) {
+      if (query(node, READ_TIMEOUT, FourLetterWords::read)
+          .filter(ServingMember::isFollower)
+          .isPresent()) {
         return true;
       }
-      Thread.sleep(SOON);
+      Thread.sleep(POLL_INTERVAL);
     }
     throw PluginException.retryable("the server did not become a follower", null);
   }
@@ -149,7 +154,7 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
   /**
    * ZooKeeper itself checks the configuration version, and that the new configuration has a quorum.
    */
-  private static boolean reconfigure(FourLetters server, Step step, Credential admin)
+  private static boolean reconfigure(FourLetterWords server, Step step, Credential admin)
       throws IOException {
     try (AdminSession session = AdminSession.open(server, admin)) {
       if (server
@@ -158,10 +163,12 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
           .isEmpty()) {
         throw new IOException("the server no longer serves this ensemble");
       }
-      boolean joins = !step.kind().equals(EnsembleChanges.STRIKE);
-      String which = step.argument("server");
+      boolean joins = !step.kind().equals(EnsembleDecide.REMOVE);
+      String serverSpec = step.argument("server");
       session.reconfigure(
-          joins ? which : "", joins ? "" : which, Long.parseLong(step.argument("version"), 16));
+          joins ? serverSpec : "",
+          joins ? "" : serverSpec,
+          Long.parseLong(step.argument("version"), 16));
       return true;
     } catch (IOException e) {
       if (AdminSession.WRONG_PASSWORD.equals(e.getMessage())) {
@@ -171,21 +178,22 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
     }
   }
 
-  private interface Question<T> {
-    T to(FourLetters server) throws IOException;
+  private interface Query<T> {
+    T run(FourLetterWords server) throws IOException;
   }
 
-  private static <T> T ask(Node node, Duration limit, Question<T> question) {
+  private static <T> T query(Node node, Duration timeout, Query<T> question) {
     try {
-      return question.to(new FourLetters(node.endpoint().host(), node.endpoint().port(), limit));
+      return question.run(
+          new FourLetterWords(node.endpoint().host(), node.endpoint().port(), timeout));
     } catch (IOException e) {
-      throw PluginException.retryable(FourLetters.why(e), e);
+      throw PluginException.retryable(FourLetterWords.describe(e), e);
     }
   }
 
   @Override
-  public TopologyReport report(EnsembleSpec spec, EnsembleLook look, Memory memory) {
-    return new EnsembleReport(new EnsembleScene(spec, look, memory)).report();
+  public TopologyReport report(EnsembleSpec spec, EnsembleObservation observation, Memory memory) {
+    return new EnsembleReport(new EnsembleSituation(spec, observation, memory)).report();
   }
 
   @Override
@@ -205,7 +213,7 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
         current.map(EnsembleSpec::all).orElse(List.of()).stream()
             .filter(
                 server -> members.stream().noneMatch(member -> member.name().equals(server.name())))
-            .filter(server -> !EnsembleMemory.of(memory).releases(server.name()))
+            .filter(server -> !EnsembleMemory.of(memory).isReleased(server.name()))
             .toList();
     Account admin = ZookeeperEngine.ADMIN;
     return Optional.of(

@@ -36,14 +36,14 @@ public final class ZookeeperConfig implements ConfigRenderer {
 
   private static final String JVM = "jvm.args";
   static final List<String> FILES = List.of(MAIN, JVM, "java.security", "logback.xml");
-  private static final String SHORTEST = "min_session_timeout";
-  private static final String LONGEST = "max_session_timeout";
-  private static final String OWN =
+  private static final String MIN_SESSION_TIMEOUT = "min_session_timeout";
+  private static final String MAX_SESSION_TIMEOUT = "max_session_timeout";
+  private static final String MANAGED_BY_UPM =
       "(server\\..*|data(Log)?Dir|(secureC|c)lientPort.*|reconfigEnabled|standaloneEnabled|dynamicConfigFile|admin\\..*|metricsProvider\\..*)";
   private static final long HEAP_WITHOUT_LIMIT_MIB = 1024;
 
   /** A session id contains the server id in one byte, and the two highest values are reserved. */
-  private static final int MOST_UNITS = 254;
+  private static final int MAX_UNITS = 254;
 
   private final ConfigTemplates templates = new ConfigTemplates(ZookeeperConfig.class);
 
@@ -53,7 +53,8 @@ public final class ZookeeperConfig implements ConfigRenderer {
         .filter(parameter -> parameter.description().contains("(" + name + ")"))
         .map(parameter -> "write " + parameter.name())
         .findFirst()
-        .or(() -> Optional.of("leave it out, as UPM sets it").filter(_ -> name.matches(OWN)));
+        .or(() ->
+            Optional.of("leave it out, as UPM sets it").filter(_ -> name.matches(MANAGED_BY_UPM)));
   }
 
   /** The command for a ZooKeeper program with the server's heap size and settings. */
@@ -105,11 +106,11 @@ public final class ZookeeperConfig implements ConfigRenderer {
   private static String home(Instance instance) {
     String[] found =
         new java.io.File("/").list((_, name) -> name.matches("apache-zookeeper-.*-bin"));
-    String usual =
+    String directory =
         found != null && found.length == 1
             ? found[0]
             : "apache-zookeeper-%s-bin".formatted(instance.version());
-    return instance.settings().getOrDefault("ZOOKEEPER_HOME", "/" + usual);
+    return instance.settings().getOrDefault("ZOOKEEPER_HOME", "/" + directory);
   }
 
   @Override
@@ -118,13 +119,13 @@ public final class ZookeeperConfig implements ConfigRenderer {
     ConfigCheck check =
         new ConfigCheck(input, ZookeeperEngine.DESCRIPTOR.minimum())
             .parameters(PARAMETERS, _ -> List.of())
-            .then(() -> sessions(values(input)))
-            .then(() -> certificate(instance, String.valueOf(values(input).get("quorum_tls"))))
+            .then(() -> checkSessionTimeouts(values(input)))
+            .then(() -> checkQuorumTls(instance, String.valueOf(values(input).get("quorum_tls"))))
             .require(
-                instance.peers().size() <= MOST_UNITS,
+                instance.peers().size() <= MAX_UNITS,
                 "spec.units",
                 instance.peers().size(),
-                "at most " + MOST_UNITS);
+                "at most " + MAX_UNITS);
     for (Account account : ZookeeperEngine.DESCRIPTOR.accounts()) {
       String user = instance.user(account);
       check.require(
@@ -141,23 +142,23 @@ public final class ZookeeperConfig implements ConfigRenderer {
     return check.problems();
   }
 
-  private static List<Problem> certificate(Instance instance, String tls) {
+  private static List<Problem> checkQuorumTls(Instance instance, String tls) {
     String allowed = "off, unless spec.certificateSecret or spec.certificateProfile is set";
     return tls.equals("off") || instance.layout().volumes().containsKey("certificate")
         ? List.of()
         : List.of(new Problem("spec.parameters.quorum_tls", tls, allowed));
   }
 
-  private static List<Problem> sessions(Map<String, Object> values) {
-    long shortest = number(values, SHORTEST);
-    long longest = number(values, LONGEST);
+  private static List<Problem> checkSessionTimeouts(Map<String, Object> values) {
+    long shortest = number(values, MIN_SESSION_TIMEOUT);
+    long longest = number(values, MAX_SESSION_TIMEOUT);
     return shortest <= longest
         ? List.of()
         : List.of(
             new Problem(
-                "spec.parameters." + LONGEST,
+                "spec.parameters." + MAX_SESSION_TIMEOUT,
                 "" + longest,
-                "at least %s, which is %s".formatted(SHORTEST, shortest)));
+                "at least %s, which is %s".formatted(MIN_SESSION_TIMEOUT, shortest)));
   }
 
   @Override
@@ -182,8 +183,8 @@ public final class ZookeeperConfig implements ConfigRenderer {
     PARAMETERS.all().forEach(parameter -> values.put(parameter.name(), parameter.defaultValue()));
     values.putAll(NormalValues.normalize(PARAMETERS, input.parameters()));
     long tick = number(values, "tick_time");
-    values.replace(SHORTEST, "0", String.valueOf(2 * tick));
-    values.replace(LONGEST, "0", String.valueOf(20 * tick));
+    values.replace(MIN_SESSION_TIMEOUT, "0", String.valueOf(2 * tick));
+    values.replace(MAX_SESSION_TIMEOUT, "0", String.valueOf(20 * tick));
     return values;
   }
 

@@ -15,10 +15,10 @@ final class BackgroundCheck implements AutoCloseable {
   private @Nullable Thread thread;
 
   /** The result is empty if the files couldn't be read. */
-  private record Finished(List<String> listing, Optional<HistoryCheck> result) {}
+  private record Finished(List<String> listing, Optional<ZookeeperDataCheck> result) {}
 
   /** Returns the result for the files as they are now, or starts a check and returns nothing. */
-  synchronized Optional<HistoryCheck> resultFor(Path folder) {
+  synchronized Optional<ZookeeperDataCheck> resultFor(Path folder) {
     List<String> listing = listing(folder);
     Finished last = finished;
     if (last != null && last.listing().equals(listing)) {
@@ -34,9 +34,9 @@ final class BackgroundCheck implements AutoCloseable {
     return Optional.empty();
   }
 
-  private static Optional<HistoryCheck> check(Path folder) {
+  private static Optional<ZookeeperDataCheck> check(Path folder) {
     try {
-      return Optional.of(HistoryCheck.of(folder));
+      return Optional.of(ZookeeperDataCheck.of(folder));
     } catch (IOException | UncheckedIOException e) {
       return Optional.empty();
     }

@@ -35,7 +35,7 @@ record LoadFailure(String error, Instant at) {
         return Optional.empty();
       }
       Instant at = Files.getLastModifiedTime(file).toInstant();
-      if (at.isBefore(MemberFolder.of(instance).noteChanged())) {
+      if (at.isBefore(MemberDirectory.of(instance).stateChangedAt())) {
         return Optional.empty();
       }
       return new String(Files.readAllBytes(file), UTF_8)

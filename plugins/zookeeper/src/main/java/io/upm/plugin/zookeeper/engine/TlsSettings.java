@@ -31,8 +31,8 @@ final class TlsSettings {
       return "";
     }
     PemStore.write(instance, files.get())
-        .ifPresent(why -> {
-          throw PluginException.retryable(why, null);
+        .ifPresent(reason -> {
+          throw PluginException.retryable(reason, null);
         });
     Path run = instance.layout().run();
     // Members authenticate with their password, so the certificate doesn't need their host names.

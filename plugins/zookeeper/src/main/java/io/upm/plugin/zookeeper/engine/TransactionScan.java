@@ -64,7 +64,7 @@ final class TransactionScan {
   /** Returns false at a gap, after which nothing can be used. */
   private boolean readLog(Path log) throws IOException {
     long offset = HEADER_BYTES;
-    try (DataInputStream in = HistoryFiles.open(log)) {
+    try (DataInputStream in = ZookeeperDataFiles.open(log)) {
       byte[] header = in.readNBytes(HEADER_BYTES);
       if (header.length < HEADER_BYTES || !new String(header, UTF_8).startsWith(MAGIC)) {
         throw new StreamCorruptedException();
@@ -118,7 +118,7 @@ final class TransactionScan {
         break;
       }
       if (left == length) {
-        zxid = ByteBuffer.wrap(buffer).getLong(HistoryFiles.ZXID_AT);
+        zxid = ByteBuffer.wrap(buffer).getLong(ZookeeperDataFiles.ZXID_AT);
       }
       sum.update(buffer, 0, read);
       left -= read;

@@ -6,12 +6,13 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.account.SaslLogins;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.client.ServingMember;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.plugin.zookeeper.config.ZookeeperParameterChanges;
-import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
 import io.upm.plugin.zookeeper.metric.ZookeeperMetrics;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -39,7 +40,7 @@ import java.util.Optional;
  */
 public final class ZookeeperLifecycle implements EngineLifecycle {
   /** The timeout for each of the probe's two connections and two replies. */
-  private static final Duration PROBE = Duration.ofMillis(700);
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(700);
 
   private static final String UNWRITABLE = "the data volume can't be used";
 
@@ -47,28 +48,28 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   private final CertificateRenewal renewal;
   private final InstantSource clock;
   private final BackgroundCheck files = new BackgroundCheck();
-  private volatile boolean leftOut;
+  private volatile boolean withoutQuorum;
 
   public ZookeeperLifecycle(AgentContext context) {
     this.clock = context.clock();
-    this.logins = new SaslLogins(context.accounts(), () -> leftOut);
+    this.logins = new SaslLogins(context.accounts(), () -> withoutQuorum);
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofMinutes(1), PemStore::write);
   }
 
   @Override
   public boolean isInitialized(Instance instance) {
-    MemberFolder folder = MemberFolder.of(instance);
+    MemberDirectory folder = MemberDirectory.of(instance);
     folder.exchange().finish();
-    return folder.note().isPresent();
+    return folder.state().isPresent();
   }
 
   @Override
   public void initialize(Instance instance) {
-    MemberFolder folder = MemberFolder.of(instance);
+    MemberDirectory folder = MemberDirectory.of(instance);
     if (!isInitialized(instance)) {
       // Files that a user has put there are treated as restored data.
-      Standing standing = Files.exists(folder.history()) ? Standing.RESTORED : Standing.EMPTY;
-      FileWork.run(UNWRITABLE, () -> folder.write(VolumeNote.fresh(standing)));
+      Status status = Files.exists(folder.versionDirectory()) ? Status.RESTORED : Status.EMPTY;
+      FileWork.run(UNWRITABLE, () -> folder.write(ZookeeperVolumeState.unassigned(status)));
     }
   }
 
@@ -76,28 +77,28 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   public Optional<Health> awaits(Instance instance) {
     // This is also called before the volume is initialized, and the topology needs the volume's
     // state.
-    return obstacle(instance)
-        .filter(_ -> isAlone(instance) || MemberFolder.of(instance).note().isPresent())
+    return startBlocker(instance)
+        .filter(_ -> isStandalone(instance) || MemberDirectory.of(instance).state().isPresent())
         .or(() ->
             LoadFailure.read(instance)
                 .filter(failure -> failure.isRecent(clock.instant()))
-                .map(failure -> withRemedy(failure, instance)))
-        .map(why -> withNote(withStoredData(Health.down(why), instance), instance));
+                .map(failure -> withHint(failure, instance)))
+        .map(reason -> withVolumeState(withStoredData(Health.down(reason), instance), instance));
   }
 
   /** In an ensemble, the right fix depends on the other members, so the topology gives the hint. */
-  private static String withRemedy(LoadFailure failure, Instance instance) {
-    return isAlone(instance)
+  private static String withHint(LoadFailure failure, Instance instance) {
+    return isStandalone(instance)
         ? failure.message()
             + ". If its files are damaged, restore a backup or run the action recover"
         : failure.message();
   }
 
-  private static Optional<String> obstacle(Instance instance) {
-    MemberFolder folder = MemberFolder.of(instance);
+  private static Optional<String> startBlocker(Instance instance) {
+    MemberDirectory folder = MemberDirectory.of(instance);
     // A member starts even without a topology, because the others may need its vote. A copied
     // volume must not, because it would vote as the original.
-    if (folder.note().filter(note -> note.standing() == Standing.MEMBER).isPresent()) {
+    if (folder.state().filter(note -> note.status() == Status.MEMBER).isPresent()) {
       return folder
           .ownerOtherThan(instance.identity().host())
           .map(
@@ -105,7 +106,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
                       + " or give it an empty volume")
                   ::formatted);
     }
-    if (!isAlone(instance)) {
+    if (!isStandalone(instance)) {
       return Optional.of("waiting to bootstrap or join the ensemble");
     }
     return instance.identity().ordinal() > 0 && instance.peers().size() > 1
@@ -116,29 +117,30 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   @Override
   public ProcessSpec start(Instance instance) {
     // Check again, because the agent starts the engine if the call to awaits() fails.
-    obstacle(instance)
-        .ifPresent(why -> {
-          throw PluginException.retryable(why, null);
+    startBlocker(instance)
+        .ifPresent(reason -> {
+          throw PluginException.retryable(reason, null);
         });
     return FileWork.get(UNWRITABLE, () -> prepare(instance));
   }
 
   private ProcessSpec prepare(Instance instance) throws IOException {
-    MemberFolder folder = MemberFolder.of(instance);
+    MemberDirectory folder = MemberDirectory.of(instance);
     int id = ZookeeperEngine.id(instance);
     String host = instance.identity().host();
     int port = ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT);
-    VolumeNote note = folder.note().orElseGet(() -> VolumeNote.fresh(Standing.EMPTY));
-    String ensemble = note.standing() == Standing.MEMBER ? note.ensemble() : note.token();
+    ZookeeperVolumeState note =
+        folder.state().orElseGet(() -> ZookeeperVolumeState.unassigned(Status.EMPTY));
+    String ensemble = note.status() == Status.MEMBER ? note.ensemble() : note.token();
     if (!rendered(instance).contains("\nautopurge.purgeInterval=0\n")) {
       folder.purgeIfNearlyFull();
     }
-    if (note.standing() != Standing.MEMBER) {
-      folder.found(note, Membership.of(id, host, port), clock.instant());
+    if (note.status() != Status.MEMBER) {
+      folder.bootstrap(note, Membership.of(id, host, port), clock.instant());
     }
-    folder.claim(host);
+    folder.recordOwner(host);
     Membership known = folder.membership();
-    Membership members = known.lists(id) ? known : known.withObserver(id, host, port);
+    Membership members = known.contains(id) ? known : known.withObserver(id, host, port);
 
     Path copy = configure(instance, ensemble, members);
     LoadFailure.trim(instance);
@@ -147,7 +149,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
         "-Djava.security.auth.login.config=" + logins.forStart(instance, ensemble),
         // Without autocreate, a server without data doesn't vote in an election, even if it is
         // configured as a voter.
-        "-Dzookeeper.db.autocreate=" + (known.version() == 0 && known.votes(id)),
+        "-Dzookeeper.db.autocreate=" + (known.version() == 0 && known.isVoter(id)),
         "org.apache.zookeeper.server.quorum.QuorumPeerMain",
         copy.toString());
   }
@@ -158,7 +160,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
    */
   private static Path configure(Instance instance, String ensemble, Membership members)
       throws IOException {
-    Path data = MemberFolder.of(instance).path();
+    Path data = MemberDirectory.of(instance).path();
     Path run = Files.createDirectories(instance.layout().run());
     Directories.deleteAll(run, "members.");
     Path dynamic =
@@ -187,29 +189,30 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
-    Health asked = ask(instance);
-    Optional<String> refused = asked.alive() ? renewal.refresh(instance) : Optional.empty();
-    return withNote(
+    Health health = queryHealth(instance);
+    Optional<String> refused = health.alive() ? renewal.refresh(instance) : Optional.empty();
+    return withVolumeState(
         refused
-            .map(why -> LastGoodCertificate.advise(instance, asked.withFact("certificate", why)))
-            .orElse(asked),
+            .map(reason ->
+                LastGoodCertificate.advise(instance, health.withFact("certificate", reason)))
+            .orElse(health),
         instance);
   }
 
-  private static Health withNote(Health health, Instance instance) {
-    Optional<VolumeNote> note = MemberFolder.of(instance).note();
-    return note.isEmpty() ? health : health.withFact(VolumeNote.FACT, note.get().text());
+  private static Health withVolumeState(Health health, Instance instance) {
+    Optional<ZookeeperVolumeState> note = MemberDirectory.of(instance).state();
+    return note.isEmpty() ? health : health.withFact(ZookeeperVolumeState.FACT, note.get().text());
   }
 
   /** Adds what only the volume can show while the server is not serving. */
   private Health withStoredData(Health health, Instance instance) {
-    MemberFolder folder = MemberFolder.of(instance);
-    Optional<HistoryCheck> check = files.resultFor(folder.history());
+    MemberDirectory folder = MemberDirectory.of(instance);
+    Optional<ZookeeperDataCheck> check = files.resultFor(folder.versionDirectory());
     Optional<Membership> members = storedMembers(folder);
     var stored =
         new StoredData(
-            check.filter(data -> data.snapshot().isPresent()).map(HistoryCheck::lastZxid),
-            check.flatMap(HistoryCheck::damage),
+            check.filter(data -> data.snapshot().isPresent()).map(ZookeeperDataCheck::lastZxid),
+            check.flatMap(ZookeeperDataCheck::damage),
             startFailure(instance),
             members.map(Membership::voters).orElse(List.of()),
             members.map(Membership::version).orElse(0L));
@@ -221,13 +224,13 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   }
 
   private static Optional<String> startFailure(Instance instance) {
-    return MemberFolder.of(instance)
+    return MemberDirectory.of(instance)
         .ownerOtherThan(instance.identity().host())
         .map("its volume belongs to %s"::formatted)
         .or(() -> LoadFailure.read(instance).map(LoadFailure::message));
   }
 
-  private static Optional<Membership> storedMembers(MemberFolder folder) {
+  private static Optional<Membership> storedMembers(MemberDirectory folder) {
     try {
       return Optional.of(folder.membership());
     } catch (IOException | IllegalArgumentException e) {
@@ -236,22 +239,22 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     }
   }
 
-  private Health ask(Instance instance) {
+  private Health queryHealth(Instance instance) {
     Optional<ServingMember> state;
     try {
-      state = FourLetters.beside(instance, PROBE).read();
+      state = FourLetterWords.local(instance, PROBE_TIMEOUT).read();
     } catch (IOException e) {
-      String why =
+      String reason =
           LoadFailure.read(instance)
-              .map(failure -> withRemedy(failure, instance))
-              .orElseGet(() -> FourLetters.why(e));
-      return withStoredData(Health.down(why), instance);
+              .map(failure -> withHint(failure, instance))
+              .orElseGet(() -> FourLetterWords.describe(e));
+      return withStoredData(Health.down(reason), instance);
     }
-    leftOut = state.isEmpty();
+    withoutQuorum = state.isEmpty();
     FileWork.run("the run directory can't be written", () -> LoadFailure.clear(instance));
     return state
         .map(server -> serving(server, instance))
-        .orElseGet(() -> withStoredData(Health.notReady(withoutLeader(instance)), instance));
+        .orElseGet(() -> withStoredData(Health.notReady(noLeaderReason(instance)), instance));
   }
 
   /** Only a voter is ready, because drains and restarts count ready members towards the quorum. */
@@ -259,9 +262,9 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     var health =
         new Health(
             true,
-            server.votes(),
+            server.isVoter(),
             server.mode(),
-            server.votes() ? "" : "it has the data, but is not a voter",
+            server.isVoter() ? "" : "it has the data, but is not a voter",
             Map.of("members", Long.toHexString(server.members().version())),
             Map.of("zxid", server.position()));
     return HeapAdvice.forLargestWrite(server.largestWrite(), ZookeeperConfig.heapMiB(instance))
@@ -270,9 +273,10 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   }
 
   /** Without a topology, members whose Units are gone are never removed from the configuration. */
-  static String withoutLeader(Instance instance) {
-    if (isAlone(instance)) {
-      Membership members = FileWork.get(UNWRITABLE, () -> MemberFolder.of(instance).membership());
+  static String noLeaderReason(Instance instance) {
+    if (isStandalone(instance)) {
+      Membership members =
+          FileWork.get(UNWRITABLE, () -> MemberDirectory.of(instance).membership());
       if (members.voters().size() > 1) {
         return ("it is looking for the other members of its ensemble: set"
                 + " spec.topology.mode to ensemble and spec.units to %d. Run the action"
@@ -303,7 +307,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     files.close();
   }
 
-  private static boolean isAlone(Instance instance) {
+  private static boolean isStandalone(Instance instance) {
     return !instance.mode().equals(ZookeeperEngine.ENSEMBLE);
   }
 }

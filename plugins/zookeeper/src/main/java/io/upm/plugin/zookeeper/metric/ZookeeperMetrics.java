@@ -1,7 +1,7 @@
 package io.upm.plugin.zookeeper.metric;
 
 import io.upm.plugin.kit.metric.MetricTable;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.metric.EngineMetrics;
 import io.upm.spi.metric.MetricFamily;
@@ -22,7 +22,8 @@ public final class ZookeeperMetrics implements EngineMetrics {
   @Override
   public List<MetricSample> collect(Instance instance, Duration limit) {
     Map<String, String> figures =
-        FourLetters.pairs(FourLetters.beside(instance, limit.dividedBy(2)).tell("mntr"), "\t");
+        FourLetterWords.pairs(
+            FourLetterWords.local(instance, limit.dividedBy(2)).sendOrThrow("mntr"), "\t");
     String state = figures.getOrDefault("zk_server_state", "");
     List<MetricSample> samples = TABLE.samples("mntr", figures);
     samples.add(TABLE.sample("zookeeper_serving", state.isEmpty() ? 0 : 1));

@@ -8,10 +8,10 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.action.AdminCommand;
 import io.upm.plugin.zookeeper.client.AdminSession;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.Membership;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.plugin.zookeeper.it.EnsembleBench;
 import io.upm.plugin.zookeeper.it.ZnodeClient;
 import io.upm.plugin.zookeeper.it.ZookeeperUnit;
@@ -113,7 +113,7 @@ class ZookeeperAssumptionsIT {
   /** SaslLogins, AdminSession. ZooKeeperServer.processSasl. */
   @Test
   void letsOnlyTheSecretsUsersInAndOnlyItsAdministratorChangeMembers() throws IOException {
-    FourLetters server = bench.leader().letters();
+    FourLetterWords server = bench.leader().letters();
     var wrong = Password.of("wrong");
     assertThatThrownBy(() -> AdminSession.open(server, new Credential("admin", wrong)))
         .hasMessageContaining("rejects the user or password");
@@ -145,10 +145,10 @@ class ZookeeperAssumptionsIT {
   void answersOnlyCommandsThatAreAllowed() {
     ZookeeperUnit unit = bench.unit(0);
 
-    assertThat(unit.run("admin-command", new AdminCommand.Word("ruok")).values())
+    assertThat(unit.run("admin-command", new AdminCommand.Parameters("ruok")).values())
         .containsEntry("answer", "imok");
     for (String word : List.of("envi", "oops")) {
-      assertThatThrownBy(() -> unit.run("admin-command", new AdminCommand.Word(word)))
+      assertThatThrownBy(() -> unit.run("admin-command", new AdminCommand.Parameters(word)))
           .hasMessageContainingAll(word, "four_letter_words");
     }
   }
@@ -177,14 +177,14 @@ class ZookeeperAssumptionsIT {
   void letsNoServerOfAnotherEnsembleIn() throws IOException {
     ZookeeperUnit first = bench.unit(0);
     ZookeeperUnit stranger = bench.unit(1);
-    MemberFolder folder = MemberFolder.of(stranger.instance());
-    VolumeNote own = folder.note().orElseThrow();
+    MemberDirectory folder = MemberDirectory.of(stranger.instance());
+    ZookeeperVolumeState own = folder.state().orElseThrow();
     stranger.kill();
     DataSafety.verify(
         "a server without a quorum stops serving",
         () -> await().atMost(PATIENCE).until(() -> first.serving().isEmpty()));
     int before = first.box().log().length();
-    folder.write(VolumeNote.member("b".repeat(12)));
+    folder.write(ZookeeperVolumeState.member("b".repeat(12)));
     try {
       stranger.tend();
       String vote = "n.sid:2";
@@ -214,7 +214,7 @@ class ZookeeperAssumptionsIT {
     DataSafety.verify(
         "a server without a quorum stops serving",
         () -> await().atMost(PATIENCE).until(() -> bench.unit(0).serving().isEmpty()));
-    Directories.delete(MemberFolder.of(emptied.instance()).history());
+    Directories.delete(MemberDirectory.of(emptied.instance()).versionDirectory());
     await().atMost(PATIENCE).pollInSameThread().until(() -> emptied.tend().alive());
 
     DataSafety.verify(

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.PemStore;
+import io.upm.plugin.zookeeper.account.SaslLogins;
 import io.upm.plugin.zookeeper.action.JoinEnsemble;
 import io.upm.plugin.zookeeper.action.RecoverEnsemble;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
-import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
 import io.upm.spi.Password;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigInput;
@@ -91,7 +92,7 @@ class BesideServerTest {
     assertThat(lifecycle.awaits(instance)).as("before it is initialised").isEmpty();
     lifecycle.initialize(instance);
 
-    assertThat(lifecycle.awaits(instance).orElseThrow().facts().get(VolumeNote.FACT))
+    assertThat(lifecycle.awaits(instance).orElseThrow().facts().get(ZookeeperVolumeState.FACT))
         .startsWith("EMPTY");
     assertThatThrownBy(() -> lifecycle.start(instance))
         .hasMessageContaining("waiting to bootstrap");
@@ -109,16 +110,16 @@ class BesideServerTest {
   @Test
   void leavesAVolumeThatHasChangedSinceItWasToJoin() throws IOException {
     Instance instance = instance("ensemble", 1);
-    MemberFolder folder = MemberFolder.of(instance);
-    VolumeNote chosen = VolumeNote.fresh(Standing.CHOSEN);
+    MemberDirectory folder = MemberDirectory.of(instance);
+    ZookeeperVolumeState chosen = ZookeeperVolumeState.unassigned(Status.CHOSEN);
     folder.write(chosen);
 
     new JoinEnsemble(Clock.systemUTC())
         .run(
-            new JoinEnsemble.Admission("0".repeat(12), "1".repeat(12), "server.1=a:1:2", "5"),
+            new JoinEnsemble.Parameters("0".repeat(12), "1".repeat(12), "server.1=a:1:2", "5"),
             new BenchContext(instance, secret, (_, _, _) -> new ProcessRunner.Result(1, "")));
 
-    assertThat(folder.note()).contains(chosen);
+    assertThat(folder.state()).contains(chosen);
   }
 
   @Test
@@ -144,12 +145,12 @@ class BesideServerTest {
   @Test
   void startsAMemberWhoseTopologyIsGoneAndSaysWhatItLacks() throws IOException {
     Instance instance = instance("", 1);
-    MemberFolder.of(instance)
-        .enter("a", Membership.parse("server.1=a:1:2:participant,server.2=b:1:2:participant", 5));
+    MemberDirectory.of(instance)
+        .join("a", Membership.parse("server.1=a:1:2:participant,server.2=b:1:2:participant", 5));
 
     assertThat(lifecycle.awaits(instance)).isEmpty();
-    assertThat(ZookeeperLifecycle.withoutLeader(instance)).contains("spec.topology", "recover");
-    assertThat(ZookeeperLifecycle.withoutLeader(instance("ensemble", 1))).contains("a leader");
+    assertThat(ZookeeperLifecycle.noLeaderReason(instance)).contains("spec.topology", "recover");
+    assertThat(ZookeeperLifecycle.noLeaderReason(instance("ensemble", 1))).contains("a leader");
   }
 
   @Test
@@ -163,7 +164,7 @@ class BesideServerTest {
 
     new RecoverEnsemble(Clock.systemUTC())
         .run(
-            new RecoverEnsemble.Consent("true", "true", null, null),
+            new RecoverEnsemble.Parameters("true", "true", null, null),
             new BenchContext(clone, secret, (_, _, _) -> new ProcessRunner.Result(1, "")));
     lifecycle.start(clone);
     assertThat(lifecycle.awaits(clone)).isEmpty();
@@ -193,19 +194,22 @@ class BesideServerTest {
   @Test
   void recoversFromAUnitWithoutDataOnlyIfThatIsMeant() throws IOException {
     Instance instance = instance("ensemble", 1);
-    MemberFolder folder = MemberFolder.of(instance);
-    Files.writeString(Files.createDirectories(folder.history()).resolve("currentEpoch"), "0");
+    MemberDirectory folder = MemberDirectory.of(instance);
+    Files.writeString(
+        Files.createDirectories(folder.versionDirectory()).resolve("currentEpoch"), "0");
     var context = new BenchContext(instance, secret, (_, _, _) -> new ProcessRunner.Result(1, ""));
     var recover = new RecoverEnsemble(Clock.systemUTC());
-    var plain = new RecoverEnsemble.Consent("true", null, null, null);
+    var plain = new RecoverEnsemble.Parameters("true", null, null, null);
 
     assertThatThrownBy(() -> recover.precheck(plain, context)).hasMessageContaining("allowEmpty");
     assertThatThrownBy(() -> recover.run(plain, context)).hasMessageContaining("allowEmpty");
-    assertThat(folder.note()).isEmpty();
+    assertThat(folder.state()).isEmpty();
     assertThat(
-            recover.run(new RecoverEnsemble.Consent("true", "true", null, null), context).message())
+            recover
+                .run(new RecoverEnsemble.Parameters("true", "true", null, null), context)
+                .message())
         .contains("without data");
-    Files.writeString(folder.history().resolve("snapshot.0"), "");
+    Files.writeString(folder.versionDirectory().resolve("snapshot.0"), "");
     assertThatThrownBy(() -> recover.run(plain, context)).hasMessageContaining("has no data");
   }
 

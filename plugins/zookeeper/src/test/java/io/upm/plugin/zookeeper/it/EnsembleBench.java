@@ -102,7 +102,7 @@ public final class EnsembleBench extends DecisionLoop<EnsembleSpec> implements A
     unit(call.node())
         .run(
             call.action(),
-            new JoinEnsemble.Admission(
+            new JoinEnsemble.Parameters(
                 given.getOrDefault("token", ""),
                 given.getOrDefault("ensemble", ""),
                 given.getOrDefault("members", ""),

@@ -8,7 +8,7 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.zookeeper.action.RecoverEnsemble;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.topology.Decision;
@@ -145,7 +145,7 @@ class EnsembleStoryIT {
     bench.unit(1).loseVolume();
     assertThat(bench.settleWaiting("a leader").unblock()).contains("recover");
 
-    bench.unit(2).run("recover", new RecoverEnsemble.Consent("true", null, null, null));
+    bench.unit(2).run("recover", new RecoverEnsemble.Parameters("true", null, null, null));
     bench.settle();
     assertAllHave(3, acknowledged);
   }
@@ -158,7 +158,7 @@ class EnsembleStoryIT {
     ZookeeperUnit wrongEpoch = bench.unit(0);
     wrongEpoch.kill();
     Files.writeString(
-        MemberFolder.of(wrongEpoch.instance()).history().resolve("currentEpoch"), "0");
+        MemberDirectory.of(wrongEpoch.instance()).versionDirectory().resolve("currentEpoch"), "0");
     wrongEpoch.failToStart();
     bench.until(_ -> bench.report("zk-0").problem().contains("delete its PVC"));
     assertThat(bench.report("zk-0").problem()).contains("is older than the last zxid");
@@ -176,14 +176,14 @@ class EnsembleStoryIT {
     bench.settle();
     assertThatThrownBy(() -> recover(bench.unit(2), null, "replaced-1"))
         .hasMessageContaining("replaced-20");
-    String movedAside = MemberFolder.of(bench.unit(2).instance()).replacedWithData().getLast();
+    String movedAside = MemberDirectory.of(bench.unit(2).instance()).replacedWithData().getLast();
     recover(bench.unit(2), null, movedAside);
     bench.settle();
     assertAllHave(3, acknowledged);
   }
 
   private static void recover(ZookeeperUnit unit, String discardDamaged, String from) {
-    unit.run("recover", new RecoverEnsemble.Consent("true", null, discardDamaged, from));
+    unit.run("recover", new RecoverEnsemble.Parameters("true", null, discardDamaged, from));
   }
 
   private static void damageLatestLog(ZookeeperUnit unit) throws Exception {
@@ -191,7 +191,7 @@ class EnsembleStoryIT {
       assertThat(client.create("to-be-damaged")).isTrue();
     }
     unit.kill();
-    try (Stream<Path> files = Files.list(MemberFolder.of(unit.instance()).history())) {
+    try (Stream<Path> files = Files.list(MemberDirectory.of(unit.instance()).versionDirectory())) {
       Path log =
           files
               .filter(file -> file.getFileName().toString().startsWith("log."))

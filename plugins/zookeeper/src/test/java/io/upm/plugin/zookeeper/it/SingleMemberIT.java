@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.zookeeper.action.JoinEnsemble;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
-import io.upm.plugin.zookeeper.engine.MemberFolder;
+import io.upm.plugin.zookeeper.engine.MemberDirectory;
 import io.upm.spi.instance.Health;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
@@ -137,9 +137,9 @@ class SingleMemberIT {
     unit.loseVolume();
     bench.settleWaiting("a leader");
     // As the topology does for a new set, which it has no memory of.
-    String token = MemberFolder.of(unit.instance()).note().orElseThrow().token();
+    String token = MemberDirectory.of(unit.instance()).state().orElseThrow().token();
     String alone = Membership.of(1, unit.endpoint().host(), unit.endpoint().port()).text(",");
-    unit.run("join", new JoinEnsemble.Admission(token, token, alone, "0"));
+    unit.run("join", new JoinEnsemble.Parameters(token, token, alone, "0"));
     await().atMost(Duration.ofMinutes(2)).pollInSameThread().until(() -> unit.tend().ready());
 
     // The client also gives a session up by itself, but only after more than its timeout.

@@ -90,7 +90,7 @@ class UnevenMembersIT {
     bench.unit(1).parameters().put(BUFFER, "4000000");
     bench.unit(1).passwords().put("admin", "changed");
     bench.scale(2);
-    ServingMember before = bench.unit(0).serving().filter(ServingMember::leads).orElseThrow();
+    ServingMember before = bench.unit(0).serving().filter(ServingMember::isLeader).orElseThrow();
     long version = before.members().version();
     var step =
         new Step(

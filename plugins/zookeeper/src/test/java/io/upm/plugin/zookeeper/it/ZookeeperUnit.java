@@ -7,7 +7,7 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.ZookeeperPlugin;
-import io.upm.plugin.zookeeper.client.FourLetters;
+import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.ServingMember;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -168,8 +168,8 @@ public final class ZookeeperUnit implements AutoCloseable {
     return action.run(parameters, context);
   }
 
-  public FourLetters letters() {
-    return new FourLetters(box.address(), box.port(), Duration.ofSeconds(20));
+  public FourLetterWords letters() {
+    return new FourLetterWords(box.address(), box.port(), Duration.ofSeconds(20));
   }
 
   public Optional<ServingMember> serving() {

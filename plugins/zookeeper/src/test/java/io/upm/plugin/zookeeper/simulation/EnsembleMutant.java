@@ -2,11 +2,11 @@ package io.upm.plugin.zookeeper.simulation;
 
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.zookeeper.client.Membership;
-import io.upm.plugin.zookeeper.cluster.EnsembleLook;
+import io.upm.plugin.zookeeper.cluster.EnsembleObservation;
 import io.upm.plugin.zookeeper.cluster.EnsembleSpec;
 import io.upm.plugin.zookeeper.cluster.ZookeeperEnsemble;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
-import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.HashMap;
@@ -23,15 +23,15 @@ enum EnsembleMutant {
    */
   KEEPS_THE_VOTE_OF_AN_EMPTY_MEMBER {
     @Override
-    Decision decide(EnsembleSpec spec, EnsembleLook look, Memory memory) {
+    Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {
       String members =
           IntStream.range(0, spec.members().size())
               .mapToObj(at -> Membership.of(at + 1, "zk-" + at, 2181).text(""))
               .collect(Collectors.joining(","));
       for (ListedServer server : spec.members()) {
-        VolumeNote note = look.volumes().get(server.name());
+        ZookeeperVolumeState note = look.volumes().get(server.name());
         if (note != null
-            && note.standing() == Standing.EMPTY
+            && note.status() == Status.EMPTY
             && REAL.decide(spec, look, memory) instanceof Decision.WaitFor wait
             && wait.predicate().startsWith("a leader")) {
           var given =
@@ -54,9 +54,9 @@ enum EnsembleMutant {
   /** Units that are all empty are taken for a new set. */
   FOUNDS_WHENEVER_ALL_ARE_EMPTY {
     @Override
-    Decision decide(EnsembleSpec spec, EnsembleLook look, Memory memory) {
+    Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {
       boolean empty =
-          look.volumes().values().stream().allMatch(note -> note.standing() == Standing.EMPTY);
+          look.volumes().values().stream().allMatch(note -> note.status() == Status.EMPTY);
       return REAL.decide(
           spec,
           look,
@@ -67,20 +67,20 @@ enum EnsembleMutant {
   /** A restored unit starts while the others still have their history. */
   FOUNDS_BESIDE_THE_OTHERS {
     @Override
-    Decision decide(EnsembleSpec spec, EnsembleLook look, Memory memory) {
+    Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {
       var volumes = new HashMap<>(look.volumes());
-      if (volumes.values().stream().anyMatch(note -> note.standing() == Standing.CHOSEN)) {
+      if (volumes.values().stream().anyMatch(note -> note.status() == Status.CHOSEN)) {
         volumes.replaceAll((_, note) ->
-            note.standing() == Standing.MEMBER ? VolumeNote.fresh(Standing.EMPTY) : note);
+            note.status() == Status.MEMBER ? ZookeeperVolumeState.unassigned(Status.EMPTY) : note);
       }
-      return REAL.decide(spec, new EnsembleLook(volumes, look.servers()), memory);
+      return REAL.decide(spec, new EnsembleObservation(volumes, look.servers()), memory);
     }
   },
 
   /** The Pod of a unit that isn't wished any more goes while it has a vote. */
   LETS_A_VOTER_GO {
     @Override
-    Decision decide(EnsembleSpec spec, EnsembleLook look, Memory memory) {
+    Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {
       return REAL.decide(
           new EnsembleSpec(
               spec.secret(),
@@ -97,5 +97,5 @@ enum EnsembleMutant {
   @SuppressWarnings("ImmutableEnumChecker")
   static final ZookeeperEnsemble REAL = new ZookeeperEnsemble();
 
-  abstract Decision decide(EnsembleSpec spec, EnsembleLook look, Memory memory);
+  abstract Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory);
 }

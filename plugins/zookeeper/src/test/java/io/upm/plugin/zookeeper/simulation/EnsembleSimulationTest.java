@@ -3,7 +3,7 @@ package io.upm.plugin.zookeeper.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.zookeeper.client.ServingMember;
-import io.upm.plugin.zookeeper.cluster.EnsembleLook;
+import io.upm.plugin.zookeeper.cluster.EnsembleObservation;
 import io.upm.plugin.zookeeper.cluster.EnsembleSpec;
 import io.upm.plugin.zookeeper.cluster.ZookeeperEnsemble;
 import io.upm.testkit.simulation.Decider;
@@ -49,7 +49,7 @@ class EnsembleSimulationTest {
   }
 
   private static Simulation<EnsembleSpec, Optional<ServingMember>, SimulatedEnsemble.Seen> of(
-      Decider<EnsembleSpec, EnsembleLook> decider) {
+      Decider<EnsembleSpec, EnsembleObservation> decider) {
     return new Simulation<>(
         SimulatedEnsemble::new,
         (spec, seen, memory) -> {

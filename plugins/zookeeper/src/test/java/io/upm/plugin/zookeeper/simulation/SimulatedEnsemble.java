@@ -3,12 +3,12 @@ package io.upm.plugin.zookeeper.simulation;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.client.ServingMember;
-import io.upm.plugin.zookeeper.cluster.EnsembleLook;
+import io.upm.plugin.zookeeper.cluster.EnsembleObservation;
 import io.upm.plugin.zookeeper.cluster.EnsembleSpec;
 import io.upm.plugin.zookeeper.cluster.ZookeeperEnsemble;
 import io.upm.plugin.zookeeper.engine.StoredData;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
-import io.upm.plugin.zookeeper.engine.VolumeNote.Standing;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
 import io.upm.plugin.zookeeper.simulation.SimulatedQuorum.Box;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Decision;
@@ -34,11 +34,11 @@ final class SimulatedEnsemble
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   /** The model comes along, as the UnitSet's reconciler reads what is remembered. */
-  record Seen(EnsembleLook look, SimulatedEnsemble model) {}
+  record Seen(EnsembleObservation look, SimulatedEnsemble model) {}
 
   private final World world;
   private final SimulatedQuorum quorum;
-  private final Map<String, VolumeNote> told = new HashMap<>();
+  private final Map<String, ZookeeperVolumeState> told = new HashMap<>();
   private final Map<String, StoredData> stored = new HashMap<>();
   private Optional<EnsembleSpec> spec = Optional.empty();
   private Optional<String> restarting = Optional.empty();
@@ -57,7 +57,7 @@ final class SimulatedEnsemble
   private void tick() {
     quorum.tick();
     if (quorum.boxes.stream()
-        .anyMatch(box -> box.leads() && box.note.isOf(memory.fact("ensemble").orElse("")))) {
+        .anyMatch(box -> box.leads() && box.note.belongsTo(memory.fact("ensemble").orElse("")))) {
       led = world.now();
     }
     world.after(TICK, this::tick);
@@ -114,7 +114,7 @@ final class SimulatedEnsemble
 
   @Override
   public Seen observation(Map<String, Reading<Optional<ServingMember>>> readings) {
-    return new Seen(new EnsembleLook(told, readings, stored), this);
+    return new Seen(new EnsembleObservation(told, readings, stored), this);
   }
 
   @Override
@@ -129,7 +129,7 @@ final class SimulatedEnsemble
     } else {
       servers.remove(Integer.valueOf(step.argument("server")));
     }
-    if (!leader.note.isOf(step.argument("ensemble"))
+    if (!leader.note.belongsTo(step.argument("ensemble"))
         || leader.members.version() != Long.parseLong(step.argument("version"), 16)
         || !quorum.reconfigure(leader, servers)) {
       throw PluginException.retryable("refused", null);
@@ -151,11 +151,11 @@ final class SimulatedEnsemble
     String ensemble = given.getOrDefault("ensemble", "");
     if (!ensemble.equals(box.note.token())) {
       box.wipe(box.note);
-    } else if (box.note.standing() != Standing.CHOSEN && world.writes().acknowledged() > 0) {
+    } else if (box.note.status() != Status.CHOSEN && world.writes().acknowledged() > 0) {
       quorum.breaks(
           box.name + " founds an ensemble in the place of one that has data, and nobody said so");
     }
-    box.note = VolumeNote.member(ensemble);
+    box.note = ZookeeperVolumeState.member(ensemble);
     box.members =
         Membership.parse(
             given.getOrDefault("members", ""),
@@ -178,7 +178,7 @@ final class SimulatedEnsemble
   @Override
   public void loseData(String node) {
     gaveUpData = true;
-    box(node).wipe(VolumeNote.fresh(Standing.EMPTY));
+    box(node).wipe(ZookeeperVolumeState.unassigned(Status.EMPTY));
   }
 
   @Override
@@ -201,8 +201,8 @@ final class SimulatedEnsemble
                 .allMatch(box ->
                     box.leader != null
                         && box.rows.equals(first.rows)
-                        && box.note.isOf(first.note.ensemble())
-                        && box.members.votes(box.id)
+                        && box.note.belongsTo(first.note.ensemble())
+                        && box.members.isVoter(box.id)
                         && box.members.servers().size() == units);
     return well
         ? Optional.empty()
@@ -241,7 +241,7 @@ final class SimulatedEnsemble
     if (box.scheduled) {
       gaveUpData = true;
       box.leader = null;
-      box.note = VolumeNote.fresh(Standing.CHOSEN);
+      box.note = ZookeeperVolumeState.unassigned(Status.CHOSEN);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.upm.plugin.zookeeper.simulation;
 
 import io.upm.plugin.zookeeper.client.Membership;
-import io.upm.plugin.zookeeper.engine.VolumeNote;
+import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.testkit.simulation.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ final class SimulatedQuorum {
   static final class Box {
     final String name;
     final int id;
-    VolumeNote note = VolumeNote.fresh(VolumeNote.Standing.EMPTY);
+    ZookeeperVolumeState note = ZookeeperVolumeState.unassigned(ZookeeperVolumeState.Status.EMPTY);
     Membership members = new Membership(new TreeMap<>(), 0);
     BitSet rows = new BitSet();
     long zxid;
@@ -48,10 +48,12 @@ final class SimulatedQuorum {
     }
 
     String mode() {
-      return leads() ? "leader" : members.lists(id) && !members.votes(id) ? "observer" : "follower";
+      return leads()
+          ? "leader"
+          : members.contains(id) && !members.isVoter(id) ? "observer" : "follower";
     }
 
-    void wipe(VolumeNote next) {
+    void wipe(ZookeeperVolumeState next) {
       note = next;
       rows = new BitSet();
       zxid = 0;
@@ -80,7 +82,7 @@ final class SimulatedQuorum {
 
   boolean runs(Box box) {
     return box.scheduled
-        && box.note.standing() == VolumeNote.Standing.MEMBER
+        && box.note.status() == ZookeeperVolumeState.Status.MEMBER
         && world.network().isUp(box.name);
   }
 
@@ -106,7 +108,7 @@ final class SimulatedQuorum {
     List<Box> met =
         boxes.stream()
             .filter(
-                other -> meet(box, other) && (other.id <= box.id || other.members.lists(box.id)))
+                other -> meet(box, other) && (other.id <= box.id || other.members.contains(box.id)))
             .toList();
     met.stream()
         .filter(other -> other.members.version() > box.members.version())
@@ -122,9 +124,9 @@ final class SimulatedQuorum {
     List<Box> votes =
         met.stream()
             .filter(other ->
-                other.leader == null && other.members.votes(other.id) && other.zxid <= box.zxid)
+                other.leader == null && other.members.isVoter(other.id) && other.zxid <= box.zxid)
             .toList();
-    if (box.members.votes(box.id) && isMajority(votes, box.members)) {
+    if (box.members.isVoter(box.id) && isMajority(votes, box.members)) {
       elect(box, votes);
     }
   }
@@ -184,7 +186,7 @@ final class SimulatedQuorum {
     }
     leader.members = next;
     commit(leader);
-    if (!next.votes(leader.id)) {
+    if (!next.isVoter(leader.id)) {
       leader.leader = null;
     }
     return true;
@@ -210,8 +212,8 @@ final class SimulatedQuorum {
   }
 
   private static boolean isMajority(List<Box> some, Membership members) {
-    return some.stream().filter(box -> members.votes(box.id)).count()
-        > members.servers().keySet().stream().filter(members::votes).count() / 2;
+    return some.stream().filter(box -> members.isVoter(box.id)).count()
+        > members.servers().keySet().stream().filter(members::isVoter).count() / 2;
   }
 
   private boolean meet(Box one, Box other) {

@@ -1,0 +1,50 @@
+package io.upm.plugin.kafka.provision;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.LocalNode;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Deletes a declared topic. */
+public final class DropTopic implements AgentAction<DropTopic.Parameters> {
+  static final String NAME = "drop-database";
+
+  /** Parameters of the action. */
+  public record Parameters(
+      @JsonPropertyDescription("Name of the topic.")
+          @NotNull
+          @Pattern(regexp = ApplyTopic.NAME, message = ApplyTopic.NAME_REQUIREMENT)
+          String name) {}
+
+  @Override
+  public String description() {
+    return "Deletes a topic with all its records.";
+  }
+
+  @Override
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(
+        NAME, Parameters.class, true, ActionDescriptor.Engine.RUNNING, false);
+  }
+
+  @Override
+  public ActionResult run(Parameters topic, ActionContext context) {
+    try (KafkaConnection wire = LocalNode.of(context).connect()) {
+      var request = new DeleteTopicsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
+      wire.send(
+          request.setTopics(List.of(new DeleteTopicState().setName(topic.name()))),
+          Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+    return new ActionResult("topic %s was deleted".formatted(topic.name()), Map.of());
+  }
+}

@@ -1,0 +1,95 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.DumpScope;
+import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.plugin.mysql.backup.PhysicalBackup;
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.spi.store.BackupManifest;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A stored backup: a full one, or the binary logs that continue another backup.
+ *
+ * @param place its location
+ * @param manifest its manifest
+ */
+public record ArchivedBackup(Place place, BackupManifest manifest) {
+  /** The position key for the GTID set that it continues from. */
+  public static final String GTID_BASE = "gtidBase";
+
+  /** The position key for the commit time of its last transaction. */
+  public static final String LAST = "lastTransaction";
+
+  /** The position key for the start of the recovery window. */
+  public static final String FROM = "recoverableFrom";
+
+  /** The position key for the end of the recovery window. */
+  public static final String UNTIL = "recoverableUntil";
+
+  public static ArchivedBackup of(FoundBackup found) {
+    return new ArchivedBackup(found.place(), found.manifest());
+  }
+
+  /** Whether it contains all data. */
+  public boolean isFull() {
+    return hasMethod(LogicalBackup.NAME) || isPhysical();
+  }
+
+  /** Whether it is a copy of the server's files. */
+  public boolean isPhysical() {
+    return hasMethod(PhysicalBackup.NAME);
+  }
+
+  boolean isBinlogBackup() {
+    return hasMethod(BinlogBackup.NAME);
+  }
+
+  /** Whether it is a backup of one database, which is no part of a recovery chain. */
+  public boolean isPartial() {
+    return hasMethod(DumpScope.METHOD);
+  }
+
+  private boolean hasMethod(String method) {
+    return manifest.engine().equals(MysqlEngine.DESCRIPTOR.engine())
+        && manifest.method().equals(method);
+  }
+
+  /** Returns the transactions that a restore yields. A physical backup may contain more. */
+  public GtidSet gtids() {
+    return GtidSet.parse(position(LogicalBackup.GTID_SET));
+  }
+
+  /** Returns all transactions that a restore may yield. */
+  GtidSet maxGtids() {
+    String atEnd = position(PhysicalBackup.GTIDS_AT_END);
+    return atEnd.isEmpty() ? gtids() : gtids().plus(GtidSet.parse(atEnd));
+  }
+
+  /** Returns the transactions that must be restored before this backup. */
+  GtidSet baseGtids() {
+    return GtidSet.parse(position(GTID_BASE));
+  }
+
+  /** Returns the commit time of its last transaction, or empty if it has none of its own. */
+  Optional<Instant> lastCommit() {
+    return Optional.of(position(LAST)).filter(text -> !text.isEmpty()).map(Instant::parse);
+  }
+
+  /** Returns the start of the recovery window. */
+  Instant from() {
+    return Instant.parse(isFull() ? manifest.ended() : position(FROM));
+  }
+
+  /** Returns the time up to which it contains every commit. */
+  Instant until() {
+    return Instant.parse(isFull() ? manifest.ended() : position(UNTIL));
+  }
+
+  private String position(String name) {
+    return manifest.position().getOrDefault(name, "");
+  }
+}

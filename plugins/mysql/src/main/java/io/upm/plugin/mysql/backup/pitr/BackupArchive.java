@@ -1,0 +1,196 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.kit.backup.DiscardBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.plugin.mysql.backup.PhysicalBackup;
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.spi.PluginException;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The stored backups of one UnitSet. The object store's listing is the only catalog. */
+public final class BackupArchive {
+  private static final String MANIFEST = "/" + BackupManifest.NAME;
+
+  private final ObjectStore store;
+  private final Set<String> keys;
+  private final List<Place> locations;
+
+  private BackupArchive(ObjectStore store, Set<String> keys, List<Place> locations) {
+    this.store = store;
+    this.keys = keys;
+    this.locations = locations;
+  }
+
+  /**
+   * Lists the backups.
+   *
+   * @param set the folder with all backups of the set
+   */
+  static BackupArchive open(Place set, ObjectStore store) {
+    List<String> keys = store.list(set.prefix());
+    return new BackupArchive(
+        store,
+        Set.copyOf(keys),
+        keys.stream()
+            .map(key -> key.substring(set.prefix().length()))
+            .filter(key -> key.endsWith(MANIFEST))
+            .filter(key -> key.indexOf('/') == key.length() - MANIFEST.length())
+            .map(key -> key.substring(0, key.indexOf('/')))
+            .sorted()
+            .map(set::below)
+            .toList());
+  }
+
+  /** Returns the action that deletes a backup unless binary log backups depend on it. */
+  public static DiscardBackup discardAction() {
+    return new DiscardBackup(
+        BackupArchive::isBackupObject,
+        (place, store) -> open(place.parent(), store).dependent(place).map(ArchivedBackup::place));
+  }
+
+  /** Whether one of the backup methods creates objects with this name. */
+  public static boolean isBackupObject(String name) {
+    return name.equals(LogicalBackup.DATA)
+        || name.equals(PhysicalBackup.DATA)
+        || BinlogBackup.FILE.matcher(name).matches();
+  }
+
+  /** Returns the newest full or binary log backup. Names start with the time. */
+  Optional<ArchivedBackup> newest() {
+    return locations.reversed().stream()
+        .map(this::read)
+        .filter(one -> one.isFull() || one.isBinlogBackup())
+        .findFirst();
+  }
+
+  /**
+   * Returns the GTID set from which the next binary log backup should continue. After a full
+   * backup, that is the end of the previous binary log backup, so that no time between the two
+   * becomes unrecoverable.
+   */
+  GtidSet archivedGtids(ArchivedBackup newest) {
+    if (newest.isBinlogBackup()) {
+      return newest.gtids();
+    }
+    return locations.reversed().stream()
+        .filter(place -> place.prefix().compareTo(newest.place().prefix()) < 0)
+        .map(this::read)
+        .filter(ArchivedBackup::isBinlogBackup)
+        .findFirst()
+        .map(ArchivedBackup::gtids)
+        .filter(newest.gtids()::contains)
+        .orElse(newest.gtids());
+  }
+
+  /** Returns a binary log backup that continues from this backup, and is useless without it. */
+  Optional<ArchivedBackup> dependent(Place base) {
+    return locations.stream()
+        .filter(place -> place.prefix().compareTo(base.prefix()) > 0)
+        .map(this::read)
+        .filter(ArchivedBackup::isBinlogBackup)
+        .findFirst()
+        .filter(link -> base.toString().equals(link.manifest().position().get(BinlogBackup.BASE)));
+  }
+
+  /**
+   * Finds the backups that lead from a full backup to a recovery target.
+   *
+   * @param text the target as the user wrote it
+   * @throws PluginException of kind USER if the target can't be reached or an object is missing
+   */
+  BackupChain.Route route(ArchivedBackup full, BinlogRecoveryTarget until, String text) {
+    List<ArchivedBackup> later = new ArrayList<>();
+    List<ArchivedBackup> earlier = earlierBinlogBackups(full);
+    for (Place place : locations) {
+      if (place.prefix().compareTo(full.place().prefix()) <= 0) {
+        continue;
+      }
+      ArchivedBackup one = read(place);
+      later.add(one);
+      if (passesTarget(one, until)) {
+        Optional<BackupChain.Route> route = chain(full, later, earlier).routeTo(until);
+        if (route.isPresent()) {
+          return requireAllObjects(route.get());
+        }
+      }
+    }
+    BackupChain chain = chain(full, later, earlier);
+    return requireAllObjects(
+        chain
+            .routeTo(until)
+            .orElseThrow(() ->
+                Place.wrong(
+                    "until",
+                    text,
+                    chain.describeRecoveryWindow(
+                        later.stream().filter(ArchivedBackup::isFull).toList()))));
+  }
+
+  private static BackupChain chain(
+      ArchivedBackup full, List<ArchivedBackup> later, List<ArchivedBackup> earlier) {
+    var candidates = new ArrayList<>(later);
+    candidates.addAll(earlier);
+    return BackupChain.of(full, candidates);
+  }
+
+  /**
+   * A full backup may come from a lagging replica, so binary logs archived shortly before it may
+   * contain later transactions.
+   */
+  private List<ArchivedBackup> earlierBinlogBackups(ArchivedBackup full) {
+    var found = new ArrayList<ArchivedBackup>();
+    for (Place place : locations.reversed()) {
+      if (place.prefix().compareTo(full.place().prefix()) >= 0) {
+        continue;
+      }
+      ArchivedBackup one = read(place);
+      if (!one.isBinlogBackup()) {
+        break;
+      }
+      found.addFirst(one);
+      if (full.gtids().contains(one.gtids())) {
+        break;
+      }
+    }
+    return found;
+  }
+
+  private static boolean passesTarget(ArchivedBackup one, BinlogRecoveryTarget until) {
+    return one.isBinlogBackup()
+        && switch (until) {
+          case BinlogRecoveryTarget.Time(var time) ->
+              one.lastCommit().filter(time::isBefore).isPresent();
+          case BinlogRecoveryTarget.Transaction(var gtid) -> one.gtids().contains(gtid);
+        };
+  }
+
+  private BackupChain.Route requireAllObjects(BackupChain.Route route) {
+    for (ArchivedBackup link : route.links()) {
+      link.manifest().objects().stream()
+          .map(object -> link.place().prefix() + object.key())
+          .filter(key -> !keys.contains(key))
+          .findFirst()
+          .ifPresent(key -> {
+            throw PluginException.user(
+                "%s of the backup %s is missing in the object store".formatted(key, link.place()));
+          });
+    }
+    return route;
+  }
+
+  private ArchivedBackup read(Place place) {
+    return new ArchivedBackup(
+        place,
+        store
+            .manifest(place.prefix())
+            .orElseThrow(() ->
+                PluginException.retryable(
+                    "backup %s was deleted in the meantime".formatted(place), null)));
+  }
+}

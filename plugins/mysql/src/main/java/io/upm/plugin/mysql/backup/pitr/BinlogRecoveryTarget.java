@@ -1,0 +1,65 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.mysql.client.GtidSet;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The target of a point-in-time recovery. */
+public sealed interface BinlogRecoveryTarget {
+  /** Everything that was committed up to this time. */
+  record Time(Instant instant) implements BinlogRecoveryTarget {
+    @Override
+    public String toString() {
+      return instant.toString();
+    }
+  }
+
+  /** Everything up to and including this transaction. */
+  record Transaction(GtidSet gtid) implements BinlogRecoveryTarget {
+    @Override
+    public String toString() {
+      return gtid.toString();
+    }
+  }
+
+  /**
+   * Parses a target. Returns empty if none is given.
+   *
+   * @throws io.upm.spi.PluginException of kind USER if it is neither a time nor a GTID
+   */
+  static Optional<BinlogRecoveryTarget> parse(@Nullable String text) {
+    if (text == null || text.isBlank()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        transaction(text.strip())
+            .or(() -> time(text.strip()))
+            .orElseThrow(() ->
+                Place.wrong(
+                    "until",
+                    text,
+                    "a time such as 2026-11-22T10:15:00Z, or one transaction such as"
+                        + " 3e11fa47-71ca-11e1-9e33-c80aa9429562:23")));
+  }
+
+  private static Optional<BinlogRecoveryTarget> transaction(String text) {
+    try {
+      GtidSet gtid = GtidSet.parse(text);
+      return gtid.count() == 1 ? Optional.of(new Transaction(gtid)) : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<BinlogRecoveryTarget> time(String text) {
+    try {
+      return Optional.of(new Time(OffsetDateTime.parse(text).toInstant()));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.mysql.client.GtidSet;
+import java.util.function.Predicate;
+
+/**
+ * Finds where a point-in-time recovery stops, given a file's transactions in order. It stops before
+ * the first commit after the target time, or after the target transaction. Not thread-safe.
+ */
+final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
+  private final BinlogRecoveryTarget until;
+  private final GtidSet before;
+  private final GtidSetBuilder included = new GtidSetBuilder();
+  private boolean ended;
+
+  /**
+   * @param before the transactions that are already restored
+   */
+  RecoveryStopPoint(BinlogRecoveryTarget until, GtidSet before) {
+    this.until = until;
+    this.before = before;
+  }
+
+  @Override
+  public boolean test(CommittedTransaction next) {
+    GtidSet gtid = GtidSet.parse(next.gtid());
+    if (before.contains(gtid)) {
+      return true;
+    }
+    switch (until) {
+      case BinlogRecoveryTarget.Time(var time) -> ended = next.time().isAfter(time);
+      case BinlogRecoveryTarget.Transaction(var last) -> ended = last.equals(gtid);
+    }
+    if (!ended || until instanceof BinlogRecoveryTarget.Transaction) {
+      included.add(next.gtid());
+    }
+    return !ended;
+  }
+
+  /** Returns the file's transactions that must be replayed. */
+  GtidSet included() {
+    return included.toSet();
+  }
+
+  /** Whether the target was reached. */
+  boolean ended() {
+    return ended;
+  }
+}

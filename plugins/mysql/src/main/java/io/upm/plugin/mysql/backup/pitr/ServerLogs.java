@@ -1,0 +1,84 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.PluginException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads and rotates the binary logs of a running server. */
+final class ServerLogs {
+  private static final Pattern NAME = Pattern.compile("[\\w.-]+");
+
+  private final MysqlSession session;
+
+  ServerLogs(MysqlSession session) {
+    this.session = session;
+  }
+
+  /** Returns the server's executed GTID set. */
+  GtidSet executed() throws SQLException {
+    return session.executed();
+  }
+
+  /** Whether the server is a replica, which may not know its source's latest commits. */
+  boolean isReplica() throws SQLException {
+    return session.row("SHOW REPLICA STATUS").isPresent();
+  }
+
+  /**
+   * Rotates the log, and lists the files back to the archived position, or all if none reaches it.
+   *
+   * @throws PluginException of kind USER if a file is encrypted by the server
+   */
+  BinlogSelection flush(GtidSet archived) throws SQLException {
+    session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");
+    GtidSet purged = purged();
+    var files = new ArrayList<BinlogFile>();
+    for (Map<String, String> row : session.rows("SHOW BINARY LOGS").reversed()) {
+      String name = row.getOrDefault("log_name", "");
+      if ("Yes".equals(row.get("encrypted"))) {
+        throw PluginException.user(
+            "binary log %s is encrypted by the server (binlog_encryption): it can't be archived"
+                .formatted(name));
+      }
+      var file =
+          new BinlogFile(name, Long.parseLong(row.getOrDefault("file_size", "0")), previous(name));
+      files.addFirst(file);
+      // The last file is still being written.
+      if (files.size() > 1 && archived.contains(file.previous())) {
+        break;
+      }
+    }
+    return BinlogSelection.of(List.copyOf(files), purged);
+  }
+
+  /**
+   * Returns {@code gtid_purged} (manual, 19.1.3.3). It covers purged files and transactions that
+   * came from a clone or a restore. The files themselves show only the former.
+   */
+  private GtidSet purged() throws SQLException {
+    return GtidSet.parse(
+        session
+            .row("SELECT @@GLOBAL.gtid_purged AS gtids")
+            .map(row -> row.get("gtids"))
+            .orElse(""));
+  }
+
+  private GtidSet previous(String name) throws SQLException {
+    if (!NAME.matcher(name).matches()) {
+      throw PluginException.internal(
+          "binary log \"%s\" has an unexpected name".formatted(name), null);
+    }
+    // It is among the first events. The file name can't be a bound parameter here.
+    return session.rows("SHOW BINLOG EVENTS IN '%s' LIMIT 3".formatted(name)).stream()
+        .filter(row -> "Previous_gtids".equals(row.get("event_type")))
+        .map(row -> GtidSet.parse(row.getOrDefault("info", "")))
+        .findFirst()
+        .orElseThrow(() ->
+            PluginException.user("binary log %s has no Previous_gtids event".formatted(name)));
+  }
+}

@@ -1,0 +1,72 @@
+package io.upm.plugin.mysql.engine;
+
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.MysqlClients;
+import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MysqlLogin;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SemiSyncCheck;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.StopRequest.Signal;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/**
+ * Chooses a safe way to stop a server. In a normal shutdown, a semi-sync source reports pending
+ * commits as successful ("Forced shutdown. Some updates might not be replicated"; 8.0.33 and
+ * 9.7.4), although another server may have taken over without them. So this sets {@code
+ * super_read_only} first, which waits for pending commits. If that times out, the server is killed,
+ * so that clients get an error and not a false success.
+ *
+ * <p>{@code super_read_only} also waits for long statements. If replicas still acknowledge, their
+ * clients are disconnected and it is tried again. A writable semi-sync source is never shut down
+ * normally, because it disconnects its replicas after some seconds while clients still commit.
+ */
+final class MysqlShutdown {
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+  private static final int LOCK_WAIT_SECONDS = 5;
+  private static final int LOCK_WAIT_TIMEOUT = 1205;
+  private static final String SEMI_SYNC_STATUS =
+      "SHOW GLOBAL STATUS LIKE 'Rpl\\_semi\\_sync\\_source\\_status'";
+
+  private MysqlShutdown() {}
+
+  static Signal chooseSignal(Instance instance, Accounts accounts) {
+    if (!instance.mode().equals(MysqlEngine.SEMI_SYNC)) {
+      return Signal.TERM;
+    }
+    try (MysqlSession session =
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), TIMEOUT)) {
+      boolean safe =
+          !session.pairs(SEMI_SYNC_STATUS).containsValue("ON")
+              || tryMakeReadOnly(session)
+              || SemiSyncCheck.findBlocker(session, Duration.ZERO).isEmpty()
+                  && disconnectAndMakeReadOnly(session);
+      return safe ? Signal.TERM : Signal.KILL;
+    } catch (SQLException e) {
+      // A server that refuses connections is starting, and has no clients.
+      return MysqlFailure.isRefused(e) ? Signal.TERM : Signal.KILL;
+    }
+  }
+
+  private static boolean disconnectAndMakeReadOnly(MysqlSession session) throws SQLException {
+    session.within(TIMEOUT);
+    MysqlClients.disconnectAll(session, "");
+    return tryMakeReadOnly(session);
+  }
+
+  /** Sets {@code super_read_only}. Returns false if that timed out. */
+  private static boolean tryMakeReadOnly(MysqlSession session) throws SQLException {
+    session.run("SET SESSION lock_wait_timeout = " + LOCK_WAIT_SECONDS);
+    try {
+      session.run("SET GLOBAL super_read_only = ON");
+      return true;
+    } catch (SQLException e) {
+      if (e.getErrorCode() != LOCK_WAIT_TIMEOUT) {
+        throw e;
+      }
+      return false;
+    }
+  }
+}

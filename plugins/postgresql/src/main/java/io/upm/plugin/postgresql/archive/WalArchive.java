@@ -1,0 +1,218 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The archived WAL of one generation. Each file is an object with a manifest, in a folder that is
+ * named after the file's name and content. So no file ever replaces another, whichever server
+ * archives it. Files are grouped by 4 GiB of WAL, and an index lists the groups, because all keys
+ * don't fit in an agent's memory. Not thread-safe.
+ */
+public final class WalArchive {
+  /** The key of a history file's content in its manifest's position. */
+  static final String HISTORY = "history";
+
+  /** The key of the {@link #backlog} in the position of a WAL file's manifest. */
+  static final String BACKLOG = "backlog";
+
+  /**
+   * The end of the message for a gap that no new backup closes while the primary is on a lower
+   * timeline.
+   */
+  static final String UNKNOWN_TIMELINE =
+      "was not started by UPM, and probably comes from a manual promotion";
+
+  private static final int GROUP_DIGITS = 16;
+  private static final String TIMELINES = "timelines";
+  private static final String PRIMARY_TIMELINES = "opened";
+  private static final String INDEX = "index";
+  private static final String KEYS = "keys";
+
+  private final Place place;
+  private final ObjectStore store;
+  private @Nullable Place listedGroup;
+  private List<String> listed = List.of();
+  private @Nullable Place indexedGroup;
+  private final Set<String> recordedKeys = new HashSet<>(Set.of(""));
+
+  /**
+   * Opens the archive of one generation of a set. It is next to the set's backups and not among
+   * them, because they are listed often. The name can't collide, since no set has an underscore in
+   * its name.
+   *
+   * @param set the location of the set's backups
+   */
+  public WalArchive(Place set, String generation, ObjectStore store) {
+    this.place = archives(set).below(generation);
+    this.store = store;
+  }
+
+  /** Returns the folder with all archives of a set. */
+  static Place archives(Place set) {
+    return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_wal/"));
+  }
+
+  public Place place() {
+    return place;
+  }
+
+  /**
+   * Returns the WAL that continues a backup of this generation, along the timelines that were
+   * {@linkplain #markPrimaryTimeline marked as a primary's}. A higher timeline with WAL is a gap,
+   * because the archive doesn't show whether that one or its parent has the current state.
+   */
+  public WalReplayPath replayPath(BasePoint base) {
+    // Read this first, so that files archived in the meantime don't appear to be beyond a gap.
+    String newest =
+        published(place.below(INDEX), "").reversed().stream()
+            .flatMap(group -> published(place.below(group), "").reversed().stream().limit(1))
+            .map(folder -> folder.substring(0, folder.indexOf('-')))
+            .findFirst()
+            .orElse("");
+    long highest = highestTimeline(TIMELINES);
+    long primaryTimeline = highestTimeline(PRIMARY_TIMELINES);
+    listedGroup = null;
+    WalReplayPath path =
+        WalReplayPath.find(base, histories(primaryTimeline), newest, name -> variants(name).size());
+    long followed = Math.max(primaryTimeline, base.timeline());
+    return highest > followed && !newest.isEmpty() && LocalWal.timeline(newest) > followed
+        ? new WalReplayPath(
+            base,
+            path.history(),
+            path.files(),
+            Optional.of("timeline " + highest + " " + UNKNOWN_TIMELINE))
+        : path;
+  }
+
+  private long highestTimeline(String folder) {
+    return published(place.below(folder), "").stream()
+        .mapToLong(name -> Long.parseLong(name, 0, 8, 16))
+        .max()
+        .orElse(0);
+  }
+
+  /** Returns several histories if two servers have used the same timeline number. */
+  private List<TimelineHistory> histories(long timeline) {
+    return published(place.below(TIMELINES), "").stream()
+        .filter(folder -> Long.parseLong(folder, 0, 8, 16) == timeline)
+        .map(folder -> {
+          String text = manifest(place.below(TIMELINES).below(folder)).position().get(HISTORY);
+          return TimelineHistory.of(folder, Objects.requireNonNull(text));
+        })
+        .toList();
+  }
+
+  /** Returns how many later files were waiting to be archived when this file was archived. */
+  public long backlog(String name) {
+    return Long.parseLong(manifest(folder(name)).position().getOrDefault(BACKLOG, "0"));
+  }
+
+  /** Returns the ids of the keys that the files of a replay path are encrypted with. */
+  Set<String> keyIds(WalReplayPath path) {
+    var ids = new TreeSet<String>();
+    if (path.files() == 0) {
+      return ids;
+    }
+    ids.add(manifest(folder(path.name(0))).keyId());
+    ids.add(manifest(folder(path.lastName())).keyId());
+    for (String id : published(place.below(KEYS), "")) {
+      String lastUse = manifest(place.below(KEYS).below(id)).objects().getFirst().key();
+      if (lastUse.compareTo(path.name(0)) >= 0) {
+        ids.add(id);
+      }
+    }
+    ids.remove("");
+    return ids;
+  }
+
+  boolean isEmpty() {
+    return published(place.below(INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
+  }
+
+  /** Returns when a server last started to archive WAL files here. */
+  public Optional<Instant> lastWrite() {
+    return published(place.below(INDEX), "").reversed().stream()
+        .findFirst()
+        .map(group -> Instant.parse(manifest(place.below(INDEX).below(group)).ended()));
+  }
+
+  private Place folder(String name) {
+    return group(name).below(variants(name).stream().findFirst().orElseThrow(() -> removed(name)));
+  }
+
+  /** Returns a file of a replay path, as a backup with one object. */
+  public FoundBackup file(String name, ActionContext context) {
+    return FoundBackup.of(group(name), manifest(folder(name)), store, context);
+  }
+
+  /** Removes the groups that end before a position. */
+  public void removeBefore(long lsn) {
+    for (String group : published(place.below(INDEX), "")) {
+      if (Long.parseLong(group, 8, GROUP_DIGITS, 16) < lsn >>> 32) {
+        store.remove(place.below(group).prefix());
+        store.remove(place.below(INDEX).below(group).prefix());
+      }
+    }
+  }
+
+  /** Whether the archive currently has a file of that name. */
+  boolean has(String name) {
+    return !published(group(name), name + "-").isEmpty();
+  }
+
+  /** Publishes an object that was uploaded to its group as an archived file. */
+  void publish(String name, BackupManifest manifest) {
+    if (!name.endsWith(TimelineHistory.SUFFIX) && !group(name).equals(indexedGroup)) {
+      store.publish(place.below(INDEX).below(name.substring(0, GROUP_DIGITS)).prefix(), manifest);
+      indexedGroup = group(name);
+    }
+    if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {
+      store.publish(place.below(KEYS).below(manifest.keyId()).prefix(), manifest);
+    }
+    String content = manifest.objects().getFirst().sha256().substring(0, 16);
+    store.publish(group(name).below(name + "-" + content).prefix(), manifest);
+  }
+
+  /** Records that an archived history file comes from a legitimate primary. */
+  void markPrimaryTimeline(String name, BackupManifest manifest) {
+    store.publish(place.below(PRIMARY_TIMELINES).below(name).prefix(), manifest);
+  }
+
+  Place group(String name) {
+    return place.below(
+        name.endsWith(TimelineHistory.SUFFIX) ? TIMELINES : name.substring(0, GROUP_DIGITS));
+  }
+
+  private List<String> variants(String name) {
+    if (!group(name).equals(listedGroup)) {
+      listed = published(group(name), "");
+      listedGroup = group(name);
+    }
+    return listed.stream().filter(folder -> folder.startsWith(name)).toList();
+  }
+
+  private List<String> published(Place below, String namePrefix) {
+    return BaseBackups.foldersWithManifest(below, store.list(below.prefix() + namePrefix));
+  }
+
+  private BackupManifest manifest(Place location) {
+    return store.manifest(location.prefix()).orElseThrow(() -> removed(location.toString()));
+  }
+
+  private static PluginException removed(String what) {
+    return PluginException.retryable(what + " was removed from the archive in the meantime", null);
+  }
+}

@@ -1,0 +1,110 @@
+package io.upm.plugin.postgresql.live;
+
+import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kit.LastGoodCertificate;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The settings that are derived from the volume's size and the certificate. Both can change while
+ * the server runs.
+ */
+public final class DerivedSettings {
+  private static final Duration RELOAD_TIMEOUT = Duration.ofMillis(700);
+
+  private DerivedSettings() {}
+
+  /**
+   * Writes the settings, and copies the certificate's files, because the server refuses a
+   * group-readable key unless root owns it.
+   *
+   * @return whether anything has changed
+   */
+  public static synchronized boolean write(Instance instance) throws IOException {
+    Path file = PostgresLayout.of(instance).derivedSettings();
+    var settings =
+        new TreeMap<>(
+            forVolume(
+                instance.mode(), Files.getFileStore(instance.layout().data()).getTotalSpace()));
+    settings.putAll(QuorumFallback.settings(instance));
+    boolean changed = false;
+    Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
+    if (files.isPresent()) {
+      Path chain = file.resolveSibling("tls.crt");
+      Path key = file.resolveSibling("tls.key");
+      changed = copyIfChanged(files.get().chain(), chain);
+      changed |= copyIfChanged(files.get().key(), key);
+      settings.putAll(
+          Map.of("ssl", "on", "ssl_cert_file", chain.toString(), "ssl_key_file", key.toString()));
+    }
+    if (!settings.equals(SettingsFile.read(file))) {
+      SettingsFile.write(file, settings);
+      changed = true;
+    }
+    return changed;
+  }
+
+  /** WAL must not fill the volume, whatever a slot's consumer does. */
+  private static Map<String, String> forVolume(String mode, long bytes) {
+    long mib = bytes >> 20;
+    var settings = new HashMap<String, String>();
+    settings.put("max_wal_size", Math.clamp(mib / 10, 64, 16 << 10) + "MB");
+    settings.put("max_slot_wal_keep_size", Math.min(mib / 4, Integer.MAX_VALUE) + "MB");
+    if (PostgresEngine.isReplicated(mode)) {
+      // A rewind reads the WAL from the last checkpoint before the fork.
+      settings.put("wal_keep_size", Math.min(mib / 16, 1024) + "MB");
+      settings.putAll(Map.of("wal_receiver_timeout", "2s", "wal_retrieve_retry_interval", "500ms"));
+    }
+    return settings;
+  }
+
+  private static boolean copyIfChanged(Path from, Path to) throws IOException {
+    if (Files.exists(to) && Files.mismatch(from, to) < 0) {
+      return false;
+    }
+    OwnerOnly.write(to, Files.readAllBytes(from));
+    return true;
+  }
+
+  /** Makes a running server reload these settings when they change. Open sessions stay open. */
+  public static final class Reloader {
+    private final Accounts accounts;
+    private boolean reloadNeeded = true;
+
+    public Reloader(Accounts accounts) {
+      this.accounts = accounts;
+    }
+
+    /** Returns why the server doesn't have the current settings, or empty if it has them. */
+    public synchronized Optional<String> refresh(Instance instance) {
+      try {
+        reloadNeeded |= write(instance);
+        if (reloadNeeded) {
+          try (var session = PostgresSession.openLocal(instance, accounts, RELOAD_TIMEOUT)) {
+            session.value("SELECT pg_reload_conf()");
+          }
+        }
+        reloadNeeded = false;
+        return Optional.empty();
+      } catch (IOException | SQLException | PluginException e) {
+        reloadNeeded = true;
+        return Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+}

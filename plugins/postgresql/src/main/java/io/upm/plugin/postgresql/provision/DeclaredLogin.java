@@ -1,0 +1,90 @@
+package io.upm.plugin.postgresql.provision;
+
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.SystemRoles;
+import io.upm.spi.Password;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the changes to one user, and applies them in one transaction. */
+final class DeclaredLogin {
+  private final PostgresProvisioning server;
+  private final String name;
+  private final Map<String, String> existing;
+  private final List<String> changes = new ArrayList<>();
+
+  DeclaredLogin(PostgresProvisioning server, String name) throws SQLException {
+    this.server = server;
+    this.name = name;
+    this.existing = server.role(name).orElse(Map.of());
+    if (existing.isEmpty()) {
+      changes.add("CREATE ROLE " + Quoted.identifier(name));
+    }
+  }
+
+  /**
+   * Sends the server a SCRAM verifier, never the password. Returns whether the role could already
+   * log in with it.
+   */
+  boolean setPassword(Password password) {
+    int before = changes.size();
+    String verifier = SystemRoles.verifier(password);
+    if (!SystemRoles.isVerifierOf(existing.getOrDefault("rolpassword", ""), password)) {
+      alter("PASSWORD " + Quoted.literal(verifier));
+    }
+    if (!canLogIn()) {
+      alter("LOGIN");
+    }
+    return changes.size() == before;
+  }
+
+  boolean canLogIn() {
+    return "t".equals(existing.get("rolcanlogin"));
+  }
+
+  void setConnectionLimit(@Nullable String connections) {
+    if (connections != null && !connections.equals(existing.get("rolconnlimit"))) {
+      alter("CONNECTION LIMIT " + Integer.parseInt(connections));
+    }
+  }
+
+  /** Keeps the role, but without a login. */
+  void disableLogin() {
+    alter("NOLOGIN PASSWORD NULL");
+  }
+
+  /** Makes the role a member of exactly these {@link GrantRoles}. */
+  void setMemberships(Set<String> grantRoles, @Nullable String actsAs) throws SQLException {
+    Set<String> current = server.memberships(name);
+    for (String grantRole : grantRoles) {
+      if (!current.contains(grantRole)) {
+        server.ensureRole(grantRole);
+        changes.add("GRANT " + Quoted.identifier(grantRole) + " TO " + Quoted.identifier(name));
+      }
+    }
+    current.stream()
+        .filter(role -> role.startsWith(GrantRoles.PREFIX) && !grantRoles.contains(role))
+        .forEach(role ->
+            changes.add("REVOKE " + Quoted.identifier(role) + " FROM " + Quoted.identifier(name)));
+    String currentActsAs = existing.getOrDefault("acts", "");
+    if (actsAs != null && !actsAs.equals(currentActsAs)) {
+      alter("SET role TO " + Quoted.identifier(actsAs));
+    } else if (actsAs == null && current.contains(GrantRoles.ofRole(currentActsAs))) {
+      alter("RESET role");
+    }
+  }
+
+  /** Applies the changes, and returns whether the role is new. */
+  boolean commit() throws SQLException {
+    server.change(server.session(), changes);
+    return existing.isEmpty();
+  }
+
+  private void alter(String clause) {
+    changes.add("ALTER ROLE " + Quoted.identifier(name) + " " + clause);
+  }
+}

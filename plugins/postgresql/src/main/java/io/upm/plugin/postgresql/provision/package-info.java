@@ -1,0 +1,3 @@
+/** Declared databases and users. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.postgresql.provision;

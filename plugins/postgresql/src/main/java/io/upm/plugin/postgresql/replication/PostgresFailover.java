@@ -1,0 +1,475 @@
+package io.upm.plugin.postgresql.replication;
+
+import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.kit.topology.WriteQuorum;
+import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
+import io.upm.plugin.postgresql.replication.PostgresState.ReceiverState;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Decision.Remember;
+import io.upm.spi.topology.Decision.WaitFor;
+import io.upm.spi.topology.Intent;
+import io.upm.spi.topology.Memory;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides while there is no writable primary, or while the primary is being replaced. Failover,
+ * switchover and the restart of a primary follow the same steps, because every server starts as a
+ * standby. Pure.
+ *
+ * <ol>
+ *   <li>An intent is recorded, which raises the epoch.
+ *   <li>The standbys are fenced: they stop receiving WAL, and refuse steps of earlier epochs.
+ *   <li>The fenced standbys are proven to have all acknowledged commits if they include the old
+ *       primary, or enough members of the {@link CommitQuorum}.
+ *   <li>The most advanced one is recorded as the primary, with a timeline that no server has used.
+ *       On its own, a server would take the next timeline that it doesn't know, and a lost primary
+ *       may have written on that one.
+ *   <li>It is promoted, and the other standbys follow it.
+ * </ol>
+ *
+ * <p>The invariant is that no acknowledged commit is lost, unless the user has accepted data loss.
+ */
+record PostgresFailover(PostgresSituation situation) {
+
+  static final String FAILOVER = "failover";
+  static final String SWITCHOVER = "switchover";
+  static final String PROMOTION = "promotion";
+  static final String RESTART = "restart";
+
+  /** Key of the intent's note with the run id of the chosen server. */
+  static final String CHOSEN = "chosen";
+
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /**
+   * How long to wait for the old primary if its successor would have too few standbys to
+   * acknowledge commits.
+   */
+  private static final Duration WAIT_WITHOUT_QUORUM = Duration.ofSeconds(10);
+
+  /**
+   * Most switchovers finish within this time, so the primary's shutdown doesn't have to be
+   * recorded.
+   */
+  private static final Duration TYPICAL_SWITCHOVER_DURATION = Duration.ofSeconds(3);
+
+  Decision decide() {
+    Optional<Intent> intent = situation.memory().intent();
+    Optional<Decision> requestedPromotion =
+        situation.promotionRequest().flatMap(this::startRequestedPromotion);
+    if (requestedPromotion.isPresent() || intent.isEmpty()) {
+      return requestedPromotion.orElseGet(this::onPrimaryUnavailable);
+    }
+    if (!Set.of(FAILOVER, SWITCHOVER, PROMOTION, RESTART).contains(intent.get().kind())) {
+      return situation.awaitForeign("the " + intent.get().kind());
+    }
+    if (intent.get().notes().containsKey(CHOSEN)) {
+      return promoteChosen(intent.get());
+    }
+    return situation
+        .writablePrimary()
+        .map(primary -> demoteOrAbort(intent.get(), primary))
+        .orElseGet(() -> electPrimary(intent.get()));
+  }
+
+  private Optional<Decision> startRequestedPromotion(PostgresReplicationSpec.Promotion request) {
+    boolean acceptsDataLoss = request.acceptDataLoss();
+    // While the primary is writable, only a server with data that the user has put there can be
+    // promoted.
+    return situation
+        .known(request.to())
+        .filter(ReachableServer::belongs)
+        .filter(candidate ->
+            situation.writablePrimary().isEmpty()
+                || (acceptsDataLoss
+                    && candidate.hasForeignData()
+                    && !candidate.name().equals(situation.primaryName())))
+        .filter(candidate -> acceptsDataLoss || haveAllCommits(inSyncStandbys(), true))
+        .map(candidate ->
+            startOperation(
+                PROMOTION,
+                candidate.name(),
+                acceptsDataLoss
+                    ? Map.of(
+                        Intent.LOSS,
+                        "any commits that %s acknowledged after %s"
+                            .formatted(situation.primaryName(), candidate.wal()))
+                    : Map.of(),
+                "the user requested the promotion of %s".formatted(candidate.name())));
+  }
+
+  private Decision onPrimaryUnavailable() {
+    String primaryName = situation.primaryName();
+    if (includesOldPrimary(inSyncStandbys())) {
+      return startOperation(
+          RESTART, primaryName, Map.of(), primaryName + " has restarted as a standby");
+    }
+    Optional<ReachableServer> stillStreaming = situation.first(this::isStreamingFromPrimary);
+    if (stillStreaming.isEmpty()
+        && haveAllCommits(inSyncStandbys(), situation.spec().failover().automatic())) {
+      String reason =
+          new SlowShutdown(situation).isOverdue()
+              ? primaryName + " refuses all clients, and its shutdown does not finish"
+              : "primary " + primaryName + " is unreachable from UPM and from all standbys";
+      return startOperation(FAILOVER, "", Map.of(), reason);
+    }
+    // An old primary counts as an in-sync standby only after it was fenced and has restarted as a
+    // standby.
+    return PostgresDecide.fenceStalePrimaries(situation, primaryName)
+        .or(() -> stillStreaming.flatMap(_ -> new SlowShutdown(situation).recordStart()))
+        .or(() -> stillStreaming.map(new PostgresWaits(situation)::primaryStillStreams))
+        .or(this::resumeStreaming)
+        .orElseGet(() ->
+            new PostgresWaits(situation)
+                .failoverBlocked(inSyncStandbys(), haveAllCommits(inSyncStandbys(), true)));
+  }
+
+  /**
+   * Reconnects a standby that was fenced for an aborted failover, because the primary's commits may
+   * be waiting for it.
+   */
+  private Optional<Decision> resumeStreaming() {
+    return situation
+        .first(candidate ->
+            inSyncStandbys().contains(candidate)
+                && !situation.isConfiguredToFollow(candidate)
+                && candidate.wal().timeline() == situation.timeline())
+        .map(candidate -> situation.steps().follow(candidate, situation.primaryName()));
+  }
+
+  private Decision startOperation(
+      String kind, String target, Map<String, String> notes, String reason) {
+    Duration timeout =
+        TIMEOUT.plusSeconds(
+            kind.equals(FAILOVER) ? situation.spec().failover().patienceSeconds() : 0);
+    return new Remember(
+        situation.memory().withIntent(situation.intent(kind, target, timeout, notes)), reason);
+  }
+
+  /**
+   * The primary is still writable: restarts it as a standby, or aborts the operation if it is no
+   * longer needed.
+   */
+  private Decision demoteOrAbort(Intent intent, ReachableServer primary) {
+    boolean stillNeeded =
+        switch (intent.kind()) {
+          case SWITCHOVER -> intent.target().equals(situation.preferredPrimary());
+          case RESTART -> !primary.state().capacity().overridden().isEmpty();
+          default ->
+              intent.notes().containsKey(Intent.LOSS)
+                  && situation
+                      .known(intent.target())
+                      .filter(ReachableServer::hasForeignData)
+                      .isPresent();
+        };
+    if (!stillNeeded || isPastDeadline(intent)) {
+      return abort(intent, primary.name() + " is still writable");
+    }
+    return situation.isManaged(primary)
+        ? situation
+            .steps()
+            .restartAsStandby(
+                primary,
+                intent.kind().equals(RESTART),
+                "the primary must shut down cleanly to send its last WAL to the standbys")
+        : new WaitFor(
+            primary.name() + " is a standby",
+            intent.deadline(),
+            "create standby.signal in its data directory, and restart it");
+  }
+
+  private Decision electPrimary(Intent intent) {
+    if (isPastDeadline(intent)) {
+      return abort(intent, "no server was proven in time to have all acknowledged commits");
+    }
+    List<ReachableServer> fenced = inSyncStandbys().stream().filter(this::isFenced).toList();
+    Optional<ReachableServer> target = situation.known(intent.target());
+    if (intent.notes().containsKey(Intent.LOSS)) {
+      return target
+          .map(candidate -> forcePromotion(intent, candidate))
+          .orElseGet(() -> waitUntil(intent, intent.target() + " is reachable"));
+    }
+    boolean quorumSuffices = !intent.kind().equals(RESTART) && !isInGracePeriod(intent);
+    if (!haveAllCommits(inSyncStandbys(), quorumSuffices)) {
+      return new SlowShutdown(situation)
+          .recordStart()
+          .filter(_ -> situation.any(this::isStreamingFromPrimary))
+          .filter(_ -> situation.at().isAfter(intent.began().plus(TYPICAL_SWITCHOVER_DURATION)))
+          .orElseGet(() ->
+              waitUntil(
+                  intent,
+                  "%s is back, or enough standbys have lost their connection to it"
+                      .formatted(situation.primaryName())));
+    }
+    boolean targetSettled =
+        target
+            .filter(
+                candidate -> inSyncStandbys().contains(candidate) && !fenced.contains(candidate))
+            .isEmpty();
+    Optional<ReachableServer> best = fenced.stream().max(candidateOrder(intent));
+    if (targetSettled
+        && haveAllCommits(fenced, quorumSuffices)
+        && best.filter(ReachableServer::belongs).isPresent()) {
+      return recordNewPrimary(best.get(), intent, situation.adoptDataOf(best.get()));
+    }
+    return fenceStandbys()
+        .or(this::unblockReplay)
+        .orElseGet(() ->
+            waitUntil(
+                intent,
+                "the standbys have stopped receiving WAL, and the most advanced one is not fenced"));
+  }
+
+  /**
+   * A standby stops its WAL receiver, or finds the end of its WAL after a restart, only while its
+   * replay makes progress.
+   */
+  private Optional<Decision> unblockReplay() {
+    return inSyncStandbys().stream()
+        .filter(candidate ->
+            candidate.state().recovery().stalled() && !candidate.state().hasFinalWalPosition())
+        .findFirst()
+        .map(situation.steps()::unblockReplay);
+  }
+
+  /** Whether the old primary still has time to send its last WAL or to come back. */
+  private boolean isInGracePeriod(Intent intent) {
+    if (!intent.kind().equals(FAILOVER)) {
+      return intent.kind().equals(SWITCHOVER)
+          && situation.known(intent.target()).filter(this::isStreamingFromPrimary).isPresent();
+    }
+    Duration gracePeriod = Duration.ofSeconds(situation.spec().failover().patienceSeconds());
+    boolean lacksQuorum =
+        inSyncStandbys().size() <= CommitQuorum.readFrom(situation.memory()).requiredAcks();
+    return situation
+        .at()
+        .isBefore(
+            intent
+                .began()
+                .plus(
+                    lacksQuorum && gracePeriod.compareTo(WAIT_WITHOUT_QUORUM) < 0
+                        ? WAIT_WITHOUT_QUORUM
+                        : gracePeriod));
+  }
+
+  private Comparator<ReachableServer> candidateOrder(Intent intent) {
+    return Comparator.comparing(ReachableServer::wal, WalPosition.ORDER)
+        .thenComparing(ReachableServer::belongs)
+        .thenComparing(candidate -> candidate.name().equals(intent.target()))
+        .thenComparing(candidate -> candidate.name().equals(situation.primaryName()))
+        .thenComparing(candidate -> candidate.name().equals(situation.preferredPrimary()))
+        .thenComparingLong(candidate -> candidate.wal().replayed());
+  }
+
+  /**
+   * Promotes the user's choice without proof, but first fences all reachable servers. Commits don't
+   * wait for the other standbys: each rejoins the quorum when it is streaming.
+   */
+  private Decision forcePromotion(Intent intent, ReachableServer target) {
+    Set<String> group =
+        situation
+            .where(candidate -> candidate.equals(target) || canFollow(candidate, target))
+            .stream()
+            .map(ReachableServer::name)
+            .collect(Collectors.toSet());
+    Memory memory = new CommitQuorum(group, 0).writeTo(situation.adoptDataOf(target));
+    return PostgresDecide.fenceStalePrimaries(situation, target.name())
+        .or(this::fenceStandbys)
+        .orElseGet(() -> recordNewPrimary(target, intent, memory));
+  }
+
+  private Optional<Decision> fenceStandbys() {
+    List<ReachableServer> unfenced =
+        situation.where(candidate ->
+            situation.isSameCluster(candidate)
+                && !candidate.isPrimary()
+                && !hasStoppedReceiving(candidate));
+    return unfenced.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            situation
+                .steps()
+                .stopReceiving(
+                    unfenced, "the standbys must stop acknowledging commits of the old primary"));
+  }
+
+  /** Records the server as the primary, with its new timeline. This is the point of no return. */
+  Decision recordNewPrimary(ReachableServer server, Intent intent, Memory memory) {
+    int timeline = Integer.parseInt(memory.fact(PostgresSituation.TIMELINE).orElseThrow());
+    for (ReachableServer candidate :
+        situation.where(
+            candidate -> candidate.state().systemId().equals(server.state().systemId()))) {
+      timeline = Math.max(timeline, candidate.wal().newestTimeline());
+    }
+    if (situation.isSameCluster(server) && !server.isPrimary()) {
+      timeline = Math.max(timeline, situation.highestTimeline());
+    }
+    var notes = new HashMap<>(intent.notes());
+    notes.put(CHOSEN, server.state().runId());
+    if (intent.target().equals(server.name())) {
+      notes.put(Intent.SUCCESSOR, server.name());
+    }
+    situation
+        .known()
+        .forEach(
+            candidate -> notes.put("position." + candidate.name(), candidate.wal().toString()));
+    Memory next = memory;
+    if (intent.kind().equals(SWITCHOVER) && !intent.target().equals(server.name())) {
+      next =
+          ((Remember)
+                  new SourceWish(memory)
+                      .abandon(intent, server.name() + " had more WAL", situation.at()))
+              .memory();
+    } else if (!server.name().equals(situation.primaryName())) {
+      next = new SourceWish(memory).settled(situation.preferredPrimary());
+    }
+    return new Remember(
+        next.withSource(server.name())
+            .with(
+                PostgresSituation.TIMELINE,
+                Integer.toString(server.isPrimary() ? timeline : timeline + 1))
+            .withIntent(
+                new Intent(
+                    intent.kind(),
+                    server.name(),
+                    memory.epoch() + 1,
+                    intent.began(),
+                    situation.at().plus(TIMEOUT),
+                    notes)),
+        "%s is chosen as the primary; it is at %s".formatted(server.name(), server.wal()));
+  }
+
+  private Decision promoteChosen(Intent intent) {
+    Optional<ReachableServer> chosen =
+        situation
+            .known(situation.primaryName())
+            .filter(candidate -> candidate.state().runId().equals(intent.notes().get(CHOSEN)));
+    if (isPastDeadline(intent) && chosen.filter(this::isReplayingForPromotion).isPresent()) {
+      return new PostgresWaits(situation).overduePromotion();
+    }
+    CommitQuorum quorum = CommitQuorum.readFrom(situation.memory());
+    String synchronousStandbys =
+        (quorum.requiredAcks() > 0
+                ? quorum
+                : CommitQuorum.desired(situation, quorum.group(), situation.primaryName()))
+            .synchronousStandbyNames(situation.primaryName());
+    // The user's choice may already be a primary, whose commits wait for other standbys.
+    boolean forced = intent.notes().containsKey(Intent.LOSS);
+    return chosen
+        .filter(candidate ->
+            !candidate.isPrimary()
+                || (forced
+                    && !candidate
+                        .state()
+                        .commits()
+                        .synchronousStandbyNames()
+                        .equals(synchronousStandbys)))
+        .map(server ->
+            situation
+                .steps()
+                .promote(
+                    server,
+                    situation.timeline(),
+                    synchronousStandbys,
+                    situation.where(candidate -> canFollow(candidate, server))))
+        .orElseGet(() ->
+            new Remember(
+                situation.memory().withoutIntent(),
+                situation.primaryName()
+                    + (chosen.isPresent() ? " is the primary" : " was lost during its promotion")));
+  }
+
+  /**
+   * Whether the server has received the promote step and is still replaying, so that repeating the
+   * step can't help.
+   */
+  private boolean isReplayingForPromotion(ReachableServer server) {
+    return hasStoppedReceiving(server)
+        && !server.isPrimary()
+        && server.state().isReplayProgressing();
+  }
+
+  /**
+   * Whether a standby was fenced for this election, and can follow the chosen server without a
+   * rewind.
+   */
+  private boolean canFollow(ReachableServer candidate, ReachableServer chosen) {
+    return !candidate.equals(chosen)
+        && candidate.belongs()
+        && candidate.state().systemId().equals(chosen.state().systemId())
+        && candidate.state().restoreId().equals(chosen.state().restoreId())
+        && !candidate.hasForeignData()
+        && candidate.state().hasFinalWalPosition()
+        && hasStoppedReceiving(candidate, situation.memory().epoch() - 1)
+        && WalPosition.ORDER.compare(candidate.wal(), chosen.wal()) <= 0
+        && candidate.wal().isAncestorOf(chosen.wal(), candidate.wal().end());
+  }
+
+  /** Aborts at a new epoch, which cancels a restart that hasn't started yet. */
+  private Decision abort(Intent intent, String reason) {
+    Memory next = situation.memory().withEpoch(situation.memory().epoch() + 1);
+    return intent.kind().equals(SWITCHOVER)
+        ? new SourceWish(next).abandon(intent, reason, situation.at())
+        : new Remember(
+            next.withoutIntent(), "the %s is aborted: %s".formatted(intent.kind(), reason));
+  }
+
+  /**
+   * Returns the standbys that still have every commit that they acknowledged, and weren't promoted
+   * manually since. Empty data with the set's system identifier belongs to a first primary that was
+   * never promoted.
+   */
+  private List<ReachableServer> inSyncStandbys() {
+    return situation.where(candidate ->
+        situation.isSameCluster(candidate)
+            && !candidate.isPrimary()
+            && (candidate.hasAllAckedCommits() || candidate.isMarkedEmpty())
+            && candidate.wal().timeline() <= situation.timeline());
+  }
+
+  private boolean haveAllCommits(List<ReachableServer> servers, boolean quorumSuffices) {
+    WriteQuorum quorum =
+        CommitQuorum.readFrom(situation.memory()).forPrimary(situation.primaryName());
+    return includesOldPrimary(servers)
+        || (quorumSuffices
+            && !servers.isEmpty()
+            && quorum.isProvenBy(servers.stream().map(ReachableServer::name).toList()));
+  }
+
+  private boolean includesOldPrimary(List<ReachableServer> servers) {
+    return servers.stream().anyMatch(candidate -> candidate.name().equals(situation.primaryName()));
+  }
+
+  private boolean isStreamingFromPrimary(ReachableServer server) {
+    return situation.isConfiguredToFollow(server)
+        && server.state().is(ReceiverState.STREAMING)
+        && !new SlowShutdown(situation).isOverdue();
+  }
+
+  private boolean isFenced(ReachableServer server) {
+    return hasStoppedReceiving(server) && server.state().hasFinalWalPosition();
+  }
+
+  private boolean hasStoppedReceiving(ReachableServer server) {
+    return hasStoppedReceiving(server, situation.memory().epoch());
+  }
+
+  private static boolean hasStoppedReceiving(ReachableServer server, long epoch) {
+    return server.state().epoch() >= epoch && server.state().recovery().primaryConninfo().isEmpty();
+  }
+
+  private boolean isPastDeadline(Intent intent) {
+    return !situation.at().isBefore(intent.deadline());
+  }
+
+  private static Decision waitUntil(Intent intent, String predicate) {
+    return new WaitFor(predicate, intent.deadline(), "no action is needed");
+  }
+}

@@ -1,0 +1,191 @@
+package io.upm.plugin.postgresql.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Encoding;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoredObject;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Archives of more WAL than a test can write: their manifests are all that is looked at. */
+class WalArchiveTest {
+  private final Map<String, Object> manifests = new TreeMap<>();
+  private final WalArchive shelf =
+      new WalArchive(Place.of("set", "s3://backups/shop/pg/"), "life", store());
+
+  private ObjectStore store() {
+    return (ObjectStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ObjectStore.class},
+            (_, method, given) -> {
+              String prefix = (String) given[0];
+              return switch (method.getName()) {
+                case "publish" -> manifests.put(prefix + BackupManifest.NAME, given[1]);
+                case "manifest" -> Optional.ofNullable(manifests.get(prefix + BackupManifest.NAME));
+                case "list" ->
+                    manifests.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+                case "remove" -> manifests.keySet().removeIf(key -> key.startsWith(prefix));
+                default -> throw new UnsupportedOperationException(method.getName());
+              };
+            });
+  }
+
+  private void archive(String name, String content) {
+    archive(name, content, Map.of());
+  }
+
+  private BackupManifest archive(String name, String content, Map<String, String> position) {
+    var object = new StoredObject(name, 1, "", 1, content.repeat(64));
+    var manifest =
+        new BackupManifest(
+            1,
+            "postgresql",
+            "17.10",
+            "wal",
+            "",
+            "",
+            "",
+            "",
+            "",
+            position,
+            Encoding.Compression.ZSTD,
+            "",
+            List.of(object));
+    shelf.publish(name, manifest);
+    return manifest;
+  }
+
+  private void open(String name, String content, String history) {
+    shelf.markPrimaryTimeline(name, archive(name, content, Map.of(WalArchive.HISTORY, history)));
+  }
+
+  private WalReplayPath from(String lsn) {
+    return shelf.replayPath(new BasePoint("life", 1, BasePoint.lsn(lsn), Instant.EPOCH, 16 << 20));
+  }
+
+  @Test
+  void findsAGapOfAnyLength() {
+    archive("000000010000000000000003", "a");
+    archive("000000010000000900000000", "a");
+
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("000000010000000000000004");
+  }
+
+  @Test
+  void sameFileTwiceIsOneAndAnotherReplacesNothing() {
+    archive("000000010000000000000003", "a");
+    archive("000000010000000000000003", "a");
+    assertThat(from("0/3000028").files()).isOne();
+
+    archive("000000010000000000000003", "b");
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("different WAL");
+  }
+
+  @Test
+  void twoTimelinesOfOneNumberAreAGapWhereTheFirstBegins() {
+    List.of(
+            "000000010000000000000003",
+            "000000010000000000000004",
+            "000000020000000000000004",
+            "000000020000000000000005")
+        .forEach(name -> archive(name, "a"));
+    open("00000002.history", "a", "1\t0/4000100\twhy\n");
+    assertThat(from("0/3000028").gap()).isEmpty();
+
+    archive("00000002.history", "b", Map.of(WalArchive.HISTORY, "1\t0/5000100\twhy\n"));
+    assertThat(from("0/3000028").gap().orElseThrow()).contains("each started a timeline 2");
+    assertThat(from("0/3000028").names()).containsExactly("000000010000000000000003");
+  }
+
+  @Test
+  void timelineOfAStandbyPromotedByHandIsNotFollowedAndIsAGapUntilASwitchover() {
+    List.of(
+            "000000010000000000000003",
+            "000000010000000000000004",
+            "000000010000000000000005",
+            "000000020000000000000004")
+        .forEach(name -> archive(name, "a"));
+    archive("00000002.history", "a", Map.of(WalArchive.HISTORY, "1\t0/4000100\twhy\n"));
+    for (String backup : List.of("0/3000028", "0/5000028")) {
+      assertThat(from(backup).lastName()).isEqualTo("000000010000000000000005");
+      assertThat(from(backup).gap()).contains("timeline 2 " + WalArchive.UNKNOWN_TIMELINE);
+    }
+
+    open("00000003.history", "a", "1\t0/6000100\twhy\n");
+    archive("000000030000000000000006", "a");
+    assertThat(from("0/3000028").files()).isEqualTo(4);
+    assertThat(from("0/3000028").gap()).isEmpty();
+  }
+
+  @Test
+  void historyFileWithoutAnyWalOfItsTimelineIsNoGap() {
+    archive("000000010000000000000003", "a");
+    archive("00000005.history", "a", Map.of(WalArchive.HISTORY, "1\t0/3000100\trestore\n"));
+
+    assertThat(from("0/3000028").files()).isOne();
+    assertThat(from("0/3000028").gap()).isEmpty();
+  }
+
+  @Test
+  void archiveWithoutABackupIsRemovedOnlyOnceItIsNoLongerInUse() {
+    var set = Place.of("set", "s3://backups/shop/pg/");
+    var base = new BasePoint("7-ab", 1, 0, Instant.EPOCH, 16 << 20);
+    BackupManifest backup = archive("000000010000000000000003", "a", base.position());
+    var serving = new WalArchive(set, base.generation(), store());
+    serving.publish("000000010000000000000003", backup);
+
+    var inUse = new ArchivePruner(set, store(), _ -> true);
+    assertThat(inUse.afterRemoving(backup)).isTrue();
+    inUse.pruneKept();
+    assertThat(serving.has("000000010000000000000003")).isTrue();
+
+    new ArchivePruner(set, store(), _ -> false).pruneKept();
+    assertThat(manifests.keySet()).isNotEmpty().noneMatch(key -> key.contains(base.generation()));
+  }
+
+  @Test
+  void backupOnTheHighestTimelineNeedsNobodyToHaveOpenedIt() {
+    archive("00000002.history", "a", Map.of(WalArchive.HISTORY, "1\t0/4000100\twhy\n"));
+    archive("000000020000000000000004", "a");
+
+    var base = new BasePoint("life", 2, BasePoint.lsn("0/4000200"), Instant.EPOCH, 16 << 20);
+    assertThat(shelf.replayPath(base).files()).isOne();
+    assertThat(shelf.replayPath(base).gap()).isEmpty();
+  }
+
+  @Test
+  void onlyAServerThatUpmDidNotPromoteStillHasAnUpstream(@TempDir Path data) throws IOException {
+    var ready = new ReadyWal(data);
+    assertThat(ready.hasPrimaryConninfo()).isFalse();
+    Files.writeString(data.resolve("postgresql.auto.conf"), "primary_conninfo = 'host=a'\n");
+    assertThat(ready.hasPrimaryConninfo()).isTrue();
+    Files.writeString(data.resolve("postgresql.auto.conf"), "primary_conninfo = ''\n");
+    assertThat(ready.hasPrimaryConninfo()).isFalse();
+  }
+
+  @Test
+  void removesOnlyWhatEndsBeforeTheOldestBackup() {
+    List.of("0000000100000000000000FF", "000000010000000100000000", "000000010000000100000001")
+        .forEach(name -> archive(name, "a"));
+
+    shelf.removeBefore(BasePoint.lsn("0/FFFFFFF8"));
+    assertThat(from("0/FFFFFFF8").files()).isEqualTo(3);
+
+    shelf.removeBefore(BasePoint.lsn("1/0"));
+    assertThat(from("1/0").files()).isEqualTo(2);
+    assertThat(manifests.keySet()).noneMatch(key -> key.contains("0000000100000000/"));
+  }
+}

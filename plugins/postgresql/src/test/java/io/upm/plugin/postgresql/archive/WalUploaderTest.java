@@ -1,0 +1,188 @@
+package io.upm.plugin.postgresql.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
+import io.upm.spi.store.StoredObject;
+import io.upm.testkit.engine.BenchContext;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** pg_rewind empties each WAL file at once, and fills it later; its mark is there meanwhile. */
+class WalUploaderTest implements AgentContext {
+  private static final String NAME = "000000010000000000000003";
+
+  private final List<String> asked = new ArrayList<>();
+  private Runnable whileStoring = () -> {};
+  private ReadyWal ready;
+  private WalUploader shipment;
+  private Path rewinding;
+  private Instance instance;
+
+  @BeforeEach
+  void oneFileIsReady(@TempDir Path root) throws IOException {
+    instance =
+        new Instance(
+            new Instance.Identity("shop", "pg", "pg-0", 0, "host"),
+            EngineVersion.parse("17.10"),
+            "",
+            new Limits(0, 0),
+            new Layout(root, root, root, Map.of()),
+            Map.of(ArchiveSettings.DESTINATION, "s3://backups/pg/"),
+            Map.of(),
+            List.of());
+    ready = ReadyWal.of(instance);
+    rewinding = PostgresLayout.of(instance).rewindMarker();
+    Path global = Files.createDirectories(ready.data().resolve("global"));
+    Files.write(global.resolve("pg_control"), new byte[Long.BYTES]);
+    Files.createFile(
+        Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
+    Files.writeString(ready.file(NAME), "half");
+    shipment = new WalUploader(new ArchiveSettings(instance), ready, this);
+  }
+
+  @Test
+  void waitsUntilARewindIsOver() throws IOException {
+    Files.createFile(rewinding);
+    assertThat(shipment.archiveFile(NAME)).isFalse();
+    assertThat(asked).isEmpty();
+
+    Files.delete(rewinding);
+    assertThat(shipment.archiveFile(NAME)).isTrue();
+    assertThat(asked).contains("publish");
+    assertThat(ready.names()).isEmpty();
+  }
+
+  @Test
+  void publishesNothingWhenARewindBeginsMeanwhile() {
+    whileStoring = () -> FileWork.run("note", () -> Files.createFile(rewinding));
+
+    assertThatThrownBy(() -> shipment.archiveFile(NAME))
+        .hasMessageContaining("replaced in the meantime");
+    assertThat(asked).containsExactly("put");
+    assertThat(ready.names()).containsExactly(NAME);
+  }
+
+  @Test
+  void whatWasMovedAsideIsArchivedBeforeItCanBeDiscarded() throws IOException {
+    Path aside = Files.createDirectory(ready.data().resolveSibling("replaced-1"));
+    Files.move(ready.data(), ready.movedInto(aside).data());
+    var discard = new DiscardOnceArchived(new DiscardReplaced());
+    var context =
+        new BenchContext(
+            instance,
+            Map.of(),
+            (_, _, _) -> {
+              throw new AssertionError();
+            });
+    assertThatThrownBy(() -> discard.run(new DiscardReplaced.NoParameters(), context))
+        .hasMessageContaining("replaced-1/data has WAL that is not archived yet");
+
+    try (var archiver = new WalArchiver(this)) {
+      assertThat(archiver.metricValues(instance)).containsEntry("pending", "1");
+      archiver.update(instance);
+      await().until(() -> ReadyWal.pendingInReplacedData(instance).isEmpty());
+    }
+
+    assertThat(asked).contains("put", "publish");
+    assertThat(discard.run(new DiscardReplaced.NoParameters(), context).message())
+        .isEqualTo("deleted replaced-1");
+  }
+
+  @Test
+  void copyOutlivesARewindAndIsOfTheSameLife() throws IOException {
+    ArchiveGeneration.startNew(ready.data());
+    ready.copyInto(Files.createDirectory(ready.data().resolveSibling("replaced-1-wal")));
+    Files.writeString(ready.file(NAME), "");
+    ready.clearReadyMarks();
+
+    assertThat(ready.names()).isEmpty();
+    ReadyWal copy = ReadyWal.pendingInReplacedData(instance).getFirst();
+    assertThat(copy.names()).containsExactly(NAME);
+    assertThat(copy.file(NAME)).hasContent("half");
+    assertThat(ArchiveGeneration.of(copy.data())).isEqualTo(ArchiveGeneration.of(ready.data()));
+  }
+
+  @Test
+  void standbyWithOldDataArchivesNothingOfARestoredPrimary() throws IOException {
+    Files.createFile(ready.data().resolve("standby.signal"));
+    Files.writeString(ready.file("00000004.history"), "# skipped\n");
+    Files.writeString(
+        ready.file("00000005.history"),
+        new TimelineHistory(5, "1\t0/3000100\twhy\n").afterRestore("0-other").text());
+    Files.writeString(ready.file("000000050000000000000003"), "restored");
+
+    for (String name :
+        List.of("00000004.history", "00000005.history", "000000050000000000000003")) {
+      Files.createFile(ready.file("archive_status").resolve(name + ".ready"));
+      assertThat(shipment.archiveFile(name)).isTrue();
+    }
+    assertThat(asked).isEmpty();
+    assertThat(ready.names()).containsExactly(NAME);
+  }
+
+  @Test
+  void lastFileOfAStoppedServerIsArchivedBeforeTheAgentEnds() {
+    try (var archiver = new WalArchiver(this)) {
+      // The failure delays the next regular attempt beyond the end of the agent.
+      whileStoring =
+          () -> {
+            throw new IllegalStateException("unavailable");
+          };
+      archiver.update(instance);
+      await().until(() -> "1".equals(archiver.metricValues(instance).get("failures")));
+      whileStoring = () -> {};
+    }
+    assertThat(ready.names()).isEmpty();
+  }
+
+  @Override
+  public ObjectStore store(StoreLocation location) {
+    return (ObjectStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {ObjectStore.class},
+            (_, method, _) -> {
+              asked.add(method.getName());
+              whileStoring.run();
+              return new ObjectStore.Stored(new StoredObject(NAME, 4, "", 4, "a".repeat(64)), "");
+            });
+  }
+
+  @Override
+  public Clock clock() {
+    return Clock.systemUTC();
+  }
+
+  @Override
+  public ProcessRunner processes() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Accounts accounts() {
+    throw new UnsupportedOperationException();
+  }
+}

@@ -1,0 +1,387 @@
+package io.upm.plugin.postgresql.provision;
+
+import static io.upm.plugin.postgresql.provision.DatabasePrivilege.ALL;
+import static io.upm.plugin.postgresql.provision.DatabasePrivilege.INSERT;
+import static io.upm.plugin.postgresql.provision.DatabasePrivilege.SELECT;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.plugin.postgresql.provision.ApplyPostgresUser.Grant;
+import io.upm.spi.Password;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.ProvisionDescriptor;
+import io.upm.testkit.engine.BenchContext;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Declared databases and users at a real server; each test has names of its own. */
+@Tag("side-by-side")
+@ParameterizedClass(allowZeroInvocations = true)
+@MethodSource("images")
+@SuppressWarnings("NullAway.Init")
+class PostgresProvisionIT {
+  private static final String PASSWORD = "it's a \\secret? ü";
+  private static PostgresUnit unit;
+
+  @Parameter String image;
+
+  static List<String> images() {
+    return PostgresUnit.IMAGES.oldestUnlessLong();
+  }
+
+  @BeforeParameterizedClassInvocation
+  static void start(String image) {
+    unit = new PostgresUnit(image);
+    unit.start()
+        .sql(
+            "ALTER ROLE ALL SET log_statement = 'all'",
+            "ALTER ROLE ALL SET log_min_duration_statement = 0");
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stop() {
+    unit.close();
+  }
+
+  @Test
+  void grantsWaitForTheirDatabaseAndCoverWhatIsMadeLater() throws SQLException {
+    user("clerk", new Grant("shop", List.of(SELECT, INSERT)));
+    user("builder", new Grant("shop", List.of(ALL)));
+    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("was created");
+    user("shop-owner");
+    user("stranger");
+
+    as("shop-owner", "shop", "CREATE TABLE sales.orders (id serial, what text)");
+    as("builder", "shop", "CREATE SCHEMA later; CREATE TABLE later.notes (id serial)");
+    as(
+        "clerk",
+        "shop",
+        "INSERT INTO sales.orders (what) VALUES ('tea'); INSERT INTO later.notes DEFAULT VALUES");
+    assertThat(ask("clerk", "shop", "SELECT public.similarity(what, 'tea') FROM sales.orders"))
+        .isEqualTo("1");
+    assertThatThrownBy(() -> as("clerk", "shop", "DELETE FROM sales.orders"))
+        .hasMessageContaining("permission denied");
+    assertThatThrownBy(() -> as("stranger", "shop", "SELECT"))
+        .hasMessageContaining("permission denied for database");
+
+    database("shop", "shop-owner", "sales", "pg_trgm");
+    assertThat(database("shop", "shop-owner", "sales", "pg_trgm")).endsWith("is up to date");
+    assertThat(user("clerk", new Grant("shop", List.of(SELECT, INSERT)))).endsWith("is up to date");
+  }
+
+  @Test
+  void takesAwayWhatIsDeclaredNoLongerAndLeavesWhatWasMadeByHand() throws SQLException {
+    unit.sql(
+        "CREATE DATABASE old",
+        "CREATE ROLE friends",
+        "CREATE ROLE ann IN ROLE friends CONNECTION LIMIT 7");
+    try (PostgresSession inside = unit.session("old")) {
+      inside.run(
+          "CREATE TABLE public.a (x int); CREATE TABLE public.b (x int); GRANT SELECT ON public.b TO ann");
+    }
+    database("old", null, null, null);
+    apply(
+        "ann",
+        PASSWORD,
+        new ApplyPostgresUser.Options("pg_monitor, staff", null, null, null),
+        new Grant("old", List.of(SELECT)));
+    as("ann", "old", "TABLE public.a");
+    String roles =
+        "SELECT concat(pg_has_role('pg_monitor', 'USAGE'), pg_has_role('staff', 'USAGE'), pg_has_role('friends', 'USAGE'))";
+    assertThat(ask("ann", "old", roles)).isEqualTo("ttt");
+
+    user("ann");
+
+    assertThatThrownBy(() -> as("ann", "old", "TABLE public.a"))
+        .hasMessageContaining("permission denied for table");
+    as("ann", "old", "TABLE public.b");
+    assertThat(ask("ann", "old", roles)).isEqualTo("fft");
+    assertThat(unit.value("SELECT rolconnlimit FROM pg_roles WHERE rolname = 'ann'"))
+        .isEqualTo("7");
+  }
+
+  @Test
+  void anOwnerRestoresItsOwnDump() throws SQLException {
+    database("live", "author", null, "pg_trgm");
+    database("copy", "author", null, "pg_trgm, pg_buffercache");
+    user("author");
+    user("viewer", new Grant("live", List.of(SELECT)));
+    as("author", "live", "CREATE TABLE public.t AS SELECT 23 AS i");
+    String copy = "pg_dump -Fc live | pg_restore -d copy --no-owner --single-transaction";
+    var command = new ArrayList<>(List.of("env", "PGHOST=127.0.0.1", "PGUSER=author"));
+    command.addAll(
+        List.of("PGPORT=" + unit.box().port(), "PGPASSWORD=" + PASSWORD, "sh", "-c", copy));
+
+    assertThat(unit.box().exec("999:999", command).getStderr()).isEmpty();
+    assertThat(ask("author", "copy", "TABLE public.t")).isEqualTo("23");
+  }
+
+  @Test
+  void takesAnyNameThatTheServerTakes() throws SQLException {
+    String odd = "-A \"b\"; 'c'\\ ?{d} %s $$/+ü";
+    String name = odd + "x".repeat(63 - odd.getBytes(StandardCharsets.UTF_8).length);
+    String schema = Quoted.identifier(name);
+    database(name, odd, schema, "uuid-ossp");
+    user(name, new Grant(name, List.of(ALL)));
+
+    as(name, name, "CREATE TABLE " + schema + "." + schema + " (x int)");
+    user("reader", new Grant(name, List.of(SELECT)));
+    as("reader", name, "TABLE " + schema + "." + schema);
+
+    assertThat(dropUser(name)).contains("can no longer log in");
+    unit.run("drop-database", new DropPostgresDatabase.Parameters(name));
+    assertThat(dropUser(name)).startsWith("no longer exists");
+    assertThat(unit.value("SELECT count(*) FROM pg_database WHERE datname LIKE '-A%'"))
+        .isEqualTo("0");
+  }
+
+  @Test
+  void twoLoginsOfOneRoleChangeItsPasswordWithoutARefusal() throws SQLException {
+    var asOwner = new ApplyPostgresUser.Options(null, "books", "5", null);
+    database("books", "books", null, null);
+    apply("books-1", PASSWORD, asOwner);
+    as("books-1", "books", "CREATE TABLE public.titles (x int)");
+
+    apply("books-2", PASSWORD, asOwner);
+    as("books-1", "books", "INSERT INTO public.titles VALUES (1)");
+    assertThat(dropUser("books-1")).startsWith("no longer exists");
+
+    as("books-2", "books", "ALTER TABLE public.titles ADD y int");
+    assertThat(apply("books-2", PASSWORD, asOwner)).endsWith("is up to date");
+    user("books-2");
+    assertThat(ask("books-2", "postgres", "SELECT current_user")).isEqualTo("books-2");
+  }
+
+  @Test
+  void aClientThatLogsInAllTheTimeIsNeverRefusedWhileItsSecretChanges() throws Exception {
+    database("till", null, null, null);
+    var secret = new AtomicReference<>(List.of("cashier", "first"));
+    assertThat(rotate(requireNonNull(secret.get()), false).values()).isEmpty();
+    sell(requireNonNull(secret.get()), "CREATE TABLE public.sales (who text)");
+    var sold = new AtomicInteger();
+    var open = new AtomicBoolean(true);
+    var client =
+        new FutureTask<>(() -> {
+          while (open.get()) {
+            sell(requireNonNull(secret.get()), "INSERT INTO public.sales VALUES (session_user)");
+            sold.incrementAndGet();
+          }
+          return sold.get();
+        });
+    Runnable goesOn =
+        () -> {
+          int before = sold.get();
+          await()
+              .atMost(PostgresUnit.PATIENCE)
+              .until(() -> client.isDone() || sold.get() > before + 1);
+        };
+    Thread.ofPlatform().start(client);
+    try {
+      for (String name : List.of("cashier-b", "cashier-c", "cashier-b", "cashier")) {
+        List<String> former = requireNonNull(secret.get());
+        List<String> next = List.of(name, "after " + former);
+        // Also a call that was to end an earlier overlap begins one, if it finds a new Secret.
+        assertThat(rotate(next, true).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
+        assertThat(rotate(next, false).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
+        goesOn.run();
+        secret.set(next);
+        goesOn.run();
+        assertThat(rotate(next, true).values()).isEmpty();
+        assertThatThrownBy(() -> sell(former, "SELECT"))
+            .hasMessageContaining("authentication failed");
+        sell(
+            next,
+            "CREATE TABLE public.day (); COMMENT ON TABLE public.sales IS 'mine'; DROP TABLE public.day");
+      }
+    } finally {
+      open.set(false);
+    }
+    assertThat(client.get()).isGreaterThan(8);
+
+    unit.sql("CREATE ROLE \"cashier-boss\"");
+    assertThatThrownBy(() -> rotate(List.of("cashier-boss", "x"), false))
+        .hasMessageContaining("is not a login of cashier");
+    assertThatThrownBy(() -> rotate(List.of("hunter2", "x"), false))
+        .hasMessageStartingWith("spec.options.usernameKey: \"username\" is not allowed")
+        .hasMessageNotContaining("hunter2");
+    rotate(List.of("cashier-d\n", "last"), false);
+    assertThatThrownBy(() -> user("cashier-d")).hasMessageContaining("no other user has taken");
+    assertThat(dropUser("cashier-d")).startsWith("no longer exists");
+    sell(List.of("cashier-d", "last"), "DROP TABLE public.sales");
+    assertThat(dropUser("cashier")).startsWith("no longer exists");
+    assertThat(
+            unit.value("SELECT string_agg(rolname, ' ') FROM pg_roles WHERE rolname ~ '^cashier'"))
+        .isEqualTo("cashier-boss");
+  }
+
+  /** Applies a Secret with a name and a password. */
+  private static ActionResult rotate(List<String> secret, boolean discardFormer) {
+    var context =
+        new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(secret.get(key.equals("username") ? 0 : 1)));
+          }
+        };
+    var options = new ApplyPostgresUser.Options(null, null, null, "username");
+    List<Grant> grants = List.of(new Grant("till", List.of(ALL)));
+    return unit.run(
+        "apply-user",
+        new ApplyPostgresUser.Parameters("cashier", "password", grants, options, discardFormer),
+        context);
+  }
+
+  private static void sell(List<String> secret, String statements) throws SQLException {
+    try (PostgresSession session = login(secret.getFirst(), "till", secret.getLast())) {
+      session.run(statements);
+    }
+  }
+
+  @Test
+  void aNewPasswordLeavesSessionsOpenAndIsInNoLog() throws SQLException {
+    user("bob");
+    try (PostgresSession open = login("bob", "postgres", PASSWORD)) {
+      assertThat(apply("bob", "the-next-one", null)).endsWith("was updated");
+
+      assertThat(open.value("SELECT 1")).isEqualTo("1");
+    }
+    login("bob", "postgres", "the-next-one").close();
+    assertThatThrownBy(() -> as("bob", "postgres", "SELECT"))
+        .hasMessageContaining("password authentication failed");
+    assertThat(unit.box().log())
+        .contains("SELECT 1")
+        .doesNotContain("the-next-one", "\\secret?", "SCRAM-SHA-256$");
+  }
+
+  @Test
+  void dropsAUserWhoMightHaveMadeTablesAndKeepsThoseOfOneWhoHas() throws SQLException {
+    database("lab", null, null, null);
+    user("idle", new Grant("lab", List.of(ALL)));
+    user("busy", new Grant("lab", List.of(ALL)));
+    as("busy", "lab", "CREATE TABLE public.results AS SELECT 42 AS x");
+
+    assertThat(dropUser("busy")).contains("the role is kept");
+    assertThat(ask("idle", "lab", "TABLE public.results")).isEqualTo("42");
+    assertThatThrownBy(() -> as("busy", "lab", "SELECT"))
+        .hasMessageContaining("authentication failed");
+    assertThat(dropUser("idle")).startsWith("no longer exists");
+    assertThat(unit.value("SELECT to_regrole('idle')")).isEmpty();
+  }
+
+  @Test
+  void aDatabaseKeepsTheLocaleThatItWasMadeWith() {
+    boolean icu = !unit.value("SELECT 1 FROM pg_collation WHERE collprovider = 'i'").isEmpty();
+    String provider = icu ? "icu" : "libc";
+    String locale = icu ? "en-US" : "en_US.UTF-8";
+    var english =
+        new ApplyPostgresDatabase.Options(null, null, null, "9", "utf-8", provider, locale);
+    var wanted = new ApplyPostgresDatabase.Parameters("en", english);
+    unit.run("apply-database", wanted);
+    assertThat(unit.run("apply-database", wanted).message()).endsWith("is up to date");
+    String found =
+        "SELECT concat(datlocprovider, datconnlimit) FROM pg_database WHERE datname = 'en'";
+    assertThat(unit.value(found)).isEqualTo(icu ? "i9" : "c9");
+
+    var french = new ApplyPostgresDatabase.Options(null, null, null, null, null, null, "fr-FR");
+    assertThatThrownBy(
+            () -> unit.run("apply-database", new ApplyPostgresDatabase.Parameters("en", french)))
+        .hasMessageStartingWith("spec.options.locale: \"fr-FR\" is not allowed: " + locale);
+  }
+
+  @Test
+  void refusesInOneSentenceAndLeavesNothingHalfMade() {
+    assertThatThrownBy(() -> database("maps", null, null, "postgis"))
+        .hasMessageStartingWith("spec.options.extensions: \"postgis\" is not allowed");
+    assertThatThrownBy(() -> user("replication"))
+        .hasMessageContaining("a system account of the UnitSet");
+    assertThatThrownBy(() -> dropUser("postgres"))
+        .hasMessageContaining("a system account of the UnitSet");
+    unit.sql("CREATE ROLE admins IN ROLE pg_read_server_files");
+    assertThatThrownBy(
+            () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null, null)))
+        .hasMessageStartingWith("spec.options.roles: \"admins\" is not allowed");
+    unit.sql("CREATE ROLE chief SUPERUSER", "CREATE ROLE deputy IN ROLE admins");
+    for (String name : List.of("chief", "admins", "deputy")) {
+      assertThatThrownBy(() -> user(name))
+          .hasMessageStartingWith("spec.name: \"" + name + "\" is not allowed");
+      assertThat(unit.value("SELECT rolcanlogin FROM pg_roles WHERE rolname = '" + name + "'"))
+          .isEqualTo("f");
+    }
+    assertThat(
+            unit.value(
+                "SELECT concat(to_regrole('eve'), (SELECT oid FROM pg_database WHERE datname = 'maps'))"))
+        .isEmpty();
+  }
+
+  private static String database(
+      String name, @Nullable String owner, @Nullable String schemas, @Nullable String extensions) {
+    var options =
+        new ApplyPostgresDatabase.Options(owner, schemas, extensions, null, null, null, null);
+    return unit.run("apply-database", new ApplyPostgresDatabase.Parameters(name, options))
+        .message();
+  }
+
+  private static String user(String name, Grant... grants) {
+    return apply(name, PASSWORD, null, grants);
+  }
+
+  private static String apply(
+      String name, String password, ApplyPostgresUser.@Nullable Options options, Grant... grants) {
+    var context =
+        new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(password));
+          }
+        };
+    return unit.run(
+            "apply-user",
+            new ApplyPostgresUser.Parameters(name, "key", List.of(grants), options, null),
+            context)
+        .message();
+  }
+
+  private static String dropUser(String name) {
+    return unit.run("drop-user", new DropPostgresUser.Parameters(name)).message();
+  }
+
+  private static PostgresSession login(String user, String database, String password)
+      throws SQLException {
+    return PostgresSession.open(
+        PostgresLogin.local(unit.instance(), user, Password.of(password)).withDatabase(database),
+        PostgresUnit.PATIENCE);
+  }
+
+  private static void as(String user, String database, String statements) throws SQLException {
+    try (PostgresSession session = login(user, database, PASSWORD)) {
+      session.run(statements);
+    }
+  }
+
+  private static String ask(String user, String database, String query) throws SQLException {
+    try (PostgresSession session = login(user, database, PASSWORD)) {
+      return session.value(query);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.upm.plugin.redis;
+
+import io.upm.spi.engine.EngineVersion;
+import java.util.Optional;
+
+/**
+ * Compares release series, such as 7.0 and 7.2. A series may write an RDB format that older ones
+ * can't read, both in files and in a full sync.
+ */
+public final class RedisReleaseSeries {
+  private RedisReleaseSeries() {}
+
+  /** Whether the first version belongs to a newer release series than the second. */
+  public static boolean isNewer(EngineVersion one, EngineVersion other) {
+    return number(one) > number(other);
+  }
+
+  private static int number(EngineVersion version) {
+    return 1000 * version.at(0) + version.at(1);
+  }
+
+  /** Maps a {@code redis_version} to a number that is higher for a newer release series. */
+  public static int number(String version) {
+    return EngineVersion.tryParse(version).map(RedisReleaseSeries::number).orElse(0);
+  }
+
+  /**
+   * Describes why a replica is not connected to a running source.
+   *
+   * @param replica the replica's {@code redis_version}
+   * @param source the source's {@code redis_version}
+   */
+  public static String describeLinkDown(String replica, Optional<String> source) {
+    String versionHint =
+        source
+            .flatMap(EngineVersion::tryParse)
+            .filter(
+                one -> EngineVersion.tryParse(replica).filter(own -> isNewer(one, own)).isPresent())
+            .map(one -> "; Redis %s may not be able to read what %s sends".formatted(replica, one))
+            .orElse("");
+    return "it is not connected to its source" + versionHint;
+  }
+}

@@ -1,0 +1,60 @@
+package io.upm.plugin.redis.client;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The parsed reply to {@code INFO}.
+ *
+ * @param values the fields by name
+ */
+public record RedisInfo(Map<String, String> values) {
+  public RedisInfo {
+    values = Collections.unmodifiableMap(new TreeMap<>(values));
+  }
+
+  /** Parses {@code name:value} lines. A value may contain colons, as an IPv6 address does. */
+  public static RedisInfo parse(String text) {
+    var values = new TreeMap<String, String>();
+    text.lines()
+        .filter(line -> !line.startsWith("#"))
+        .forEach(line -> {
+          int colon = line.indexOf(':');
+          if (colon > 0) {
+            values.put(line.substring(0, colon), line.substring(colon + 1).strip());
+          }
+        });
+    return new RedisInfo(values);
+  }
+
+  public String get(String name) {
+    return values.getOrDefault(name, "");
+  }
+
+  public boolean is(String name, String value) {
+    return get(name).equals(value);
+  }
+
+  /** An integer field, or 0 if it is missing. */
+  public long number(String name) {
+    String text = get(name);
+    return text.matches("-?\\d{1,18}") ? Long.parseLong(text) : 0;
+  }
+
+  /**
+   * Whether the server is a master or a connected replica, and so is no longer waiting for its
+   * role.
+   */
+  public boolean hasRole() {
+    return is("role", "master") || is("master_link_status", "up");
+  }
+
+  /** The number of keys in all databases. */
+  public long keys() {
+    return values.entrySet().stream()
+        .filter(entry -> entry.getKey().matches("db\\d+"))
+        .mapToLong(entry -> Long.parseLong(entry.getValue().replaceFirst("^keys=(\\d+).*", "$1")))
+        .sum();
+  }
+}

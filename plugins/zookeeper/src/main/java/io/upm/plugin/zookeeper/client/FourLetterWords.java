@@ -1,0 +1,77 @@
+package io.upm.plugin.zookeeper.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.upm.plugin.kit.client.NetworkFailure;
+import io.upm.plugin.zookeeper.ZookeeperEngine;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Sends four-letter-word commands, which need no authentication, to a server. */
+public record FourLetterWords(String host, int port, Duration timeout) {
+  /** A reply may list every session or watch. */
+  private static final int MAX_REPLY_BYTES = 1 << 20;
+
+  /** The server in the agent's Pod. */
+  public static FourLetterWords local(Instance instance, Duration timeout) {
+    return new FourLetterWords(
+        "127.0.0.1", ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT), timeout);
+  }
+
+  /** Describes a connection failure for users. */
+  public static String describe(IOException failure) {
+    return NetworkFailure.sentence(failure).orElse(String.valueOf(failure.getMessage()));
+  }
+
+  public String send(String command) throws IOException {
+    try (Socket socket = connect()) {
+      socket.getOutputStream().write(command.getBytes(UTF_8));
+      return new String(socket.getInputStream().readNBytes(MAX_REPLY_BYTES), UTF_8);
+    }
+  }
+
+  /** Sends a command for an action or a metrics scrape, and makes a failure retryable. */
+  public String sendOrThrow(String command) {
+    try {
+      return send(command);
+    } catch (IOException e) {
+      throw PluginException.retryable("the server can't be queried: " + describe(e), e);
+    }
+  }
+
+  /**
+   * Returns empty if the server is not serving requests, because it has no leader or is syncing.
+   */
+  public Optional<ServingMember> read() throws IOException {
+    return ServingMember.parse(send("srvr"), send("conf"));
+  }
+
+  /** Parses the lines of a reply that have a name and a value. */
+  public static Map<String, String> pairs(String reply, String separator) {
+    return reply
+        .lines()
+        .map(line -> line.split(separator, 2))
+        .filter(parts -> parts.length == 2)
+        .collect(
+            Collectors.toMap(parts -> parts[0], parts -> parts[1].strip(), (first, _) -> first));
+  }
+
+  Socket connect() throws IOException {
+    var socket = new Socket();
+    try {
+      socket.setSoTimeout((int) timeout.toMillis());
+      socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
+      return socket;
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    }
+  }
+}
