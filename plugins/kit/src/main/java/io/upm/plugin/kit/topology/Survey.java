@@ -165,7 +165,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
 
   /** Waits for something that the servers resolve by themselves, and checks again in a second. */
   public final Decision waitShortly(String predicate) {
-    return new WaitFor(predicate, at.plus(RECHECK_INTERVAL), "nothing needs to be done");
+    return new WaitFor(predicate, at.plus(RECHECK_INTERVAL), "no action is needed");
   }
 
   /**

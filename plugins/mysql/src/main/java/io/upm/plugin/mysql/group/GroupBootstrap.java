@@ -97,7 +97,7 @@ final class GroupBootstrap {
                     : "every member is available, so that the group can be bootstrapped: ")
                 + missing),
         situation.known().isEmpty()
-            ? "bring the members back. If they are starting, nothing needs to be done"
+            ? "bring the members back. If they are starting, no action is needed"
             : "bring the members back; if they are permanently lost and certainly"
                 + " stopped, continue with the data of one member: "
                 + promotionCommand(mostAdvancedName()));

@@ -182,7 +182,7 @@ final class GroupDecide {
             situation.waitFor(
                 "%s is online".formatted(server.name()),
                 switch (server.state().memberState()) {
-                  case RECOVERING -> "nothing needs to be done: it is catching up";
+                  case RECOVERING -> "no action is needed: it is catching up";
                   case OFFLINE, ERROR ->
                       "see the last events and its log. UPM retries after a delay";
                   case ONLINE, UNREACHABLE ->

@@ -80,7 +80,7 @@ final class Drift {
       return Optional.empty();
     }
     if (name.equals(DefaultTimeZone.PARAMETER) && value.equals(DefaultTimeZone.SYSTEM)) {
-      // The server started with this fallback because it lacks the zone (see FirstTimeZone).
+      // The server started with this fallback because it lacks the zone (see StartupTimeZone).
       return Optional.of(
           ("%s is \"%s\" until the next start, instead of \"%s\"; if the server lacks"
                   + " that zone, run load-time-zones")

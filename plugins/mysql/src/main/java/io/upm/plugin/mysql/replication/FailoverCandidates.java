@@ -53,8 +53,7 @@ record FailoverCandidates(MysqlSituation situation, List<ReachableServer> others
                 .max(Comparator.comparingLong(server -> server.state().received().count())))
         .map(chosen -> "bring the source back, or " + alternative.formatted(chosen.name()))
         .orElse(
-            "bring the servers back: none is reachable. If they are starting, nothing"
-                + " needs to be done");
+            "bring the servers back: none is reachable. If they are starting, no action is needed");
   }
 
   /** Further advice if only servers with untrusted data could take over; otherwise empty. */

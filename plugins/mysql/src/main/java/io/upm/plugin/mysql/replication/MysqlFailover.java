@@ -177,7 +177,7 @@ final class MysqlFailover {
         ? new Decision.WaitFor(
             "%s answers and can take over".formatted(String.join(", ", missing)),
             situation.at().plus(RECHECK_INTERVAL),
-            "nothing needs to be done")
+            "no action is needed")
         : restartKilledSourceOr(decision);
   }
 
@@ -339,7 +339,7 @@ final class MysqlFailover {
           new Decision.WaitFor(
               "%s has restarted".formatted(source.name()),
               graceEnd,
-              "nothing needs to be done: a replica takes over if it doesn't restart in time"));
+              "no action is needed: a replica takes over if it doesn't restart in time"));
     }
     Set<String> missing = lossAccepted() || isSourceBack() ? Set.of() : missingForProof();
     if (!missing.isEmpty()) {
@@ -388,7 +388,7 @@ final class MysqlFailover {
               "%s has applied its relay log (remaining: %s)"
                   .formatted(candidate.name(), unapplied)),
           situation.at().plus(TIMEOUT),
-          "nothing needs to be done: it is promoted afterwards");
+          "no action is needed: it is promoted afterwards");
     }
     if (candidate.state().channel().isPresent()) {
       return new Perform(

@@ -235,7 +235,7 @@ final class MysqlSwitchover {
               MysqlFailure.shortened(
                   "%s has every transaction of %s (missing: %s)"
                       .formatted(candidate.name(), oldSource.name(), missing)),
-              "nothing needs to be done: %s becomes writable again at the deadline"
+              "no action is needed: %s becomes writable again at the deadline"
                   .formatted(oldSource.name()))
           : abandon(
               "%s has stopped replicating and lacks transactions".formatted(candidate.name()));

@@ -49,7 +49,7 @@ interface AboutVariables extends Asked {
         .containsExactly(Map.of("usual", "3000", "most", "3000"));
   }
 
-  /** {@code variable.FirstTimeZone} asks before it sets one. Manual, 7.1.15 and 14.7. */
+  /** {@code live.StartupTimeZone} asks before it sets one. Manual, 7.1.15 and 14.7. */
   @Test
   default void aTimeZoneThatIsNotKnownConvertsNothingAndCantBeSet() throws SQLException {
     try (MysqlSession session = server().admin()) {
@@ -60,7 +60,7 @@ interface AboutVariables extends Asked {
     }
   }
 
-  /** {@code backup.LostViews} knows them by it. Manual, 15.1.23; ER_VIEW_INVALID. */
+  /** {@code backup.InvalidViews} knows them by it. Manual, 15.1.23; ER_VIEW_INVALID. */
   @Test
   default void aViewWithoutItsTableHasNoFields() throws SQLException {
     server().run("CREATE TABLE assumed.gone (n INT PRIMARY KEY)");

@@ -224,7 +224,7 @@ record PostgresFailover(PostgresSituation situation) {
         .orElseGet(() ->
             waitUntil(
                 intent,
-                "the standbys have stopped receiving WAL, and the most advanced one is not fenced"));
+                "the standbys have stopped receiving WAL, and the most advanced one is not isolated"));
   }
 
   /**

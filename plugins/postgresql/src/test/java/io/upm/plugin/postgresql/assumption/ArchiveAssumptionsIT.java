@@ -19,7 +19,7 @@ class ArchiveAssumptionsIT {
     return PostgresUnit.IMAGES.all();
   }
 
-  /** ReadyWal relies on xlogarchive.c and pgarch.c, and DatabaseLife on pg_control.h. */
+  /** ReadyWal relies on xlogarchive.c and pgarch.c, and ArchiveGeneration on pg_control.h. */
   @ParameterizedTest
   @MethodSource("images")
   void serverWithoutArchiveCommandKeepsWalUntilAnotherMarksItAsDone(String image)

@@ -116,7 +116,7 @@ class PostgresAssumptionsIT {
         .isEqualTo("scram-sha-256");
   }
 
-  /** {@code FigureQuery}; the manual's "The Cumulative Statistics System". */
+  /** {@code MetricQuery}; the manual's "The Cumulative Statistics System". */
   @ParameterizedTest
   @MethodSource("series")
   void hasTheFiguresThatAreAskedFor(int major) {
@@ -157,7 +157,7 @@ class PostgresAssumptionsIT {
     }
   }
 
-  /** SortRules and prepare-upgrade name these by their numbers. Source, pg_*.dat. */
+  /** CollationVersions and prepare-upgrade name these by their numbers. Source, pg_*.dat. */
   @Test
   void defaultCollationFirstSuperuserAndCatalogHaveFixedNumbers() {
     String names = "SELECT concat_ws(' ', 100::regcollation, 10::regrole, 11::regnamespace)";

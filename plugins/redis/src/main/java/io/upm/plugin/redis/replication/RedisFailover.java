@@ -334,6 +334,11 @@ public final class RedisFailover {
   }
 
   private Decision awaitInSyncReplicas() {
+    if (quorum().unheard(inSyncReplicaNames()).isEmpty()) {
+      return situation.waitFor(
+          "source %s is running again. It has no replica that could be promoted".formatted(source),
+          "check why it stopped, with: upm logs " + source);
+    }
     return situation.waitFor(
         describeMissingReplicas(),
         ("restore %s or the missing replicas. To accept data loss instead, set"

@@ -36,7 +36,7 @@ public final class RedisSwitchover {
    * is one.
    */
   @FunctionalInterface
-  interface Phase {
+  public interface Phase {
     Optional<Decision> next(ReachableServer candidate, ReachableServer source, Intent intent);
   }
 

@@ -102,4 +102,17 @@ class LostSourceTest {
   void wouldNotIfAnotherOneTookThemASecondSooner() {
     assertThat(rivalries(Duration.ofSeconds(1))).isNotEmpty();
   }
+
+  @Test
+  void aSingleServerThatHasEndedIsAwaitedWithoutAdviceAboutReplicas() {
+    var model = new RedisModel("a");
+    model.settle();
+    model.server("a").up = false;
+
+    assertThat(model.turn())
+        .isInstanceOfSatisfying(Decision.WaitFor.class, wait -> {
+          assertThat(wait.predicate()).startsWith("source a is running again");
+          assertThat(wait.unblock()).endsWith("upm logs a");
+        });
+  }
 }

@@ -81,7 +81,7 @@ class ZookeeperAssumptionsIT {
     bench.close();
   }
 
-  /** EnsembleChanges: every step is for one version. PrepRequestProcessor, case reconfig. */
+  /** EnsembleDecide: every step is for one version. PrepRequestProcessor, case reconfig. */
   @Test
   void refusesAChangeOfMembersThatAreNoLongerThese() throws IOException {
     try (AdminSession session = AdminSession.open(bench.leader().letters(), EnsembleBench.ADMIN)) {
@@ -90,7 +90,7 @@ class ZookeeperAssumptionsIT {
     }
   }
 
-  /** EnsembleChanges.promote. Leader.isQuorumSynced counts followers only. */
+  /** EnsembleDecide.promote. Leader.isQuorumSynced counts followers only. */
   @Test
   void givesNoVoteToAnObserverThatTheMajorityWouldNeed() throws IOException {
     Endpoint second = bench.unit(1).endpoint();
