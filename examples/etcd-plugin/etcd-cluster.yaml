@@ -1,4 +1,4 @@
-# What the runtime makes of examples/unitset.yaml; written by hand, a cluster without a UnitSet.
+# The runtime creates this object from examples/unitset.yaml. Write one by hand for a cluster without a UnitSet.
 apiVersion: upm.syntropycloud.io/v1alpha1
 kind: EtcdCluster
 metadata:

@@ -13,7 +13,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same sources give the same zip, and so the same digest. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Java's own caches refer to classes softly. Those of an unloaded plugin are to go at once, not when memory is short. -->
+    <!-- The JDK's caches hold soft references to classes. Clear them at once, so that tests see an unloaded plugin collected. -->
     <argLine>-XX:SoftRefLRUPolicyMSPerMB=0</argLine>
     <plugin.zip>${project.build.directory}/etcd-${project.version}.zip</plugin.zip>
   </properties>
@@ -23,11 +23,11 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.20.1</version>
       <exclusions>
-        <!-- Only the host brings it. -->
+        <!-- The host provides the SPI. -->
         <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- Pieces that most engines need. Each plugin brings its own copy. -->
+    <!-- Helpers that most engines need. Each plugin bundles its own copy. -->
     <dependency>
       <groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId><version>${upm.version}</version>
       <!-- Only for ConfigTemplates. -->
@@ -45,7 +45,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-        <!-- What the contract proved goes into the zip. -->
+        <!-- The TCK report goes into the zip. -->
         <configuration>
           <systemPropertyVariables><upm.tck.report>${project.build.directory}/tck/report.json</upm.tck.report></systemPropertyVariables>
         </configuration>
@@ -61,7 +61,7 @@
         <executions><execution><phase>package</phase><goals><goal>single</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- The contract once more, now that there is a zip. -->
+        <!-- Runs the TCK again, against the packaged zip. -->
         <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
         <configuration>
           <includes><include>**/EtcdContractTest.java</include></includes>

@@ -5,7 +5,7 @@
   <groupId>io.upm.example</groupId>
   <artifactId>replicas</artifactId>
   <version>1.0.0</version>
-  <description>Redis with one server that takes writes and others that follow it: an example.</description>
+  <description>An example plugin: Redis with one primary and its replicas.</description>
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
@@ -13,16 +13,16 @@
     <!-- The same sources give the same zip, so a digest identifies a build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <upm.version>0.1.0</upm.version>
-    <!-- Java's own caches refer to classes softly. Those of an unloaded plugin are to go at once, not when memory is short. -->
+    <!-- The JDK's caches hold soft references to classes. Clear them at once, so that tests see an unloaded plugin collected. -->
     <argLine>-XX:SoftRefLRUPolicyMSPerMB=0</argLine>
   </properties>
 
   <dependencies>
-    <!-- Only the runtime brings it; whatever else you add with the default scope goes into lib/ of the zip. -->
+    <!-- The runtime provides the SPI. Dependencies with the default scope go into lib/ of the zip. -->
     <dependency>
       <groupId>io.upm</groupId><artifactId>upm-spi</artifactId><version>${upm.version}</version><scope>provided</scope>
     </dependency>
-    <!-- Pieces that most engines need. Each plugin brings its own copy. -->
+    <!-- Helpers that most engines need. Each plugin bundles its own copy. -->
     <dependency>
       <groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId><version>${upm.version}</version>
       <!-- Only for ConfigTemplates. -->
@@ -45,7 +45,7 @@
         <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <configuration>
           <systemPropertyVariables>
-            <!-- Goes into the zip; -Dupm.tck.key=FILE signs it. -->
+            <!-- The TCK report goes into the zip. -Dupm.tck.key=FILE signs it. -->
             <upm.tck.report>${project.build.directory}/tck/report.json</upm.tck.report>
           </systemPropertyVariables>
         </configuration>
@@ -68,7 +68,7 @@
         <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
         <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         <configuration>
-          <!-- The TCK once more, now that there is a zip. -->
+          <!-- Runs the TCK again, against the packaged zip. -->
           <includes><include>**/TckTest.java</include></includes>
           <systemPropertyVariables>
             <upm.plugin.zip>${project.build.directory}/${project.build.finalName}-plugin.zip</upm.plugin.zip>

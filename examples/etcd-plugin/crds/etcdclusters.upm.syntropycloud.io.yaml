@@ -36,7 +36,7 @@ spec:
             spec:
               properties:
                 members:
-                  description: Who belongs to the cluster.
+                  description: The members of the cluster.
                   items:
                     properties:
                       host:
@@ -62,11 +62,11 @@ spec:
                   type: array
                 serviceType:
                   default: ClusterIP
-                  description: Type of the Services.
+                  description: The type of the Services.
                   pattern: ^(?:ClusterIP|NodePort|LoadBalancer)$
                   type: string
                 yielding:
-                  description: Member that another takes the lead from; it is about to go.
+                  description: A member that must hand over leadership before it is restarted.
                   type: string
               required:
                 - members

@@ -36,7 +36,7 @@ spec:
             spec:
               properties:
                 members:
-                  description: Servers that hold the same data.
+                  description: The primary and its replicas.
                   items:
                     properties:
                       host:
@@ -61,21 +61,21 @@ spec:
                   minItems: 1
                   type: array
                 primary:
-                  description: Name of the member that is preferred for writes.
+                  description: The name of the preferred primary.
                   minLength: 1
                   type: string
                 promotion:
-                  description: Has a member take the writes though the one that did is away.
+                  description: Promotes a member even if the primary is unavailable.
                   properties:
                     acceptDataLoss:
-                      description: Whether writes that it lacks may be lost.
+                      description: Whether writes that the member lacks may be lost.
                       type: boolean
                     epoch:
-                      description: Epoch that it counts at.
+                      description: The epoch in which this request is valid.
                       format: int64
                       type: integer
                     to:
-                      description: Name of the member.
+                      description: The name of the member to promote.
                       minLength: 1
                       type: string
                   required:
@@ -85,7 +85,7 @@ spec:
                   type: object
                 serviceType:
                   default: ClusterIP
-                  description: Type of the Services.
+                  description: The type of the Services.
                   pattern: ^(?:ClusterIP|NodePort|LoadBalancer)$
                   type: string
               required:

@@ -13,16 +13,16 @@
     <!-- The same sources give the same zip, so a digest identifies a build. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <upm.version>${upmVersion}</upm.version>
-    <!-- Java's own caches refer to classes softly. Those of an unloaded plugin are to go at once, not when memory is short. -->
+    <!-- The JDK's caches hold soft references to classes. Clear them at once, so that tests see an unloaded plugin collected. -->
     <argLine>-XX:SoftRefLRUPolicyMSPerMB=0</argLine>
   </properties>
 
   <dependencies>
-    <!-- Only the runtime brings it; whatever else you add with the default scope goes into lib/ of the zip. -->
+    <!-- The runtime provides the SPI. Dependencies with the default scope go into lib/ of the zip. -->
     <dependency>
       <groupId>io.upm</groupId><artifactId>upm-spi</artifactId><version>${upm.version}</version><scope>provided</scope>
     </dependency>
-    <!-- Pieces that most engines need. Each plugin brings its own copy. -->
+    <!-- Helpers that most engines need. Each plugin bundles its own copy. -->
     <dependency>
       <groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId><version>${upm.version}</version>
     </dependency>
@@ -35,7 +35,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Where UPM's artifacts are, if Maven isn't set up for them: "upm plugin build" says it, or -Dupm.repository=URL. -->
+    <!-- The repository with UPM's artifacts. "upm plugin build" sets it; otherwise use -Dupm.repository=URL. -->
     <profile>
       <id>upm-repository</id>
       <activation><property><name>upm.repository</name></property></activation>
@@ -55,7 +55,7 @@
         <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <configuration>
           <systemPropertyVariables>
-            <!-- Goes into the zip; -Dupm.tck.key=FILE signs it. -->
+            <!-- The TCK report goes into the zip. -Dupm.tck.key=FILE signs it. -->
             <upm.tck.report>${project.build.directory}/tck/report.json</upm.tck.report>
           </systemPropertyVariables>
         </configuration>
@@ -78,7 +78,7 @@
         <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
         <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         <configuration>
-          <!-- The TCK once more, now that there is a zip. -->
+          <!-- Runs the TCK again, against the packaged zip. -->
           <includes><include>**/TckTest.java</include></includes>
           <systemPropertyVariables>
             <upm.plugin.zip>${project.build.directory}/${project.build.finalName}-plugin.zip</upm.plugin.zip>

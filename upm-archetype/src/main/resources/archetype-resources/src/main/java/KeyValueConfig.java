@@ -20,11 +20,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Renders the configuration. Pure: the same input gives the same bytes, wherever and whenever. */
+/**
+ * Renders the configuration files. This is a pure function: the same input always gives the same bytes.
+ */
 final class KeyValueConfig implements ConfigRenderer {
   static final String FILE = "store.conf";
 
-  /** An image has its engine's program; this one is too small for an image of its own. */
+  /**
+   * A real engine's program is in its image. This sample is so small that it is shipped as a configuration file.
+   */
   static final String PROGRAM = "server.pl";
 
   private static final Set<String> ON = Set.of("on", "1", "true");
@@ -45,7 +49,7 @@ final class KeyValueConfig implements ConfigRenderer {
     Map<String, String> lines = new TreeMap<>();
     for (Parameter parameter : catalog.all()) {
       String value = input.parameters().getOrDefault(parameter.name(), parameter.defaultValue());
-      lines.put(parameter.name(), written(parameter, value));
+      lines.put(parameter.name(), toServerFormat(parameter, value));
     }
     lines.put("directory", KeyValueLifecycle.directory(input.instance()).toString());
     lines.put("port", KeyValueLifecycle.port(input.instance()).toString());
@@ -56,8 +60,10 @@ final class KeyValueConfig implements ConfigRenderer {
     return List.of(new ConfigFile(FILE, text, false), new ConfigFile(PROGRAM, program(), false));
   }
 
-  /** The server understands bytes, and ON and OFF; users may write more. */
-  private static String written(Parameter parameter, String value) {
+  /**
+   * Converts a value to the server's format. Users may write {@code 1M} or {@code true}, but the server reads only bytes, ON and OFF.
+   */
+  private static String toServerFormat(Parameter parameter, String value) {
     if (parameter.type() == ParameterType.SIZE) {
       return Parameter.bytes(value).map(BigDecimal::toPlainString).orElse(value);
     }

@@ -19,10 +19,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** How the server is initialised, started, stopped and probed; runs in the agent, beside it. */
+/**
+ * Initializes, starts, stops and probes the server. It runs in the agent, in the server's container.
+ */
 final class KeyValueLifecycle implements EngineLifecycle {
-  /** Two of them and some margin are less than the 3 seconds that a probe may take. */
-  private static final int PATIENCE_MILLIS = 1000;
+  /**
+   * The connect timeout and the read timeout together must stay below the 3 seconds that a probe may take.
+   */
+  private static final int TIMEOUT_MILLIS = 1000;
 
   static Path directory(Instance instance) {
     return instance.layout().data().resolve("store");
@@ -37,11 +41,13 @@ final class KeyValueLifecycle implements EngineLifecycle {
     return Files.isDirectory(directory(instance));
   }
 
-  /** One step, so nothing can be half done. An engine that needs more does it under another name and renames it. */
+  /**
+   * This is one atomic step. If your engine needs several, initialize a temporary directory and then rename it.
+   */
   @Override
   public void initialize(Instance instance) {
     FileWork.run(
-        "the store's directory can't be made", () -> Files.createDirectories(directory(instance)));
+        "the data directory can't be created", () -> Files.createDirectories(directory(instance)));
   }
 
   @Override
@@ -65,15 +71,15 @@ final class KeyValueLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port(instance));
     try (var socket = new Socket()) {
-      socket.connect(address, PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.connect(address, TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       socket.getOutputStream().write("COUNT\n".getBytes(StandardCharsets.UTF_8));
       var reader =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
       String keys = reader.readLine();
       return keys == null
-          ? Health.notReady("the server hangs up")
+          ? Health.notReady("the server closed the connection")
           : new Health(true, true, "", "", Map.of(), Map.of("keys", keys));
     } catch (IOException e) {
       return Health.down("the server doesn't answer: " + e.getMessage());

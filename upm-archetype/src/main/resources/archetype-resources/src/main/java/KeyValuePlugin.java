@@ -16,16 +16,21 @@ import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import java.util.List;
 
-/** What the engine is: versions, port, volume, parameters. Found through {@code META-INF/services}. */
+/**
+ * The plugin's entry point, which is listed in {@code META-INF/services}. It describes the engine's versions, port, volume and parameters.
+ */
 public final class KeyValuePlugin implements EnginePlugin {
   static final Port PORT = new Port("keyvalue", 7070, true);
 
-  /** The agent takes some 80 MiB of it. */
+  /**
+   * The minimum resources of a unit. The agent uses about 80 MiB of this memory.
+   */
   static final Limits MINIMUM = new Limits(192L << 20, 50);
 
   private static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("${artifactId}", "Key-value store")
-          // Any version from 12 up to, but not including, 14; its image is the official one of Debian.
+          // Supports versions from 12 up to, but not including, 14. They run in Debian's official
+          // image.
           .series(EngineSeries.of("12", "12", "13", "debian:{version}"))
           .series(EngineSeries.of("13", "13", "14", "debian:{version}"))
           .port(PORT)
@@ -41,12 +46,12 @@ public final class KeyValuePlugin implements EnginePlugin {
                   .range(Parameter.Range.between(1, 100_000_000))
                   .defaultValue("1000000")
                   .impact(Impact.RESTART)
-                  .describe("How many keys are taken; more are refused."),
+                  .describe("The maximum number of keys."),
               Parameter.named("max-value-size", ParameterType.SIZE)
                   .range(Parameter.Range.between(1, 64L << 20))
                   .defaultValue("1M")
                   .impact(Impact.RESTART)
-                  .describe("Longest value that is taken."),
+                  .describe("The maximum size of a value."),
               Parameter.named("sync", ParameterType.BOOLEAN)
                   .defaultValue("ON")
                   .impact(Impact.RESTART)

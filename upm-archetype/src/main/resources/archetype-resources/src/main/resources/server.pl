@@ -1,6 +1,6 @@
-# The engine: a key-value store for lines of text, in the Perl that Debian's image brings.
+# The engine: a key-value store for lines of text, written in Perl, which Debian's image includes.
 #   PING | SET key value | GET key | DELETE key | COUNT
-# Everything that was changed is appended to a file, which is read at the start and written anew then.
+# Every change is appended to a log file, which is replayed and compacted at startup.
 use strict;
 use warnings;
 use IO::Handle;
@@ -15,7 +15,7 @@ close($in);
 my %values;
 my $file = "$conf{directory}/values";
 if (open(my $old, '<', $file)) {
-  # A line without an end is one that was never acknowledged.
+  # An incomplete last line was never acknowledged.
   while (<$old>) { /^S (\S+) (.*)\n/ ? ($values{$1} = $2) : /^D (\S+)\n/ && delete $values{$1} }
 }
 open(my $new, '>', "$file.new") or die "$file.new: $!\n";

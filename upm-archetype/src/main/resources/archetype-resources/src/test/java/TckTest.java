@@ -3,7 +3,9 @@ package ${package};
 import io.upm.spi.EnginePlugin;
 import io.upm.testkit.EnginePluginContract;
 
-/** The TCK; a method of {@code PluginUnderTest} says more of a plugin that has more, such as topologies. */
+/**
+ * Runs the TCK. If your plugin gains features such as topologies, describe them by overriding methods of {@code PluginUnderTest}.
+ */
 class TckTest extends EnginePluginContract {
   @Override
   public EnginePlugin plugin() {

@@ -1,31 +1,35 @@
 package io.upm.example.etcd;
 
+import module java.base;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import module java.base;
 
-/** One server, by the JSON that it speaks on its port for clients. */
+/** A client for one etcd server. It uses the JSON gateway on the client port. */
 record EtcdApi(String host, int port) {
-  private static final int LIMIT_MILLIS = 1500;
+  private static final int TIMEOUT_MILLIS = 1500;
 
-  /** Without the usual pool: it hangs on threads, which live longer than a plugin. */
+  /**
+   * Jackson's default buffer pool is disabled: it uses thread locals, which would keep an unloaded
+   * plugin in memory.
+   */
   private static final ObjectMapper JSON =
       new ObjectMapper(
           JsonFactory.builder().recyclerPool(JsonRecyclerPools.nonRecyclingPool()).build());
 
-  /** What a server says of itself; ids are numbers as text, "0" for none. */
+  /** The status that a server reports. Ids are decimal strings, and "0" means none. */
   record State(String cluster, String id, String leader, boolean learner, long applied) {
-    boolean leads() {
+    boolean isLeader() {
       return id.equals(leader);
     }
   }
 
-  /** A member as the majority knows it; without a name until it has started once. */
+  /** An entry of the member list. Its name is empty until the member has started once. */
   record Member(String id, String name, String peerUrl, boolean learner) {}
 
-  /** Who belongs together. */
+  /** The id of a cluster and its member list. */
   record Members(String cluster, List<Member> all) {
     Optional<Member> at(String peerUrl) {
       return all.stream().filter(member -> member.peerUrl().equals(peerUrl)).findFirst();
@@ -42,7 +46,7 @@ record EtcdApi(String host, int port) {
         answer.path("raftAppliedIndex").asLong());
   }
 
-  /** As a majority agrees on it: fails without one. */
+  /** Reads the member list with a linearizable request, which fails without a quorum. */
   Members members() throws IOException {
     JsonNode answer = post("/v3/cluster/member/list", Map.of("linearizable", true));
     return new Members(
@@ -60,8 +64,8 @@ record EtcdApi(String host, int port) {
   JsonNode post(String path, Map<String, ?> body) throws IOException {
     var url = URI.create("http://%s:%d%s".formatted(host, port, path)).toURL();
     var connection = (HttpURLConnection) url.openConnection();
-    connection.setConnectTimeout(LIMIT_MILLIS);
-    connection.setReadTimeout(LIMIT_MILLIS);
+    connection.setConnectTimeout(TIMEOUT_MILLIS);
+    connection.setReadTimeout(TIMEOUT_MILLIS);
     connection.setRequestProperty("Connection", "close");
     connection.setDoOutput(true);
     try (OutputStream out = connection.getOutputStream()) {
@@ -71,7 +75,8 @@ record EtcdApi(String host, int port) {
     try (InputStream in = done ? connection.getInputStream() : connection.getErrorStream()) {
       JsonNode answer = JSON.readTree(in == null ? InputStream.nullInputStream() : in);
       if (!done) {
-        throw new IOException(answer.path("message").asText("HTTP " + connection.getResponseCode()));
+        throw new IOException(
+            answer.path("message").asText("HTTP " + connection.getResponseCode()));
       }
       return answer;
     }

@@ -14,12 +14,15 @@ import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyDescriptor.Column;
 
 /**
- * Makes units members of one cluster, one at a time, and lets them go, so that a majority is never
- * at stake.
+ * Manages the membership and the leadership of an etcd cluster.
+ *
+ * <p>It observes all servers, finds the leader of the recorded cluster, and lets the kit's {@link
+ * Roster} choose the next change. It changes one member at a time, and never in a way that would
+ * lose the quorum.
  */
-final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.Observed> {
+final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.Observation> {
   static final String KIND = "EtcdCluster";
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final TopologyDescriptor<EtcdClusterSpec> DESCRIPTOR =
       new TopologyDescriptor<>(
           KIND,
@@ -31,26 +34,28 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
           List.of(new Column("LEADER", ".status.source")));
   private static final String CLUSTER = "cluster";
 
-  /** What one server says; who is a member only if it leads. */
-  record Seen(State state, Optional<Members> members) {}
+  /** A server that answered. The member list is read only from a leader. */
+  record ReachableMember(State state, Optional<Members> members) {}
 
-  /** All that is decided on. */
-  record Observed(Instant at, Map<String, Reading<Seen>> servers) {
+  /** The state of all servers at one time. Decisions use nothing else from the servers. */
+  record Observation(Instant at, Map<String, Reading<ReachableMember>> servers) {
     Optional<State> state(String name) {
-      return Optional.ofNullable(servers.get(name)).flatMap(Reading::value).map(Seen::state);
+      return Optional.ofNullable(servers.get(name))
+          .flatMap(Reading::value)
+          .map(ReachableMember::state);
     }
 
-    /** Of the servers that answer, by the id that each has in its cluster. */
+    /** Returns the states of the reachable servers by member id. */
     Map<String, State> byId() {
       return servers.values().stream()
           .flatMap(reading -> reading.value().stream())
-          .map(Seen::state)
+          .map(ReachableMember::state)
           .collect(Collectors.toMap(State::id, Function.identity(), (one, other) -> one));
     }
   }
 
-  /** The leader of the cluster that is taken for the one. */
-  private record Lead(String name, State state, List<Member> members) {
+  /** The leader of the cluster that UPM manages, with its member list. */
+  private record ClusterLeader(String name, State state, List<Member> members) {
     boolean has(State other) {
       return other.cluster().equals(state.cluster())
           && members.stream().anyMatch(one -> one.id().equals(other.id()));
@@ -70,41 +75,44 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
     return DESCRIPTOR;
   }
 
-  /** What isn't right is said by the annotations of the record. */
+  /** The annotations of the spec record do all validation. */
   @Override
   public List<Problem> validate(EtcdClusterSpec spec) {
     return List.of();
   }
 
   @Override
-  public Observed observe(EtcdClusterSpec spec, Nodes nodes) {
-    return new Observed(
+  public Observation observe(EtcdClusterSpec spec, Nodes nodes) {
+    return new Observation(
         nodes.now(),
         nodes.readAll(
-            LIMIT,
+            TIMEOUT,
             node -> {
               State state = api(node).state();
-              return new Seen(
-                  state, state.leads() ? Optional.of(api(node).members()) : Optional.empty());
+              return new ReachableMember(
+                  state, state.isLeader() ? Optional.of(api(node).members()) : Optional.empty());
             }));
   }
 
   @Override
-  public Decision decide(EtcdClusterSpec spec, Observed observed, Memory memory) {
-    return lead(spec, observed, memory)
+  public Decision decide(EtcdClusterSpec spec, Observation observed, Memory memory) {
+    return findLeader(spec, observed, memory)
         .map(lead -> {
           Memory seen = memory.withSource(lead.name()).with(CLUSTER, lead.state().cluster());
           return seen.equals(memory)
               ? change(spec, observed, lead)
               : new Decision.Remember(
-                  seen.withEpoch(memory.epoch() + 1), lead.name() + " leads the cluster");
+                  seen.withEpoch(memory.epoch() + 1), lead.name() + " is the leader");
         })
-        .orElseGet(() -> await(observed, "a leader that a majority of the members follows"));
+        .orElseGet(() -> await(observed, "a majority of the members has elected a leader"));
   }
 
-  /** At most one member is changed, and the next only when a fresh look shows what came of it. */
-  private static Decision change(EtcdClusterSpec spec, Observed observed, Lead lead) {
-    List<String> wanted =
+  /**
+   * Chooses at most one membership change. The next one is chosen after a new observation shows the
+   * result.
+   */
+  private static Decision change(EtcdClusterSpec spec, Observation observed, ClusterLeader lead) {
+    List<String> desired =
         spec.members().stream().map(server -> EtcdFiles.peerUrl(server.host())).toList();
     List<Seat> seats = lead.members().stream().map(member -> seat(member, observed, lead)).toList();
     String leader =
@@ -114,63 +122,71 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
             .findFirst()
             .orElse("");
     return new Roster(seats, leader)
-        .next(wanted, spec.yielding().filter(lead.name()::equals).map(_ -> leader))
+        .next(desired, spec.yielding().filter(lead.name()::equals).map(_ -> leader))
         .map(change ->
             switch (change) {
               case MemberChange.Add(String url) ->
-                  perform("add-member", lead, "URL", url, url + " may join");
+                  perform("add-member", lead, "URL", url, url + " is not a member yet");
               case MemberChange.Promote(String url) ->
                   perform(
                       "promote-member",
                       lead,
                       "ID",
                       lead.idAt(url),
-                      url + " has the data, and votes");
+                      url + " has caught up and can vote");
               case MemberChange.Remove(String url) ->
                   perform(
-                      "remove-member", lead, "ID", lead.idAt(url), url + " is not wanted any more");
+                      "remove-member",
+                      lead,
+                      "ID",
+                      lead.idAt(url),
+                      url + " is no longer in the spec");
               case MemberChange.HandOver(_, String url) ->
                   perform(
                       "move-leader",
                       lead,
                       "ID",
                       lead.idAt(url),
-                      "it is about to go, another leads");
+                      "the leader is about to be restarted or removed");
               case MemberChange.Await(String what) -> await(observed, what);
             })
         .orElseGet(Decision.Nothing::new);
   }
 
-  /** A learner has the data with nine tenths of the leader's log, as etcd itself sees it. */
-  private static Seat seat(Member member, Observed observed, Lead lead) {
+  /**
+   * A learner has caught up when it has applied 90% of the leader's log, which is etcd's own rule.
+   */
+  private static Seat seat(Member member, Observation observed, ClusterLeader lead) {
     State state = observed.byId().get(member.id());
-    boolean inStep =
+    boolean inSync =
         state != null && (!member.learner() || state.applied() * 10 >= lead.state().applied() * 9);
-    return new Seat(member.peerUrl(), !member.learner(), inStep ? Presence.IN_STEP : Presence.AWAY);
+    return new Seat(member.peerUrl(), !member.learner(), inSync ? Presence.IN_STEP : Presence.AWAY);
   }
 
   private static Decision perform(
-      String kind, Lead lead, String argument, String value, String reason) {
+      String kind, ClusterLeader lead, String argument, String value, String reason) {
     return new Decision.Perform(new Step(kind, lead.name(), Map.of(argument, value), reason));
   }
 
-  private static Decision await(Observed observed, String what) {
+  private static Decision await(Observation observed, String what) {
     return new Decision.WaitFor(
-        what, observed.at().plusSeconds(1), "see to the members that are not ready");
+        what, observed.at().plusSeconds(1), "check the members that are not ready");
   }
 
   /**
-   * The cluster that is remembered; another one, which a restored snapshot gives, only when a
-   * majority is in it.
+   * Returns the leader of the recorded cluster. Another cluster, such as one restored from a
+   * snapshot, is accepted only if a majority of the units belongs to it.
    */
-  private static Optional<Lead> lead(EtcdClusterSpec spec, Observed observed, Memory memory) {
+  private static Optional<ClusterLeader> findLeader(
+      EtcdClusterSpec spec, Observation observed, Memory memory) {
     String known = memory.fact(CLUSTER).orElse("");
     return observed.servers().entrySet().stream()
         .flatMap(server ->
             server.getValue().value().stream()
                 .flatMap(seen ->
                     seen.members().stream()
-                        .map(members -> new Lead(server.getKey(), seen.state(), members.all()))))
+                        .map(members ->
+                            new ClusterLeader(server.getKey(), seen.state(), members.all()))))
         .filter(lead ->
             known.isEmpty()
                 || known.equals(lead.state().cluster())
@@ -181,10 +197,10 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
 
   @Override
   public void act(Step step, EtcdClusterSpec spec, Nodes nodes) {
-    nodes.on(step.node(), LIMIT, node -> act(step, api(node)));
+    nodes.on(step.node(), TIMEOUT, node -> act(step, api(node)));
   }
 
-  /** Looks again before: a step that somebody has done meanwhile is done. */
+  /** Reads the member list again first, so that repeating a step changes nothing. */
   private static boolean act(Step step, EtcdApi api) throws IOException {
     List<Member> members = api.members().all();
     if (step.kind().equals("add-member")) {
@@ -207,8 +223,8 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
   }
 
   @Override
-  public TopologyReport report(EtcdClusterSpec spec, Observed observed, Memory memory) {
-    Optional<Lead> lead = lead(spec, observed, memory);
+  public TopologyReport report(EtcdClusterSpec spec, Observation observed, Memory memory) {
+    Optional<ClusterLeader> lead = findLeader(spec, observed, memory);
     List<NodeReport> nodes =
         spec.members().stream().map(server -> node(server, observed, lead)).toList();
     String message =
@@ -218,12 +234,12 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
                     .map(node -> node.name() + ": " + node.problem()),
                 lead
                     .filter(one -> one.members().size() > nodes.size())
-                    .map(one -> "a member is yet to leave")
+                    .map(one -> "a member has not been removed yet")
                     .stream(),
                 lead
-                    .map(Lead::name)
+                    .map(ClusterLeader::name)
                     .filter(one -> spec.yielding().equals(Optional.of(one)))
-                    .map(one -> one + " still leads")
+                    .map(one -> one + " is still the leader")
                     .stream())
             .flatMap(Function.identity())
             .collect(Collectors.joining("; "));
@@ -233,21 +249,23 @@ final class EtcdCluster implements TopologyManager<EtcdClusterSpec, EtcdCluster.
         message.isEmpty() ? "all %d members vote".formatted(nodes.size()) : message);
   }
 
-  private static NodeReport node(ListedServer server, Observed observed, Optional<Lead> lead) {
-    Reading<Seen> reading = observed.servers().get(server.name());
+  private static NodeReport node(
+      ListedServer server, Observation observed, Optional<ClusterLeader> lead) {
+    Reading<ReachableMember> reading = observed.servers().get(server.name());
     Optional<State> state = observed.state(server.name());
     Optional<State> member = state.filter(one -> lead.filter(found -> found.has(one)).isPresent());
     String problem =
         state.isEmpty()
-            ? "no answer: " + (reading == null ? "" : reading.why())
+            ? "it is unreachable: " + (reading == null ? "" : reading.why())
             : lead.isEmpty()
                 ? "there is no leader"
                 : member.isEmpty()
-                    ? "it is in another cluster: empty its volume and delete its Pod, and it joins"
-                    : state.get().learner() ? "it copies the data" : "";
+                    ? "it belongs to another cluster. To make it rejoin, empty its volume and"
+                        + " delete its Pod"
+                    : state.get().learner() ? "it is a learner and is catching up" : "";
     String role =
         member
-            .map(one -> one.learner() ? "Learner" : one.leads() ? "Leader" : "Follower")
+            .map(one -> one.learner() ? "Learner" : one.isLeader() ? "Leader" : "Follower")
             .orElse("None");
     Optional<Route> route =
         role.equals("Leader")

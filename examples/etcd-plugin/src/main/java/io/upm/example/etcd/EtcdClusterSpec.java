@@ -9,13 +9,13 @@ import io.upm.spi.topology.*;
 import jakarta.validation.constraints.*;
 import jakarta.validation.constraints.Pattern;
 
-/** {@code spec} of an {@code EtcdCluster}. */
+/** The {@code spec} of an {@code EtcdCluster}. */
 record EtcdClusterSpec(
-    @JsonPropertyDescription("Who belongs to the cluster.") @NotEmpty List<ListedServer> members,
-    @JsonPropertyDescription("Member that another takes the lead from; it is about to go.")
+    @JsonPropertyDescription("The members of the cluster.") @NotEmpty List<ListedServer> members,
+    @JsonPropertyDescription("A member that must hand over leadership before it is restarted.")
         Optional<String> yielding,
     @JsonProperty(defaultValue = "ClusterIP")
-        @JsonPropertyDescription("Type of the Services.")
+        @JsonPropertyDescription("The type of the Services.")
         @NotNull
         @Pattern(regexp = "ClusterIP|NodePort|LoadBalancer")
         String serviceType)

@@ -9,7 +9,10 @@ import io.upm.spi.config.Parameter;
 import io.upm.spi.config.Parameter.Range;
 import io.upm.spi.instance.Instance;
 
-/** Flags, one a line. Not who belongs to the cluster: that changes without a restart. */
+/**
+ * Renders etcd's flags, one per line. They don't list the members, because a membership change must
+ * not need a restart.
+ */
 final class EtcdConfig implements ConfigRenderer {
   static final String FILE = "etcd.flags";
   private static final String HEARTBEAT = "heartbeat-interval";
@@ -24,40 +27,45 @@ final class EtcdConfig implements ConfigRenderer {
                   10,
                   10_000,
                   "100",
-                  "Between two heartbeats of the leader."),
+                  "The time between two heartbeats of the leader."),
               number(
                   ELECTION,
                   "milliseconds",
                   50,
                   50_000,
                   "1000",
-                  "Silence after which another is elected."),
+                  "How long a follower waits for a heartbeat before it starts an election."),
               number(
                   "snapshot-count",
                   "",
                   1_000,
                   1_000_000,
                   "10000",
-                  "Writes between two snapshots on disk."),
+                  "The number of writes between two snapshots on disk."),
               number(
                   "auto-compaction-retention",
                   "hours",
                   0,
                   8_760,
                   "1",
-                  "History that is kept; 0 for all."),
+                  "How much history is kept. 0 keeps all."),
               Parameter.named("quota-backend-bytes", ParameterType.SIZE)
                   .range(Range.between(64L << 20, 16L << 30))
                   .defaultValue("2G")
-                  .describe("Size of the data from which on no more writes are taken.")));
+                  .describe("The database size at which etcd refuses further writes.")));
 
   private static Parameter number(
-      String name, String unit, long least, long most, String usual, String description) {
-    var range = Range.between(least, most);
+      String name,
+      String unit,
+      long minimum,
+      long maximum,
+      String defaultValue,
+      String description) {
+    var range = Range.between(minimum, maximum);
     return Parameter.named(name, ParameterType.INTEGER)
         .unit(unit)
         .range(range)
-        .defaultValue(usual)
+        .defaultValue(defaultValue)
         .describe(description);
   }
 

@@ -7,11 +7,11 @@ import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.spi.instance.Instance;
 
 /**
- * Where a member keeps what, all on its data volume.
+ * The paths of a member's files, which are all on its data volume.
  *
- * @param data etcd's own folder
- * @param cluster says that the volume is initialised, and which cluster it belongs to
- * @param snapshots what {@link EtcdSnapshots} makes
+ * @param data etcd's data directory
+ * @param cluster the file that marks the volume as initialized, and has the id of its cluster
+ * @param snapshots the directory for {@link EtcdSnapshots}
  */
 record EtcdFiles(Path data, Path cluster, Path snapshots) {
   static EtcdFiles of(Instance instance) {
@@ -28,7 +28,7 @@ record EtcdFiles(Path data, Path cluster, Path snapshots) {
     return "http://" + host + ":" + EtcdPlugin.PEER.number();
   }
 
-  /** As etcd itself finds out whether it is to look at the flags for its first start. */
+  /** Returns whether a WAL exists. If it does, etcd ignores the {@code --initial-cluster} flags. */
   boolean hasData() {
     return Files.isDirectory(data.resolve("member").resolve("wal"));
   }
@@ -39,7 +39,7 @@ record EtcdFiles(Path data, Path cluster, Path snapshots) {
         : List.of();
   }
 
-  void belongsTo(String text) {
+  void writeClusterId(String text) {
     FileWork.run(cluster + " can't be written", () -> Directories.write(cluster, text));
   }
 
@@ -48,11 +48,11 @@ record EtcdFiles(Path data, Path cluster, Path snapshots) {
   }
 
   /**
-   * Data that aren't used any more lie beside the present ones until the action {@code
-   * discard-replaced}.
+   * Moves the data directory aside. It stays on the volume until the action {@code
+   * discard-replaced} runs.
    */
-  void putAside() {
+  void moveDataAside() {
     Path aside = data.resolveSibling(DataExchange.asideName(DataExchange.REPLACED, Instant.now()));
-    FileWork.run("the data can't be put aside", () -> Files.move(data, aside));
+    FileWork.run("the data directory can't be moved aside", () -> Files.move(data, aside));
   }
 }

@@ -9,44 +9,47 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.*;
 
 /**
- * Beside each member. The first unit of a set begins a cluster if it finds none; all others, and
- * the first when it has lost its volume, wait until {@link EtcdCluster} has made them members.
+ * Initializes, starts and probes a member. It runs in the agent.
+ *
+ * <p>The first unit of a set bootstraps a cluster if no other unit is reachable. All other units
+ * wait until {@link EtcdCluster} has added them as members. So does the first unit after it has
+ * lost its volume.
  */
 final class EtcdLifecycle implements EngineLifecycle {
   private static final String NEW = "new";
   private static final int ATTEMPTS = 60;
 
-  /** What another unit says: who is a member, as far as it knows what a majority agrees on. */
-  private record Other(EtcdApi api, Optional<Members> members) {}
+  /** Another unit that answered. The member list is empty if that unit has no quorum. */
+  private record ReachablePeer(EtcdApi api, Optional<Members> members) {}
 
   @Override
   public boolean isInitialized(Instance instance) {
     EtcdFiles files = EtcdFiles.of(instance);
     if (files.exchange().finish()) {
-      files.belongsTo(EtcdSnapshots.RESTORED);
+      files.writeClusterId(EtcdSnapshots.RESTORED);
     }
     return Files.exists(files.cluster());
   }
 
   @Override
   public void initialize(Instance instance) {
-    boolean mayBegin = instance.identity().ordinal() == 0 || instance.mode().isEmpty();
+    boolean mayBootstrap = instance.identity().ordinal() == 0 || instance.mode().isEmpty();
     for (int attempt = 0;
         attempt < ATTEMPTS && !Thread.currentThread().isInterrupted();
         attempt++) {
-      Optional<Other> other = other(instance);
-      Optional<Members> members = other.flatMap(Other::members);
+      Optional<ReachablePeer> other = findPeer(instance);
+      Optional<Members> members = other.flatMap(ReachablePeer::members);
       Optional<Member> self = members.flatMap(all -> all.at(peerUrl(instance)));
-      boolean begins = other.isEmpty() && mayBegin;
-      if (begins || self.filter(member -> member.name().isEmpty()).isPresent()) {
-        EtcdFiles.of(instance).belongsTo(begins ? NEW : members.orElseThrow().cluster());
+      boolean bootstraps = other.isEmpty() && mayBootstrap;
+      if (bootstraps || self.filter(member -> member.name().isEmpty()).isPresent()) {
+        EtcdFiles.of(instance).writeClusterId(bootstraps ? NEW : members.orElseThrow().cluster());
         return;
       }
-      // It ran before, and its volume is empty: what it promised is lost. etcd refuses this where
-      // it costs the majority.
+      // The member ran before, but its volume is empty. It has lost its votes and log entries, so
+      // it must rejoin as a new member. etcd refuses the removal if that would lose the quorum.
       self.ifPresent(member ->
           FileWork.run(
-              "it can't leave the cluster",
+              "the old member can't be removed from the cluster",
               () ->
                   other
                       .orElseThrow()
@@ -54,7 +57,7 @@ final class EtcdLifecycle implements EngineLifecycle {
                       .post("/v3/cluster/member/remove", Map.of("ID", member.id()))));
       LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
     }
-    throw waits("the others to make it a member");
+    throw waitingFor("UPM to add it as a member");
   }
 
   @Override
@@ -64,16 +67,16 @@ final class EtcdLifecycle implements EngineLifecycle {
     command.addAll(files.lines(instance.layout().config().resolve(EtcdConfig.FILE)));
     String cluster = String.join("", files.lines(files.cluster()));
     if (files.hasData()) {
-      comeBack(instance, files, cluster);
+      rejoinIfRemoved(instance, files, cluster);
     } else if (cluster.equals(NEW)) {
       command.add("--initial-cluster=" + instance.identity().unit() + "=" + peerUrl(instance));
-      // So that a cluster that is begun once more is never taken for the one before.
+      // A new token gives a new cluster id, so a second bootstrap is never mistaken for the first.
       command.add("--initial-cluster-token=" + UUID.randomUUID());
     } else if (!cluster.isEmpty()) {
       Members members =
-          other(instance)
-              .flatMap(Other::members)
-              .orElseThrow(() -> waits("a majority of the members to answer"));
+          findPeer(instance)
+              .flatMap(ReachablePeer::members)
+              .orElseThrow(() -> waitingFor("a majority of the members to answer"));
       command.add("--initial-cluster-state=existing");
       command.add(
           "--initial-cluster="
@@ -88,24 +91,30 @@ final class EtcdLifecycle implements EngineLifecycle {
   }
 
   /**
-   * Whoever was removed, by scaling in, and is wanted again on the volume that it left, joins anew.
+   * If a scale-in removed this member and its volume is reused, moves the data aside so that it
+   * joins as a new member.
    */
-  private static void comeBack(Instance instance, EtcdFiles files, String cluster) {
+  private static void rejoinIfRemoved(Instance instance, EtcdFiles files, String cluster) {
     Optional<Members> members =
-        other(instance).flatMap(Other::members).filter(all -> all.cluster().equals(cluster));
+        findPeer(instance)
+            .flatMap(ReachablePeer::members)
+            .filter(all -> all.cluster().equals(cluster));
     if (members.isPresent()
         && members
             .get()
             .at(peerUrl(instance))
             .filter(member -> !member.name().isEmpty())
             .isEmpty()) {
-      FileWork.run("it can't forget the cluster", () -> Files.deleteIfExists(files.cluster()));
-      files.putAside();
-      throw PluginException.retryable("it was removed from the cluster, and joins anew", null);
+      FileWork.run(
+          "the file with the cluster id can't be deleted",
+          () -> Files.deleteIfExists(files.cluster()));
+      files.moveDataAside();
+      throw PluginException.retryable(
+          "the member was removed from the cluster, and rejoins as a new member", null);
     }
   }
 
-  /** etcd hands leadership over by itself when it is asked to stop. */
+  /** On SIGTERM, etcd transfers the leadership by itself. */
   @Override
   public StopRequest stop(Instance instance, Duration budget) {
     return new StopRequest(StopRequest.Signal.TERM, budget);
@@ -117,32 +126,32 @@ final class EtcdLifecycle implements EngineLifecycle {
     try {
       state = new EtcdApi("127.0.0.1", EtcdFiles.clientPort(instance)).state();
     } catch (IOException e) {
-      return Health.down("no answer: " + e.getMessage());
+      return Health.down("etcd doesn't answer: " + e.getMessage());
     }
     EtcdFiles files = EtcdFiles.of(instance);
     if (!files.lines(files.cluster()).equals(List.of(state.cluster()))) {
-      files.belongsTo(state.cluster());
+      files.writeClusterId(state.cluster());
     }
     if (state.learner()) {
-      return Health.notReady("it copies the data, and votes when it has them");
+      return Health.notReady("the member is a learner and is catching up");
     }
     return state.leader().equals("0")
-        ? Health.notReady("there is no leader: too few members see each other")
-        : new Health(true, true, state.leads() ? "leader" : "follower", "", Map.of(), Map.of());
+        ? Health.notReady("there is no leader, because too few members are connected")
+        : new Health(true, true, state.isLeader() ? "leader" : "follower", "", Map.of(), Map.of());
   }
 
-  /** One that runs, best one that knows the members. */
-  private static Optional<Other> other(Instance instance) {
-    Optional<Other> found = Optional.empty();
+  /** Returns a reachable peer, preferably one that has a quorum. */
+  private static Optional<ReachablePeer> findPeer(Instance instance) {
+    Optional<ReachablePeer> found = Optional.empty();
     for (Peer peer : instance.mode().isEmpty() ? List.<Peer>of() : instance.peers()) {
       var api = new EtcdApi(peer.host(), EtcdFiles.clientPort(instance));
       try {
         if (peer.ordinal() != instance.identity().ordinal() && !api.state().id().isEmpty()) {
-          found = Optional.of(new Other(api, Optional.empty()));
-          return Optional.of(new Other(api, Optional.of(api.members())));
+          found = Optional.of(new ReachablePeer(api, Optional.empty()));
+          return Optional.of(new ReachablePeer(api, Optional.of(api.members())));
         }
       } catch (IOException e) {
-        // The next one may know more.
+        // This peer is unreachable or has no quorum. Try the next one.
       }
     }
     return found;
@@ -152,7 +161,7 @@ final class EtcdLifecycle implements EngineLifecycle {
     return EtcdFiles.peerUrl(instance.identity().host());
   }
 
-  private static PluginException waits(String what) {
-    return PluginException.retryable("it waits for " + what, null);
+  private static PluginException waitingFor(String what) {
+    return PluginException.retryable("the unit is waiting for " + what, null);
   }
 }

@@ -10,7 +10,7 @@ import io.upm.spi.engine.*;
 import io.upm.spi.instance.*;
 import io.upm.spi.topology.TopologyManager;
 
-/** What the host asks first: what etcd is, and who does what. */
+/** The plugin's entry point. It describes etcd, and creates the classes that manage it. */
 public final class EtcdPlugin implements EnginePlugin {
   static final Port CLIENT = new Port("client", 2379, true);
   static final Port PEER = new Port("peer", 2380, false);
@@ -26,7 +26,10 @@ public final class EtcdPlugin implements EnginePlugin {
         .volume(new Volume("data", Volume.Purpose.DATA, true))
         .mode(
             new Mode(
-                CLUSTER, 1, EtcdCluster.KIND, "Members of one cluster; 3 or 5 outlive one or two."))
+                CLUSTER,
+                1,
+                EtcdCluster.KIND,
+                "One etcd cluster. 3 members tolerate one failure, and 5 tolerate two."))
         .minimum(MINIMUM)
         .build();
   }

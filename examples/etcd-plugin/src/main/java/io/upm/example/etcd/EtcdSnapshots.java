@@ -12,43 +12,44 @@ import io.upm.spi.instance.*;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 
-/** All that etcd holds, in one file on the data volume, and back. */
+/** The actions that save a snapshot to a file on the data volume, and restore it. */
 record EtcdSnapshots(
-    ActionDescriptor<Snapshot> descriptor,
+    ActionDescriptor<Parameters> descriptor,
     String description,
     BiFunction<ActionContext, Path, ActionResult> work)
-    implements AgentAction<EtcdSnapshots.Snapshot> {
-  /** In place of a cluster's id, until the server has told its new one. */
+    implements AgentAction<EtcdSnapshots.Parameters> {
+  /** Stands in for the cluster id after a restore, until the server reports its new id. */
   static final String RESTORED = "restored";
 
-  /** Parameters of both actions. */
-  record Snapshot(
-      @JsonPropertyDescription("Name of the snapshot.")
+  /** The parameters of both actions. */
+  record Parameters(
+      @JsonPropertyDescription("The name of the snapshot.")
           @NotNull
           @Pattern(regexp = "[a-z0-9][a-z0-9-]{0,62}")
           String name) {}
 
   static final EtcdSnapshots SAVE =
       new EtcdSnapshots(
-          new ActionDescriptor<>("snapshot", Snapshot.class, false, Engine.RUNNING, false),
-          "Copies what this member holds to a file on its volume.",
+          new ActionDescriptor<>("snapshot", Parameters.class, false, Engine.RUNNING, false),
+          "Saves a snapshot of this member to a file on its volume.",
           EtcdSnapshots::save);
 
   static final EtcdSnapshots RESTORE =
       new EtcdSnapshots(
-          new ActionDescriptor<>("restore", Snapshot.class, true, Engine.STOPPED, false),
-          "Puts a snapshot in place of the data; the same one on every unit gives a new cluster.",
+          new ActionDescriptor<>("restore", Parameters.class, true, Engine.STOPPED, false),
+          "Replaces the data with a snapshot. Restore the same snapshot on every unit"
+              + " to get a new cluster.",
           EtcdSnapshots::restore);
 
   @Override
-  public ActionResult run(Snapshot wanted, ActionContext context) {
+  public ActionResult run(Parameters parameters, ActionContext context) {
     return work.apply(
-        context, EtcdFiles.of(context.instance()).snapshots().resolve(wanted.name() + ".db"));
+        context, EtcdFiles.of(context.instance()).snapshots().resolve(parameters.name() + ".db"));
   }
 
   private static ActionResult save(ActionContext context, Path file) {
     FileWork.run(
-        file.getParent() + " can't be made", () -> Files.createDirectories(file.getParent()));
+        file.getParent() + " can't be created", () -> Files.createDirectories(file.getParent()));
     String endpoint =
         "--endpoints=http://%s:%d"
             .formatted(
@@ -68,14 +69,14 @@ record EtcdSnapshots(
                 DataExchange.REPLACED,
                 bytes,
                 InstantSource.system(),
-                (made, staging) -> {
+                (restored, staging) -> {
                   run(
                       context,
                       "etcdutl",
                       "snapshot",
                       "restore",
                       file.toString(),
-                      "--data-dir=" + made,
+                      "--data-dir=" + restored,
                       "--name=" + instance.identity().unit(),
                       "--initial-advertise-peer-urls="
                           + EtcdFiles.peerUrl(instance.identity().host()),
@@ -89,7 +90,7 @@ record EtcdSnapshots(
                               .collect(Collectors.joining(",")));
                   return new ActionResult("restored " + file, Map.of());
                 });
-    files.belongsTo(RESTORED);
+    files.writeClusterId(RESTORED);
     return result;
   }
 

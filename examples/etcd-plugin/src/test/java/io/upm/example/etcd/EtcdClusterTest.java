@@ -50,17 +50,17 @@ class EtcdClusterTest {
 
   private String decide(String yielding, String... wanted) {
     var servers = Stream.of(wanted).map(name -> new ListedServer(name, name, 2379)).toList();
-    var seen = new TreeMap<String, Reading<EtcdCluster.Seen>>();
+    var seen = new TreeMap<String, Reading<EtcdCluster.ReachableMember>>();
     answering.forEach((name, state) ->
         seen.put(
             name,
             Reading.of(
-                new EtcdCluster.Seen(
-                    state, Optional.of(new Members("7", members)).filter(_ -> state.leads())),
+                new EtcdCluster.ReachableMember(
+                    state, Optional.of(new Members("7", members)).filter(_ -> state.isLeader())),
                 Instant.EPOCH)));
     var spec = new EtcdClusterSpec(servers, Optional.ofNullable(yielding), "ClusterIP");
     return switch (new EtcdCluster()
-        .decide(spec, new EtcdCluster.Observed(Instant.EPOCH, seen), KNOWN)) {
+        .decide(spec, new EtcdCluster.Observation(Instant.EPOCH, seen), KNOWN)) {
       case Decision.Perform(Step step) -> step.kind() + " " + step.arguments();
       case Decision.WaitFor wait -> wait.predicate();
       case Decision other -> other.toString();

@@ -1,13 +1,14 @@
 package io.upm.example.replicas;
 
+import module java.base;
+
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.*;
-import module java.base;
 
-/** A server that is asked something, each time by a connection of its own. No library is needed for so little. */
+/** A minimal Redis client, which opens a new connection for each command. */
 record RedisServer(String host, int port, Optional<Password> password) {
-  private static final int PATIENCE_MILLIS = 1000;
+  private static final int TIMEOUT_MILLIS = 1000;
 
   static int port(Instance instance) {
     return instance.ports().getOrDefault(ReplicasPlugin.PORT.name(), ReplicasPlugin.PORT.number());
@@ -17,13 +18,16 @@ record RedisServer(String host, int port, Optional<Password> password) {
     return instance.layout().data().resolve("redis");
   }
 
-  /** Written at each start, with mode 0600: no password stands in the configuration. */
+  /**
+   * Returns the file with the credentials. It is written at each start with mode 0600, so that the
+   * rendered configuration has no password.
+   */
   static Path accounts(Instance instance) {
     return instance.layout().run().resolve("accounts.conf");
   }
 
-  /** The one beside the agent. */
-  static RedisServer here(Instance instance, Accounts accounts) {
+  /** Returns the server in the agent's own Pod. */
+  static RedisServer local(Instance instance, Accounts accounts) {
     return at("127.0.0.1", instance, accounts);
   }
 
@@ -35,17 +39,20 @@ record RedisServer(String host, int port, Optional<Password> password) {
     return instance.user(ReplicasPlugin.USER);
   }
 
-  /** What {@code INFO} says, by name. */
+  /** Returns the fields of {@code INFO} by name. */
   Map<String, String> info() throws IOException {
-    return ask("INFO").lines().map(line -> line.split(":", 2)).filter(pair -> pair.length == 2)
+    return call("INFO")
+        .lines()
+        .map(line -> line.split(":", 2))
+        .filter(pair -> pair.length == 2)
         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (one, other) -> one));
   }
 
-  /** Gives the answer; what Redis calls an error is an exception. */
-  String ask(String... command) throws IOException {
+  /** Sends a command and returns the reply. An error reply is thrown as an exception. */
+  String call(String... command) throws IOException {
     try (var socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, port), PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
       if (password.isPresent()) {
         send(socket, "AUTH", password.get().reveal());
@@ -56,12 +63,15 @@ record RedisServer(String host, int port, Optional<Password> password) {
     }
   }
 
-  /** For actions and the like: a failure is worth another attempt. */
-  String must(String... command) {
+  /** Sends a command, and reports a failure as a retryable {@link PluginException}. */
+  String callOrFail(String... command) {
     try {
-      return ask(command);
+      return call(command);
     } catch (IOException e) {
-      throw PluginException.retryable("%s, asked for %s: %s".formatted(host, command[0], e.getMessage()), e);
+      throw PluginException.retryable(
+          ("%s failed to run %s: %s".formatted(host, command[0], e.getMessage()))
+              .formatted(host, command[0], e.getMessage()),
+          e);
     }
   }
 

@@ -13,14 +13,17 @@ import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.TopologyDescriptor.Column;
 
 /**
- * One server takes writes, the others follow it. Here it is only decided: what is known comes from
- * the agents' probes, and what is to be done are actions beside the servers. Nobody takes over from
- * a server that is away unless a user says so.
+ * Manages one primary and its replicas. This class only decides: the state comes from the agents'
+ * probes, and changes are actions that the agents run.
+ *
+ * <p>Every server starts read-only. A switchover or a forced promotion is stored as an intent
+ * before any server is changed, so it continues after a restart of the runtime. There is no
+ * automatic failover: an unreachable primary is replaced only when a user asks for it.
  */
-final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
+final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Observation> {
   static final String KIND = "ReplicaGroup";
   private static final String PREFERRED = "preferred";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration INTENT_TIMEOUT = Duration.ofMinutes(1);
   private static final TopologyDescriptor<ReplicasSpec> DESCRIPTOR =
       new TopologyDescriptor<>(
           KIND,
@@ -31,18 +34,18 @@ final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
           List.of("Primary", "Standby"),
           List.of(new Column("PRIMARY", ".status.source")));
 
-  /** What the servers that answer say of themselves. */
-  record Seen(Instant at, Map<String, Health> servers) {
-    boolean answers(String name) {
+  /** The probe results of the reachable servers. */
+  record Observation(Instant at, Map<String, Health> servers) {
+    boolean isReachable(String name) {
       return servers.containsKey(name);
     }
 
-    boolean takesWrites(String name) {
-      return answers(name) && servers.get(name).role().equals("primary");
+    boolean isWritable(String name) {
+      return isReachable(name) && servers.get(name).role().equals("primary");
     }
 
     String fact(String name, String fact) {
-      return answers(name) ? servers.get(name).facts().getOrDefault(fact, "") : "";
+      return isReachable(name) ? servers.get(name).facts().getOrDefault(fact, "") : "";
     }
 
     boolean hasData(String name) {
@@ -65,7 +68,7 @@ final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
   }
 
   @Override
-  public Seen observe(ReplicasSpec spec, Nodes nodes) {
+  public Observation observe(ReplicasSpec spec, Nodes nodes) {
     var servers = new TreeMap<String, Health>();
     nodes
         .all()
@@ -73,25 +76,26 @@ final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
             node.health()
                 .filter(Health::alive)
                 .ifPresent(health -> servers.put(node.name(), health)));
-    return new Seen(nodes.now(), servers);
+    return new Observation(nodes.now(), servers);
   }
 
   @Override
-  public Decision decide(ReplicasSpec spec, Seen seen, Memory memory) {
+  public Decision decide(ReplicasSpec spec, Observation observed, Memory memory) {
     if (memory.source().filter(spec.names()::contains).isEmpty()) {
-      return begin(spec, seen, memory);
+      return chooseFirstPrimary(spec, observed, memory);
     }
     String source = memory.source().get();
     return memory
         .intent()
-        .map(intent -> goOn(spec, seen, memory, intent))
-        .or(() -> wish(spec, seen, memory, source))
-        .orElseGet(() -> keep(spec, seen, memory, source));
+        .map(intent -> continueIntent(spec, observed, memory, intent))
+        .or(() -> startRequestedChange(spec, observed, memory, source))
+        .orElseGet(() -> maintainReplication(spec, observed, memory, source));
   }
 
-  /** Nobody is known to take writes: at the very first, or when this object was made anew. */
-  private static Decision begin(ReplicasSpec spec, Seen seen, Memory memory) {
-    Optional<String> primary = spec.names().stream().filter(seen::takesWrites).findFirst();
+  /** No primary is recorded, because the group is new or its object was recreated. */
+  private static Decision chooseFirstPrimary(
+      ReplicasSpec spec, Observation observed, Memory memory) {
+    Optional<String> primary = spec.names().stream().filter(observed::isWritable).findFirst();
     if (primary.isPresent()) {
       Memory next =
           memory
@@ -99,176 +103,214 @@ final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
               .withSource(primary.get())
               .withoutIntent()
               .with(PREFERRED, spec.primary());
-      return new Decision.Remember(next, primary.get() + " takes writes");
+      return new Decision.Remember(next, primary.get() + " is the primary");
     }
-    if (!spec.names().stream().allMatch(seen::answers)) {
-      return forUser("all servers answer", "see to the units that are not ready");
+    if (!spec.names().stream().allMatch(observed::isReachable)) {
+      return forUser("all servers are reachable", "check the units that are not ready");
     }
-    List<String> full = spec.names().stream().filter(seen::hasData).toList();
+    List<String> withData = spec.names().stream().filter(observed::hasData).toList();
     Optional<String> chosen = spec.promotion().map(Promotion::to).filter(spec.names()::contains);
-    if (full.size() > 1 && chosen.isEmpty()) {
+    if (withData.size() > 1 && chosen.isEmpty()) {
       return forUser(
-          "it is known whose data count", "upm promote NAME --to UNIT --accept-data-loss");
+          "a user chooses which server's data to keep",
+          "upm promote NAME --to UNIT --accept-data-loss");
     }
     return promote(
-        seen,
-        chosen.orElse(full.isEmpty() ? spec.primary() : full.getFirst()),
-        "nobody takes writes yet");
+        observed,
+        chosen.orElse(withData.isEmpty() ? spec.primary() : withData.getFirst()),
+        "there is no primary yet");
   }
 
   /**
-   * Somebody else is to take the writes. It is written down before anything is done, at an epoch of
-   * its own: see {@link #goOn}.
+   * Starts a requested switchover or promotion. The intent is stored first, with a new epoch, and
+   * {@link #continueIntent} carries it out.
    */
-  private static Optional<Decision> wish(
-      ReplicasSpec spec, Seen seen, Memory memory, String source) {
+  private static Optional<Decision> startRequestedChange(
+      ReplicasSpec spec, Observation observed, Memory memory, String source) {
     Optional<Promotion> forced =
         spec.promotion().filter(one -> one.epoch() == memory.epoch() && !one.to().equals(source));
     if (forced.isPresent()) {
-      // Where the source can hand over, nothing may be lost, whatever was accepted.
+      // A writable source can hand over without loss, so it does, even if data loss was accepted.
       return Optional.of(
-          seen.takesWrites(source)
-              ? intend("switchover", forced.get().to(), spec, seen, memory)
+          observed.isWritable(source)
+              ? storeIntent("switchover", forced.get().to(), spec, observed, memory)
               : forced.get().acceptDataLoss()
-                  ? intend("promotion", forced.get().to(), spec, seen, memory)
+                  ? storeIntent("promotion", forced.get().to(), spec, observed, memory)
                   : forUser(
-                      source + " takes writes, or may be done without",
-                      "upm promote again, with --accept-data-loss"));
+                      source + " is writable, or data loss is accepted",
+                      "run upm promote again, with --accept-data-loss"));
     }
-    boolean wished =
+    boolean requested =
         !spec.primary().equals(source) && !spec.primary().equals(memory.facts().get(PREFERRED));
-    return wished && seen.takesWrites(source) && seen.fact(spec.primary(), "linked").equals("true")
-        ? Optional.of(intend("switchover", spec.primary(), spec, seen, memory))
+    return requested
+            && observed.isWritable(source)
+            && observed.fact(spec.primary(), "linked").equals("true")
+        ? Optional.of(storeIntent("switchover", spec.primary(), spec, observed, memory))
         : Optional.empty();
   }
 
-  private static Decision intend(
-      String kind, String target, ReplicasSpec spec, Seen seen, Memory memory) {
+  private static Decision storeIntent(
+      String kind, String target, ReplicasSpec spec, Observation observed, Memory memory) {
     Map<String, String> notes =
         kind.equals("promotion")
-            ? Map.of(Intent.LOSS, "what %s didn't have yet".formatted(target))
+            ? Map.of(
+                Intent.LOSS,
+                ("writes that %s had not received".formatted(target)).formatted(target))
             : Map.of();
     var intent =
-        new Intent(kind, target, memory.epoch() + 1, seen.at(), seen.at().plus(PATIENCE), notes);
+        new Intent(
+            kind,
+            target,
+            memory.epoch() + 1,
+            observed.at(),
+            observed.at().plus(INTENT_TIMEOUT),
+            notes);
     return new Decision.Remember(
         memory.withIntent(intent).with(PREFERRED, spec.primary()),
-        "%s is to take the writes".formatted(target));
+        ("%s will become the primary".formatted(target)).formatted(target));
   }
 
-  /** From the intent and a fresh look, wherever the runtime was when it ended. */
-  private static Decision goOn(ReplicasSpec spec, Seen seen, Memory memory, Intent intent) {
+  /**
+   * Chooses the next step from the intent and the current observation alone, so it can resume after
+   * a restart of the runtime.
+   */
+  private static Decision continueIntent(
+      ReplicasSpec spec, Observation observed, Memory memory, Intent intent) {
     String source = memory.source().orElseThrow();
     String target = intent.target();
-    if (seen.takesWrites(target)) {
+    if (observed.isWritable(target)) {
       return new Decision.Remember(
-          memory.withSource(target).withoutIntent(), target + " takes writes");
+          memory.withSource(target).withoutIntent(), target + " is the primary");
     }
-    if (seen.takesWrites(source)) {
-      // Only now is it certain that nobody else does.
-      return seen.at().isAfter(intent.deadline())
+    if (observed.isWritable(source)) {
+      // Only a writable source proves that the target has not taken over, so only now may the
+      // intent expire.
+      return observed.at().isAfter(intent.deadline())
           ? new Decision.Remember(
               memory.withoutIntent().without(PREFERRED),
-              "%s didn't take over in time, %s goes on".formatted(target, source))
+              ("%s didn't take over in time, so %s stays the primary".formatted(target, source))
+                  .formatted(target, source))
           : new Decision.Call(
               source,
               "hand-over",
               Map.of("host", spec.host(target)),
               "hand-over",
-              target + " is to take the writes");
+              target + " will become the primary");
     }
-    if (seen.answers(target) && (intent.kind().equals("promotion") || startedAnew(seen, source))) {
+    if (observed.isReachable(target)
+        && (intent.kind().equals("promotion") || hasRestarted(observed, source))) {
       return promote(
-          seen, intent.kind().equals("promotion") ? target : source, "nobody takes writes");
+          observed, intent.kind().equals("promotion") ? target : source, "no server is writable");
     }
-    return forUser("%s or %s takes writes".formatted(target, source), "bring them back");
+    return forUser(
+        ("%s or %s is writable".formatted(target, source)).formatted(target, source),
+        "bring these servers back");
   }
 
-  /** The source stays the source: through a restart, too, unless it comes back without its data. */
-  private static Decision keep(ReplicasSpec spec, Seen seen, Memory memory, String source) {
-    if (!seen.answers(source)) {
+  /**
+   * Keeps the source as the primary and the other servers as its replicas. A restarted source is
+   * promoted again, unless it has lost its data.
+   */
+  private static Decision maintainReplication(
+      ReplicasSpec spec, Observation observed, Memory memory, String source) {
+    if (!observed.isReachable(source)) {
       return forUser(
-          source + " answers", "bring it back, or upm promote NAME --to UNIT --accept-data-loss");
+          source + " is reachable",
+          "bring it back, or upm promote NAME --to UNIT --accept-data-loss");
     }
-    if (!seen.takesWrites(source)) {
-      Optional<String> heir =
+    if (!observed.isWritable(source)) {
+      Optional<String> successor =
           spec.names().stream()
-              .filter(name -> spec.host(name).equals(seen.fact(source, "follows")))
+              .filter(name -> spec.host(name).equals(observed.fact(source, "follows")))
               .findFirst();
-      if (heir.isPresent()) {
-        return seen.takesWrites(heir.get())
+      if (successor.isPresent()) {
+        return observed.isWritable(successor.get())
             ? new Decision.Remember(
-                memory.withSource(heir.get()), source + " handed its writes over")
-            : forUser(heir.get() + " answers, which has the writes of " + source, "bring it back");
+                memory.withSource(successor.get()), source + " has handed over to a replica")
+            : forUser(
+                successor.get() + " is writable. It has taken over from " + source,
+                "bring it back");
       }
-      if (!seen.hasData(source) && spec.names().stream().anyMatch(seen::hasData)) {
+      if (!observed.hasData(source) && spec.names().stream().anyMatch(observed::hasData)) {
         return forUser(
             source + " has its data again",
-            "it came back empty, and others are not: upm promote NAME --to UNIT --accept-data-loss");
+            "the primary restarted empty, so promote a replica that has data: upm"
+                + " promote NAME --to UNIT --accept-data-loss");
       }
-      return promote(seen, source, "it was started anew");
+      return promote(observed, source, "the primary has restarted");
     }
     for (String name : spec.names()) {
       if (!name.equals(source)
-          && seen.answers(name)
-          && !seen.fact(name, "follows").equals(spec.host(source))) {
+          && observed.isReachable(name)
+          && !observed.fact(name, "follows").equals(spec.host(source))) {
         return call(
-            seen, name, "follow", Map.of("host", spec.host(source)), source + " takes writes");
+            observed,
+            name,
+            "follow",
+            Map.of("host", spec.host(source)),
+            source + " is the primary");
       }
     }
     if (spec.primary().equals(memory.facts().get(PREFERRED))) {
       return new Decision.Nothing();
     }
     return spec.primary().equals(source)
-        ? new Decision.Remember(memory.with(PREFERRED, source), source + " is preferred")
-        : forUser(spec.primary() + " follows, which is to take the writes", "see to that unit");
+        ? new Decision.Remember(
+            memory.with(PREFERRED, source), source + " is the preferred primary")
+        : forUser("the preferred primary " + spec.primary() + " is replicating", "check that unit");
   }
 
-  private static boolean startedAnew(Seen seen, String name) {
-    return seen.answers(name) && seen.fact(name, "follows").isEmpty();
+  private static boolean hasRestarted(Observation observed, String name) {
+    return observed.isReachable(name) && observed.fact(name, "follows").isEmpty();
   }
 
-  private static Decision promote(Seen seen, String name, String reason) {
-    return call(seen, name, "promote", Map.of(), reason);
+  private static Decision promote(Observation observed, String name, String reason) {
+    return call(observed, name, "promote", Map.of(), reason);
   }
 
   /**
-   * Once for each epoch and purpose; the process is part of it, as another one has to be told
-   * again.
+   * A call runs once for each epoch and purpose. The purpose includes the run id, because a
+   * restarted server needs the call again.
    */
   private static Decision call(
-      Seen seen, String name, String action, Map<String, String> parameters, String reason) {
+      Observation observed,
+      String name,
+      String action,
+      Map<String, String> parameters,
+      String reason) {
     return new Decision.Call(
-        name, action, parameters, action + "-" + seen.fact(name, "run"), reason);
+        name, action, parameters, action + "-" + observed.fact(name, "run"), reason);
   }
 
-  /** Nothing is left for it: who is to act is told by the calls. */
+  /** Does nothing, because all changes are calls to the agents. */
   @Override
   public void act(Step step, ReplicasSpec spec, Nodes nodes) {}
 
   @Override
-  public TopologyReport report(ReplicasSpec spec, Seen seen, Memory memory) {
+  public TopologyReport report(ReplicasSpec spec, Observation observed, Memory memory) {
     String source = memory.source().orElse("");
-    List<NodeReport> nodes = spec.names().stream().map(name -> node(name, source, seen)).toList();
-    String wrong =
+    List<NodeReport> nodes =
+        spec.names().stream().map(name -> node(name, source, observed)).toList();
+    String problems =
         nodes.stream()
             .filter(node -> !node.ready())
             .map(node -> node.name() + ": " + node.problem())
             .collect(Collectors.joining("; "));
     return new TopologyReport(
-        nodes, wrong.isEmpty(), wrong.isEmpty() ? "all follow " + source : wrong);
+        nodes, problems.isEmpty(), problems.isEmpty() ? "all replicas follow " + source : problems);
   }
 
-  private static NodeReport node(String name, String source, Seen seen) {
-    Health health = seen.servers().get(name);
+  private static NodeReport node(String name, String source, Observation observed) {
+    Health health = observed.servers().get(name);
     if (health == null) {
-      return NodeReports.absent(name, false, "no answer");
+      return NodeReports.absent(name, false, "it is unreachable");
     }
-    boolean primary = seen.takesWrites(name);
+    boolean primary = observed.isWritable(name);
     String problem =
         primary == name.equals(source)
             ? health.reason()
-            : primary ? "it takes writes beside " + source : "it takes no writes yet";
-    // Clients follow what is so: only the one that takes writes, and is known for it, gets them.
+            : primary ? "it is writable, but the primary is " + source : "it is not writable yet";
+    // A server gets writes only if it is both writable and the recorded primary.
     Optional<Route> route =
         !problem.isEmpty()
             ? Optional.empty()
@@ -290,8 +332,8 @@ final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
   }
 
   /**
-   * Whoever takes writes is preferred from then on, so that nothing goes back by itself; one that
-   * is to be restarted isn't.
+   * The current primary becomes the preferred one, so there is no automatic failback. If it is
+   * about to be restarted, another member is preferred.
    */
   @Override
   public Optional<ReplicasSpec> specFor(
@@ -301,23 +343,23 @@ final class Replicas implements TopologyManager<ReplicasSpec, Replicas.Seen> {
     }
     List<ListedServer> members = ListedServer.of(set);
     List<String> names = members.stream().map(ListedServer::name).toList();
-    Optional<String> wished =
+    Optional<String> requested =
         current
             .map(ReplicasSpec::primary)
             .filter(name -> !name.equals(memory.facts().get(PREFERRED)));
     String primary =
-        wished
+        requested
             .or(() -> memory.intent().map(Intent::target))
             .or(memory::source)
             .or(() -> current.map(ReplicasSpec::primary))
             .filter(names::contains)
             .orElse(names.getFirst());
-    Optional<String> heir =
+    Optional<String> successor =
         set.restarting().filter(primary::equals).flatMap(name -> other(names, name));
     return Optional.of(
         new ReplicasSpec(
             members,
-            heir.orElse(primary),
+            successor.orElse(primary),
             current.flatMap(ReplicasSpec::promotion),
             set.serviceType()));
   }

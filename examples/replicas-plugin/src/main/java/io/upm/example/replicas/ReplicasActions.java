@@ -8,101 +8,106 @@ import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.instance.Peer;
 
 /**
- * What {@link Replicas} has done beside a server. Each looks again first: what was decided on may
- * be a second old.
+ * The actions that {@link Replicas} calls in the agents. Each checks the state again first, because
+ * the observation behind the decision may be a second old.
  */
 record ReplicasActions(
-    ActionDescriptor<ReplicasActions.To> descriptor,
+    ActionDescriptor<ReplicasActions.Parameters> descriptor,
     String description,
-    BiFunction<To, ActionContext, String> work)
-    implements AgentAction<ReplicasActions.To> {
-  /** Host of another server, where an action is about one. */
-  record To(Optional<String> host) {}
+    BiFunction<Parameters, ActionContext, String> work)
+    implements AgentAction<ReplicasActions.Parameters> {
+  /**
+   * The parameters of the actions. {@code host} is the other server, if the action involves one.
+   */
+  record Parameters(Optional<String> host) {}
 
-  private static final Duration HAND_OVER_LIMIT = Duration.ofSeconds(30);
+  private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(30);
 
   static final ReplicasActions PROMOTE =
       action(
           "promote",
-          "Takes writes from now on, if no other server is seen to.",
-          (to, context) -> {
+          "Promotes this server to primary, unless another reachable server is writable.",
+          (parameters, context) -> {
             for (Peer peer : context.instance().peers()) {
               if (!peer.unit().equals(context.instance().identity().unit())
-                  && takesWrites(peer.host(), context)) {
-                throw PluginException.retryable(peer.unit() + " takes writes", null);
+                  && isWritable(peer.host(), context)) {
+                throw PluginException.retryable(peer.unit() + " is writable", null);
               }
             }
-            here(context).must("REPLICAOF", "NO", "ONE");
-            return "it takes writes";
+            local(context).callOrFail("REPLICAOF", "NO", "ONE");
+            return "the server is the primary";
           });
 
   static final ReplicasActions FOLLOW =
       action(
           "follow",
-          "Gives up its data for those of another server that takes writes.",
-          (to, context) -> {
-            String host = to.host().orElseThrow();
-            if (!takesWrites(host, context)) {
-              throw PluginException.retryable(host + " takes no writes", null);
+          "Makes this server a replica of a primary, whose data replace its own.",
+          (parameters, context) -> {
+            String host = parameters.host().orElseThrow();
+            if (!isWritable(host, context)) {
+              throw PluginException.retryable(host + " is not a primary", null);
             }
-            here(context).must("REPLICAOF", host, "" + here(context).port());
-            return "it follows " + host;
+            local(context).callOrFail("REPLICAOF", host, "" + local(context).port());
+            return "the server replicates from " + host;
           });
 
-  /** Redis' own way: writes are held until the other has all of them, and go there then. */
+  /**
+   * Uses Redis's {@code FAILOVER}, which pauses writes until the replica has caught up, and then
+   * swaps the roles.
+   */
   static final ReplicasActions HAND_OVER =
       action(
           "hand-over",
-          "Hands its writes to a server that follows it.",
-          (to, context) -> {
-            String host = to.host().orElseThrow();
-            here(context)
-                .must(
+          "Switches over from this primary to one of its replicas.",
+          (parameters, context) -> {
+            String host = parameters.host().orElseThrow();
+            local(context)
+                .callOrFail(
                     "FAILOVER",
                     "TO",
                     host,
-                    "" + here(context).port(),
+                    "" + local(context).port(),
                     "TIMEOUT",
-                    "" + HAND_OVER_LIMIT.toMillis());
+                    "" + HAND_OVER_TIMEOUT.toMillis());
             while (!context.cancelled()) {
               String state = "";
               try {
-                Map<String, String> info = here(context).info();
+                Map<String, String> info = local(context).info();
                 if (info.get("role").equals("slave")) {
-                  return host + " takes the writes";
+                  return host + " is the primary";
                 }
                 state = info.get("master_failover_state");
               } catch (IOException e) {
-                // It answers again soon, or is started again, and follows nobody then.
+                // The server will answer again soon, or it restarts without a primary.
               }
               if ("no-failover".equals(state)) {
                 throw PluginException.retryable(
-                    host + " didn't get all writes in time; they go on here", null);
+                    host + " didn't catch up in time, so this server stays the primary", null);
               }
               LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
             }
-            here(context).must("FAILOVER", "ABORT");
-            throw PluginException.user("it was cancelled");
+            local(context).callOrFail("FAILOVER", "ABORT");
+            throw PluginException.user("the switchover was cancelled");
           });
 
   private static ReplicasActions action(
-      String name, String description, BiFunction<To, ActionContext, String> work) {
+      String name, String description, BiFunction<Parameters, ActionContext, String> work) {
     return new ReplicasActions(
-        new ActionDescriptor<>(name, To.class, name.equals("follow"), Engine.RUNNING, true),
+        new ActionDescriptor<>(name, Parameters.class, name.equals("follow"), Engine.RUNNING, true),
         description,
         work);
   }
 
   @Override
-  public ActionResult run(To to, ActionContext context) {
-    return new ActionResult(work.apply(to, context), Map.of());
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    return new ActionResult(work.apply(parameters, context), Map.of());
   }
 
-  private static RedisServer here(ActionContext context) {
-    return RedisServer.here(context.instance(), context.accounts());
+  private static RedisServer local(ActionContext context) {
+    return RedisServer.local(context.instance(), context.accounts());
   }
 
-  private static boolean takesWrites(String host, ActionContext context) {
+  private static boolean isWritable(String host, ActionContext context) {
     try {
       return RedisServer.at(host, context.instance(), context.accounts())
           .info()

@@ -9,14 +9,17 @@ import io.upm.spi.config.Parameter;
 import io.upm.spi.config.Parameter.Range;
 import io.upm.spi.instance.Instance;
 
-/** redis.conf. It doesn't say who follows whom: that changes while the servers run. */
+/** Renders redis.conf. It doesn't name the primary, because that changes while the servers run. */
 final class ReplicasConfig implements ConfigRenderer {
   static final String FILE = "redis.conf";
 
-  /** Where nobody answers: a server that was told no more follows nobody, and takes no writes. */
-  static final String NOBODY = "127.0.0.1 1";
+  /**
+   * An address where nothing listens. A server starts as a replica of it, and so is read-only until
+   * it gets a role.
+   */
+  static final String NO_PRIMARY = "127.0.0.1 1";
 
-  /** For the agent, and for Redis beside its data. */
+  /** The memory reserved for the agent and for Redis's own overhead. */
   private static final long OTHER_MEMORY = 128L << 20;
 
   static final ParameterCatalog PARAMETERS =
@@ -25,11 +28,11 @@ final class ReplicasConfig implements ConfigRenderer {
               Parameter.named("appendfsync", ParameterType.ENUMERATION)
                   .range(Range.oneOf("always", "everysec", "no"))
                   .defaultValue("everysec")
-                  .describe("When writes are on disk."),
+                  .describe("When the append-only file is flushed to disk."),
               Parameter.named("maxclients", ParameterType.INTEGER)
                   .range(Range.between(10, 100_000))
                   .defaultValue("1000")
-                  .describe("Clients at one time.")));
+                  .describe("The maximum number of client connections.")));
 
   @Override
   public List<Problem> check(ConfigInput input) {
@@ -49,7 +52,7 @@ final class ReplicasConfig implements ConfigRenderer {
     lines.put("dir", RedisServer.data(instance).toString());
     lines.put("appendonly", "yes");
     lines.put("save", "\"\"");
-    lines.put("replicaof", NOBODY);
+    lines.put("replicaof", NO_PRIMARY);
     lines.put("replica-announce-ip", instance.identity().host());
     lines.put("include", RedisServer.accounts(instance).toString());
     long memory = instance.limits().memoryBytes();

@@ -8,8 +8,8 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.*;
 
 /**
- * Beside each server. It starts without writes, whatever it was before: only {@link Replicas} knows
- * who is to take them.
+ * Initializes, starts and probes a server. It runs in the agent. The server always starts
+ * read-only, because only {@link Replicas} knows which one is the primary.
  */
 final class ReplicasLifecycle implements EngineLifecycle {
   private final Accounts accounts;
@@ -26,10 +26,10 @@ final class ReplicasLifecycle implements EngineLifecycle {
   @Override
   public void initialize(Instance instance) {
     if (accounts.password(RedisServer.user(instance)).isEmpty()) {
-      throw PluginException.user("the Secret has no password of " + RedisServer.user(instance));
+      throw PluginException.user("the Secret has no password for " + RedisServer.user(instance));
     }
     FileWork.run(
-        "the data directory can't be made",
+        "the data directory can't be created",
         () -> Files.createDirectories(RedisServer.data(instance)));
   }
 
@@ -69,32 +69,32 @@ final class ReplicasLifecycle implements EngineLifecycle {
   }
 
   /**
-   * What {@link Replicas} decides by are facts: a change of one is told at once, a gauge only now
-   * and then.
+   * The values that {@link Replicas} decides on are facts, because a changed fact is reported at
+   * once. Gauges are reported only periodically.
    */
   @Override
   public Health probe(Instance instance) {
     Map<String, String> info;
     try {
-      info = RedisServer.here(instance, accounts).info();
+      info = RedisServer.local(instance, accounts).info();
     } catch (IOException e) {
-      return Health.down("no answer: " + e.getMessage());
+      return Health.down("Redis doesn't answer: " + e.getMessage());
     }
     if (!info.getOrDefault("loading", "0").equals("0")) {
-      return Health.notReady("it reads its data");
+      return Health.notReady("Redis is loading its data");
     }
     boolean primary = info.get("role").equals("master");
     boolean linked = info.getOrDefault("master_link_status", "").equals("up");
     String follows =
-        primary || ReplicasConfig.NOBODY.startsWith(info.get("master_host"))
+        primary || ReplicasConfig.NO_PRIMARY.startsWith(info.get("master_host"))
             ? ""
             : info.get("master_host");
     String reason =
         primary || linked
             ? ""
             : follows.isEmpty()
-                ? "it is not told yet whom to follow"
-                : "it can't follow " + follows;
+                ? "the server has no role yet"
+                : "the replica is not connected to " + follows;
     return new Health(
         true,
         reason.isEmpty(),

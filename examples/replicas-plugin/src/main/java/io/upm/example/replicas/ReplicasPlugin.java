@@ -1,21 +1,26 @@
 package io.upm.example.replicas;
 
+import module java.base;
+
 import io.upm.spi.*;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.*;
 import io.upm.spi.engine.*;
 import io.upm.spi.instance.*;
 import io.upm.spi.topology.TopologyManager;
-import module java.base;
 
-/** What the engine is. The mode names the kind that manages its servers. */
+/**
+ * The plugin's entry point, which describes the engine. Its mode names the CRD that manages the
+ * servers.
+ */
 public final class ReplicasPlugin implements EnginePlugin {
   static final Port PORT = new Port("redis", 6379, true);
   static final String MODE = "replicas";
   static final Limits MINIMUM = new Limits(192L << 20, 50);
 
-  /** The one that everybody uses: clients, UPM, and the servers among each other. */
-  static final Account USER = new Account("admin", "ADM_USER", "default", true, "Does everything.");
+  /** The only account. Clients, UPM and replication all use it. */
+  static final Account USER =
+      new Account("admin", "ADM_USER", "default", true, "Has all privileges.");
 
   @Override
   public EngineDescriptor descriptor() {
@@ -24,7 +29,7 @@ public final class ReplicasPlugin implements EnginePlugin {
         .port(PORT)
         .volume(new Volume("data", Volume.Purpose.DATA, true))
         .account(USER)
-        .mode(new Mode(MODE, 1, Replicas.KIND, "One server takes writes, the others follow it."))
+        .mode(new Mode(MODE, 1, Replicas.KIND, "One primary, and replicas that follow it."))
         .minimum(MINIMUM)
         .build();
   }

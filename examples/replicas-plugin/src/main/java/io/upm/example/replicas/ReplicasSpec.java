@@ -10,18 +10,16 @@ import jakarta.validation.constraints.*;
 import jakarta.validation.constraints.Pattern;
 
 /**
- * {@code spec} of a {@code ReplicaGroup}; {@code upm switchover} writes {@code primary}, {@code upm
- * promote} {@code promotion}.
+ * The {@code spec} of a {@code ReplicaGroup}. {@code upm switchover} sets {@code primary}, and
+ * {@code upm promote} sets {@code promotion}.
  */
 record ReplicasSpec(
-    @JsonPropertyDescription("Servers that hold the same data.") @NotEmpty
-        List<ListedServer> members,
-    @JsonPropertyDescription("Name of the member that is preferred for writes.") @NotBlank
-        String primary,
-    @JsonPropertyDescription("Has a member take the writes though the one that did is away.")
+    @JsonPropertyDescription("The primary and its replicas.") @NotEmpty List<ListedServer> members,
+    @JsonPropertyDescription("The name of the preferred primary.") @NotBlank String primary,
+    @JsonPropertyDescription("Promotes a member even if the primary is unavailable.")
         Optional<Promotion> promotion,
     @JsonProperty(defaultValue = "ClusterIP")
-        @JsonPropertyDescription("Type of the Services.")
+        @JsonPropertyDescription("The type of the Services.")
         @NotNull
         @Pattern(regexp = "ClusterIP|NodePort|LoadBalancer")
         String serviceType)
@@ -31,9 +29,9 @@ record ReplicasSpec(
   }
 
   record Promotion(
-      @JsonPropertyDescription("Name of the member.") @NotBlank String to,
-      @JsonPropertyDescription("Epoch that it counts at.") long epoch,
-      @JsonPropertyDescription("Whether writes that it lacks may be lost.")
+      @JsonPropertyDescription("The name of the member to promote.") @NotBlank String to,
+      @JsonPropertyDescription("The epoch in which this request is valid.") long epoch,
+      @JsonPropertyDescription("Whether writes that the member lacks may be lost.")
           boolean acceptDataLoss) {}
 
   @Override
@@ -41,7 +39,7 @@ record ReplicasSpec(
     return Participant.endpoints(members);
   }
 
-  /** None: the agents log in. */
+  /** The runtime needs no credentials, because only the agents log in. */
   @Override
   public List<CredentialRef> credentials() {
     return List.of();

@@ -24,7 +24,7 @@ class ReplicasTest {
     assertThat(decide("a", Memory.EMPTY)).isInstanceOf(Decision.WaitFor.class);
     starts("b", true);
     assertThat(decide("a", Memory.EMPTY))
-        .isEqualTo(call("a", "promote", Map.of(), "nobody takes writes yet"));
+        .isEqualTo(call("a", "promote", Map.of(), "there is no primary yet"));
   }
 
   @Test
@@ -32,7 +32,7 @@ class ReplicasTest {
     follows("b", "a");
     starts("a", false);
     assertThat(decide("a", A_IS_SOURCE))
-        .isEqualTo(call("a", "promote", Map.of(), "it was started anew"));
+        .isEqualTo(call("a", "promote", Map.of(), "the primary has restarted"));
     starts("a", true);
     assertThat(decide("a", A_IS_SOURCE)).isInstanceOf(Decision.WaitFor.class);
   }
@@ -45,13 +45,13 @@ class ReplicasTest {
   void aSourceThatFollowsIsNotPromoted() {
     follows("a", "b");
     assertThat(decide("a", A_IS_SOURCE)).isInstanceOf(Decision.WaitFor.class);
-    takesWrites("b");
+    isWritable("b");
     assertThat(((Decision.Remember) decide("a", A_IS_SOURCE)).memory().source()).contains("b");
   }
 
   @Test
   void aSwitchoverIsWrittenDownThenDoneThenForgotten() {
-    takesWrites("a");
+    isWritable("a");
     follows("b", "a");
     Memory begun = ((Decision.Remember) decide("b", A_IS_SOURCE)).memory();
     assertThat(begun.epoch()).isEqualTo(4);
@@ -60,7 +60,7 @@ class ReplicasTest {
     assertThat(((Decision.Call) decide("b", begun)).action()).isEqualTo("hand-over");
     follows("a", "b");
     assertThat(decide("b", begun)).isInstanceOf(Decision.WaitFor.class);
-    takesWrites("b");
+    isWritable("b");
     Memory done = ((Decision.Remember) decide("b", begun)).memory();
     assertThat(done.source()).contains("b");
     assertThat(done.intent()).isEmpty();
@@ -84,7 +84,7 @@ class ReplicasTest {
 
   @Test
   void aSwitchoverWhoseSourceDiesWaitsForIt() {
-    takesWrites("a");
+    isWritable("a");
     follows("b", "a");
     ReplicasSpec wish = spec("a", new Promotion("b", 3, false));
     Memory begun = ((Decision.Remember) new Replicas().decide(wish, seen(), A_IS_SOURCE)).memory();
@@ -96,8 +96,8 @@ class ReplicasTest {
     return new Replicas().decide(spec(preferred, null), seen(), memory);
   }
 
-  private Replicas.Seen seen() {
-    return new Replicas.Seen(NOW, servers);
+  private Replicas.Observation seen() {
+    return new Replicas.Observation(NOW, servers);
   }
 
   private static ReplicasSpec spec(String preferred, Promotion promotion) {
@@ -111,7 +111,7 @@ class ReplicasTest {
     return new Decision.Call(node, action, parameters, action + "-run" + node, reason);
   }
 
-  private void takesWrites(String name) {
+  private void isWritable(String name) {
     put(name, "primary", "", false);
   }
 

@@ -25,7 +25,7 @@ public final class RestoreCluster implements AgentAction<RestoreSelection> {
 
   @Override
   public String description() {
-    return "Has a new cluster restore a backup before its units become ready.";
+    return "Makes a new cluster restore a backup before its units become ready.";
   }
 
   @Override
