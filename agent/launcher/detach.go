@@ -12,16 +12,16 @@ import (
 	"syscall"
 )
 
-// become is the verb with which detach runs this program once more, as the process that turns into
-// the detached program.
+// become is the internal verb with which detach runs this program again. That process then execs the detached
+// program.
 const become = "become"
 
-// failurePipe is where that process says why it could not.
+// failurePipe is the file descriptor on which that process reports a failed exec.
 const failurePipe = 3
 
-// detach starts a program that neither the caller's death nor a closed pipe of the caller reaches:
-// in a session of its own, with this process's standard output as both its outputs. It returns once
-// the program runs. Since this process ends then, the program becomes a child of the supervisor.
+// detach starts a program that survives the caller's exit and the closing of the caller's pipes. The program gets
+// its own session, and this process's standard output as both of its outputs. detach returns once the program runs.
+// This process then exits, so the program is reparented to the supervisor.
 func detach(record string, command []string) (int, error) {
 	reader, writer, err := os.Pipe()
 	if err != nil {
@@ -52,8 +52,8 @@ func detach(record string, command []string) (int, error) {
 	return 0, nil
 }
 
-// becomeProgram leaves the record first and then turns into the program, so that there is never an
-// engine without a record. It returns only when that failed.
+// becomeProgram writes the process record and then execs the program, so that no engine ever runs without a record.
+// It returns only on failure.
 func becomeProgram(record string, command []string) error {
 	closeOthersOnExec(failurePipe)
 	exit := exitOf(runDirectory(), os.Getpid())
@@ -73,7 +73,7 @@ func replaceProcess(record, exit string, command []string) error {
 	if err != nil {
 		return err
 	}
-	// An empty file asks the supervisor to keep the exit code; other orphans leave nothing behind.
+	// An empty file asks the supervisor to save the exit code. It saves none for other orphans.
 	if err := os.WriteFile(exit, nil, 0o640); err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func exits(run string) string { return filepath.Join(run, "exits") }
 
 func exitOf(run string, pid int) string { return filepath.Join(exits(run), strconv.Itoa(pid)) }
 
-// keepExit writes how a process ended, if it was started by detach.
+// keepExit saves the exit code of a process that detach started.
 func keepExit(run string, pid, code int) error {
 	file := exitOf(run, pid)
 	if _, err := os.Stat(file); errors.Is(err, os.ErrNotExist) {
@@ -104,8 +104,8 @@ func writeAtomically(file, text string) error {
 	return os.Rename(temporary, file)
 }
 
-// startTicks is when a process began, in clock ticks since boot: with the process id it names one
-// process for ever.
+// startTicks returns a process's start time in clock ticks since boot. With the process id, it identifies the
+// process even if the id is reused.
 func startTicks(pid string) (uint64, error) {
 	fields, err := statFields(pid)
 	if err != nil {
@@ -114,7 +114,7 @@ func startTicks(pid string) (uint64, error) {
 	return strconv.ParseUint(fields[startField], 10, 64)
 }
 
-// Places in what follows the program's name in /proc/<pid>/stat; see proc(5).
+// These are indexes of the fields after the program's name in /proc/<pid>/stat. See proc(5).
 const (
 	stateField   = 0
 	sessionField = 3
@@ -126,7 +126,7 @@ func statFields(pid string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The name is in parentheses and may itself hold any character.
+	// The name is in parentheses, and may contain any character.
 	text := string(stat)
 	fields := strings.Fields(text[strings.LastIndexByte(text, ')')+1:])
 	if len(fields) <= startField {

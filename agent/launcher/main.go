@@ -1,5 +1,5 @@
-// Launcher is the main process of an engine's container. It keeps the agent running, reaps whatever
-// has lost its parent, and starts engines so that they outlive the agent. It never touches an engine.
+// Launcher is the main process of an engine's container. It keeps the agent running, reaps orphaned processes, and
+// starts engines so that they outlive the agent. It never stops or restarts an engine on its own.
 package main
 
 import (
@@ -56,7 +56,7 @@ func dispatch(arguments []string) (int, error) {
 	}
 }
 
-// parse reads [--record FILE] -- PROGRAM ARG…
+// parse reads the arguments [--record FILE] -- PROGRAM ARG…
 func parse(arguments []string) (record string, command []string, err error) {
 	if len(arguments) >= 2 && arguments[0] == "--record" {
 		record, arguments = arguments[1], arguments[2:]

@@ -19,8 +19,8 @@ type childInfo struct {
 	_                      [100]byte
 }
 
-// nextEnded finds a child that has ended and leaves it to be buried, so that its exit code can be
-// written before its process id is gone: who sees the process gone also finds the code.
+// nextEnded finds a child that has exited, but doesn't reap it. Its exit code can then be saved before its process
+// id disappears, so whoever sees that the process is gone also finds the code.
 func nextEnded() (pid, code int, found bool) {
 	const exited = 1
 	info, err := peek()
@@ -39,7 +39,7 @@ func hasChildren() bool {
 	return err != syscall.ECHILD
 }
 
-// peek looks for a child that has ended; without one the process id is 0.
+// peek checks for a child that has exited, without reaping it. The process id is 0 if there is none.
 func peek() (childInfo, syscall.Errno) {
 	const anyChild = 0
 	for {
@@ -52,7 +52,7 @@ func peek() (childInfo, syscall.Errno) {
 	}
 }
 
-// bury waits for a child that has ended or is about to.
+// bury reaps a child that has exited or is about to.
 func bury(pid int) {
 	for {
 		if _, err := syscall.Wait4(pid, nil, 0, nil); err != syscall.EINTR {
@@ -73,7 +73,7 @@ var signals = map[string]syscall.Signal{
 	"TERM": syscall.SIGTERM, "INT": syscall.SIGINT, "QUIT": syscall.SIGQUIT, "KILL": syscall.SIGKILL,
 }
 
-// sendSignal does nothing when the process of the record is gone.
+// sendSignal signals the recorded process. It does nothing if that process is gone.
 func sendSignal(record string, signal syscall.Signal) (int, error) {
 	text, err := os.ReadFile(record)
 	if err != nil {
@@ -82,9 +82,10 @@ func sendSignal(record string, signal syscall.Signal) (int, error) {
 	var pid int
 	var ticks uint64
 	if _, err := fmt.Sscan(string(text), &pid, &ticks); err != nil {
-		return 1, fmt.Errorf("%s is not a record: %w", record, err)
+		return 1, fmt.Errorf("%s is not a process record: %w", record, err)
 	}
-	// On Linux this holds the process itself, not its id, so what is checked is what is signalled.
+	// On Linux this opens a pidfd, so the process that is checked is the one that is signalled, even if its id is
+	// reused.
 	process, err := os.FindProcess(pid)
 	if err != nil {
 		return 1, err
@@ -99,8 +100,8 @@ func sendSignal(record string, signal syscall.Signal) (int, error) {
 	return 0, nil
 }
 
-// closeOthersOnExec keeps open files from a program that this process turns into, from the given one
-// on. A kernel without close_range(2) (before 5.11) is left to close the given one alone.
+// closeOthersOnExec sets close-on-exec on the given file descriptor and all higher ones. Kernels without that
+// feature of close_range(2) (before 5.11) close only the given one.
 func closeOthersOnExec(first int) {
 	const closeRange, onExec = 436, 4
 	if _, _, errno := syscall.Syscall(closeRange, uintptr(first), uintptr(^uint32(0)), onExec); errno != 0 {
@@ -108,8 +109,8 @@ func closeOthersOnExec(first int) {
 	}
 }
 
-// killSession ends all that is left of a session, looking again until nothing is, since a process
-// may fork while it is looked for.
+// killSession kills all remaining processes of a session. It scans again until none is left, because a process may
+// fork during a scan.
 func killSession(session int) {
 	for range 20 {
 		killed := false

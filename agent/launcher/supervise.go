@@ -14,41 +14,41 @@ import (
 const (
 	firstPause   = 200 * time.Millisecond
 	longestPause = 5 * time.Second
-	// An agent that ran for so long is started again at once when it ends.
+	// An agent that exits after running this long is restarted without a backoff.
 	healthyAfter = 30 * time.Second
-	// Told to an agent that is started while the container stops: stop the engine, then end.
+	// Set for an agent that is started while the container is stopping. That agent stops the engine and exits.
 	terminating = "UPM_TERMINATING=true"
-	// Most of the agent's memory is Java's own; what C allocates for it fits into one arena, and
-	// more of them would be kept for nothing. Engines allocate in many threads: the agent takes
-	// what agentOnly lists out of the environment of all that it starts.
+	// Most of the agent's memory is managed by the JVM. Its native allocations fit into one malloc arena, and more
+	// arenas would waste memory. Engines allocate in many threads, so the agent removes the variables that
+	// agentOnly lists from the environment of its child processes.
 	arenas    = "MALLOC_ARENA_MAX"
 	agentOnly = "UPM_AGENT_ONLY"
 )
 
-// supervisor is used by one goroutine only, which both starts and reaps, so no child can be reaped
-// before it is known.
+// supervisor is used by a single goroutine, which both starts and reaps children. So no child can be reaped before
+// its process id is recorded.
 type supervisor struct {
 	run     string
 	agents  agents
-	agent   int // process id, 0 while there is none
+	agent   int // the process id, or 0 if no agent is running
 	started time.Time
 	pause   time.Duration
-	stop    syscall.Signal // what the container was told to end with, 0 before that
+	stop    syscall.Signal // the container's stop signal, or 0 before it arrives
 }
 
-// agents is what there is to run.
+// agents chooses which agent to run.
 type agents interface {
-	// next tells the command, and what is added to its environment.
+	// next returns the command, and additional environment variables.
 	next() (command, environment []string, err error)
-	// onTrial tells whether the one that runs has to prove itself.
+	// onTrial reports whether the running agent is a new version that has not been healthy yet.
 	onTrial() bool
-	// look is whether it has meanwhile.
+	// look checks whether that agent has become healthy.
 	look()
-	// ended tells whether another one is to be started at once.
+	// ended handles the agent's exit, and reports whether to start the next one without a backoff.
 	ended(code int) bool
 }
 
-// fixed is one and the same command.
+// fixed always runs the same command.
 type fixed []string
 
 func (f fixed) next() (command, environment []string, err error) { return f, nil, nil }
@@ -56,16 +56,16 @@ func (f fixed) onTrial() bool                                    { return false 
 func (f fixed) look()                                            {}
 func (f fixed) ended(int) bool                                   { return false }
 
-// supervise runs the agent until the container is told to stop and the agent has ended by itself.
+// supervise keeps the agent running until the container is asked to stop and the agent has exited.
 func supervise(run string, agents agents) (int, error) {
 	log.SetFlags(log.LstdFlags | log.LUTC | log.Lmicroseconds)
 	log.SetPrefix("launcher: ")
 	if err := prepare(run); err != nil {
 		return 1, err
 	}
-	// So that orphans come here even where this is not process 1, as in a shared process namespace.
+	// Orphans are then reparented to this process even if it isn't PID 1, as in a shared process namespace.
 	if err := becomeSubreaper(); err != nil {
-		return 1, fmt.Errorf("become the reaper of orphans: %w", err)
+		return 1, fmt.Errorf("can't become the child subreaper: %w", err)
 	}
 	children := make(chan os.Signal, 1)
 	signal.Notify(children, syscall.SIGCHLD)
@@ -89,7 +89,7 @@ func supervise(run string, agents agents) (int, error) {
 		case <-trial.C:
 			s.agents.look()
 			if s.agents.onTrial() && s.agent != 0 {
-				log.Printf("the agent doesn't serve after %s", treeTrial)
+				log.Printf("the agent is not healthy after %s", treeTrial)
 				_ = syscall.Kill(s.agent, syscall.SIGKILL)
 			}
 		case got := <-stops:
@@ -106,7 +106,7 @@ func supervise(run string, agents agents) (int, error) {
 			if !ended {
 				continue
 			}
-			// An agent that failed may have left an engine that another one can still stop in order.
+			// A failed agent may have left the engine running. Another agent can still shut it down cleanly.
 			if s.stop != 0 && (code == 0 || !hasChildren()) {
 				return code, nil
 			}
@@ -121,8 +121,8 @@ func supervise(run string, agents agents) (int, error) {
 	}
 }
 
-// prepare empties the run directory: what an earlier container left there (the Pod keeps it) names
-// processes that are gone.
+// prepare empties the run directory. It survives a container restart, and its files then refer to processes that
+// are gone.
 func prepare(run string) error {
 	if err := os.MkdirAll(run, 0o750); err != nil {
 		return err
@@ -132,7 +132,7 @@ func prepare(run string) error {
 	if err != nil {
 		return fmt.Errorf("open %s in %s: %w", lockName, run, err)
 	}
-	// Held until this process ends.
+	// The lock is held until this process exits.
 	if err := syscall.Flock(lock, syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
 		return fmt.Errorf("another launcher uses %s", run)
 	}
@@ -150,8 +150,8 @@ func prepare(run string) error {
 	return os.Mkdir(exits(run), 0o750)
 }
 
-// start runs the agent in a session of its own, so that what it leaves behind can be told from
-// engines and their children.
+// start runs the agent in its own session, so that its leftover processes can be distinguished from engines and
+// their children.
 func (s *supervisor) start() bool {
 	command, added, err := s.agents.next()
 	if err != nil {
@@ -183,7 +183,7 @@ func (s *supervisor) start() bool {
 	return true
 }
 
-// nextPause is zero for the first failure in a while, then doubles.
+// nextPause returns the restart backoff. It is zero after the first failure in a while, and then doubles.
 func (s *supervisor) nextPause() time.Duration {
 	pause := s.pause
 	switch {
@@ -197,8 +197,7 @@ func (s *supervisor) nextPause() time.Duration {
 	return pause
 }
 
-// reap buries every child that has ended. It tells whether the agent was among them, and its exit
-// code.
+// reap reaps every child that has exited. It returns whether the agent was among them, and its exit code.
 func (s *supervisor) reap() (code int, ended bool) {
 	for {
 		pid, exit, found := nextEnded()
@@ -206,7 +205,7 @@ func (s *supervisor) reap() (code int, ended bool) {
 			return code, ended
 		}
 		if pid == s.agent {
-			// Half-done work of the dead agent must not run beside its successor.
+			// The dead agent's child processes must not run concurrently with the next agent.
 			killSession(pid)
 			s.agent, code, ended = 0, exit, true
 		} else if err := keepExit(s.run, pid, exit); err != nil {

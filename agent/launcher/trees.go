@@ -14,15 +14,15 @@ import (
 )
 
 const (
-	// Beside the first tree, as images/agent/install leaves them: a file with the id of the tree
-	// that the next agent is to run from, and the folder of those trees.
+	// A tree is an installed copy of the agent. images/agent/install creates these two next to the first tree: a
+	// file with the id of the tree that the next agent should run from, and the directory of those trees.
 	treeNote   = "tree"
 	treeFolder = "trees"
-	// For an agent from a new tree to say that it serves.
+	// How long an agent from a new tree may take to report that it is healthy.
 	treeTrial = 60 * time.Second
-	// How often an agent from a new tree may fail before the former one has its place again.
+	// How often an agent from a new tree may fail before the launcher rolls back to the previous tree.
 	treeTries = 3
-	// Exit code of an agent that ends because another tree is to be run from.
+	// The exit code of an agent that exits in order to switch to another tree.
 	renew = 75
 
 	treeHome    = "UPM_HOME"
@@ -33,9 +33,8 @@ const (
 
 var treeForm = regexp.MustCompile(`^[a-z0-9]{1,40}$`)
 
-// forest is where agents run from: the tree that this launcher lies in, or one that came later. A
-// new one is on trial until an agent from it serves; one that fails its trial is not run again by
-// this launcher.
+// forest chooses the tree to run the agent from: the one that contains this launcher, or one installed later. A new
+// tree is on probation until an agent from it is healthy. If it fails, this launcher never runs it again.
 type forest struct {
 	root    string
 	run     string
@@ -53,7 +52,7 @@ func newForest(run string) (*forest, error) {
 	return &forest{root: filepath.Dir(filepath.Dir(self)), run: run, failed: map[string]int{}}, nil
 }
 
-// next tells what to run now, and what is added to its environment.
+// next returns the command to run now, and additional environment variables.
 func (f *forest) next() (command, environment []string, err error) {
 	f.running = f.wanted()
 	if f.onTrial() {
@@ -78,7 +77,7 @@ func (f *forest) home(tree string) string {
 	return filepath.Join(f.root, treeFolder, tree)
 }
 
-// wanted is what the note names, if it can be run from; else what was run from before.
+// wanted returns the requested tree if it is usable, and otherwise the previous one.
 func (f *forest) wanted() string {
 	content, err := os.ReadFile(filepath.Join(f.root, treeNote))
 	if err != nil {
@@ -98,23 +97,23 @@ func (f *forest) onTrial() bool {
 	return f.running != f.trusted
 }
 
-// proof is the file that an agent makes when it serves.
+// proof returns the file that an agent creates when it is healthy.
 func (f *forest) proof() string {
 	return filepath.Join(f.run, "serves-"+f.running)
 }
 
-// look ends the trial of an agent that serves.
+// look ends the probation if the agent is healthy.
 func (f *forest) look() {
 	if !f.onTrial() {
 		return
 	}
 	if _, err := os.Stat(f.proof()); err == nil {
-		log.Printf("the agent serves from tree %s", f.running)
+		log.Printf("the agent from tree %s is healthy", f.running)
 		f.trusted = f.running
 	}
 }
 
-// ended tells whether another agent is to be started at once.
+// ended handles the agent's exit, and reports whether to start the next one without a backoff.
 func (f *forest) ended(code int) bool {
 	f.look()
 	if code == renew && f.wanted() != f.running {
@@ -125,8 +124,8 @@ func (f *forest) ended(code int) bool {
 	}
 	f.failed[f.running]++
 	if f.failed[f.running] >= treeTries {
-		log.Print(fmt.Sprintf("no agent from tree %s served in %d tries: ", f.running, treeTries) +
-			"the former tree has its place again")
+		log.Print(fmt.Sprintf("no agent from tree %s became healthy in %d attempts: ", f.running, treeTries) +
+			"rolling back to the previous tree")
 		f.refused = append(f.refused, f.running)
 		return true
 	}

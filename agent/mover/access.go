@@ -12,8 +12,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 )
 
-// What AWS puts into the containers of Pods that have a role (Amazon EKS user guide, "IAM roles for service accounts" and
-// "EKS Pod Identity"); MinIO's operator and others do the same with a token service of theirs.
+// AWS sets these variables in Pods that have a role (Amazon EKS user guide, "IAM roles for service accounts" and
+// "EKS Pod Identity"). MinIO's operator and others do the same with their own token services.
 const (
 	roleName      = "AWS_ROLE_ARN"
 	roleToken     = "AWS_WEB_IDENTITY_TOKEN_FILE"
@@ -26,7 +26,8 @@ const session = "upm-backup"
 
 var errNoAccess = errors.New("spec.secretRef: it must name a Secret with the keys accessKey and secretKey, as the Pod has no role (" + "neither " + roleName + " nor " + googleTokens + " is set)")
 
-// access is what opens the store: the user's key, or the role of the Pod. What the node may do is nobody's business here.
+// access returns the credentials for the object store: the user's key, or the Pod's role. The node's role is never
+// used.
 func (s *store) access(client *http.Client) (aws.CredentialsProvider, error) {
 	if s.AccessKey != "" {
 		return credentials.NewStaticCredentialsProvider(s.AccessKey, s.SecretKey, s.SessionToken), nil
@@ -57,7 +58,7 @@ func (s *store) access(client *http.Client) (aws.CredentialsProvider, error) {
 	return nil, errNoAccess
 }
 
-// onTheNode asks what runs on the node itself, where no proxy leads.
+// onTheNode is for requests to a service on the node itself, which must bypass the proxy.
 func onTheNode() *http.Client {
 	return &http.Client{Transport: &http.Transport{ResponseHeaderTimeout: patience}, Timeout: patience}
 }

@@ -148,7 +148,7 @@ func TestWithoutATokenOfGooglesTheStoreIsNotAsked(t *testing.T) {
 
 	_, err := run(t, task{Verb: "list", Store: store{Endpoint: objects.URL, Region: usual, Bucket: bucketName}})
 
-	if err == nil || !strings.Contains(err.Error(), "lends the Pod no identity") || len(objects.requests) > 0 {
+	if err == nil || !strings.Contains(err.Error(), "returned no token for the Pod") || len(objects.requests) > 0 {
 		t.Error(err, objects.requests)
 	}
 }

@@ -6,13 +6,14 @@ import (
 	"strings"
 )
 
-// Stands in an endpoint where the bucket's name belongs.
+// The placeholder for the bucket's name in an endpoint.
 const bucketMark = "{bucket}"
 
-// Stores that refuse the bucket in the path (Alibaba Cloud OSS, "Use Amazon S3 SDKs to access OSS"; Tencent Cloud COS, "Compatibility with S3").
+// These object stores refuse path-style requests (Alibaba Cloud OSS, "Use Amazon S3 SDKs to access OSS"; Tencent
+// Cloud COS, "Compatibility with S3").
 var byHostOnly = []string{".aliyuncs.com", ".myqcloud.com"}
 
-// address tells where requests go, and whether the bucket stands in the path or in the host's name.
+// address returns the endpoint, and whether requests use path-style or virtual-hosted-style addressing.
 func (s *store) address() (string, bool, error) {
 	text := strings.Replace(s.Endpoint, "://"+bucketMark+".", "://", 1)
 	where, err := url.Parse(text)
@@ -23,7 +24,7 @@ func (s *store) address() (string, bool, error) {
 	for _, name := range byHostOnly {
 		byHost = byHost || strings.HasSuffix(strings.ToLower(where.Hostname()), name)
 	}
-	// With the bucket already in front, as consoles show it.
+	// The host may already start with the bucket, as cloud consoles show it.
 	if byHost && strings.HasPrefix(where.Host, s.Bucket+".") {
 		where.Host = strings.TrimPrefix(where.Host, s.Bucket+".")
 	}

@@ -14,26 +14,26 @@ import (
 )
 
 const (
-	// Of the AES-256 keys that are derived from the user's for each object (RFC 5869).
+	// The size of the AES-256 keys that are derived from the user's key for each object (RFC 5869).
 	keyBytes = 32
-	// What is authenticated at once: nothing is handed on before its segment is proven.
+	// The unit of authentication. No data is passed on before its segment is verified.
 	segmentBytes = 1 << 20
-	// One finds what repeats while the other codes it. Measured on a dump of 200 MiB: the next level takes
-	// four times the processor for the same size, and less memory twice as much again.
+	// One goroutine finds matches while the other encodes them. Measured on a 200 MiB dump: the next compression
+	// level takes four times the CPU for the same size, and the low-memory mode doubles that again.
 	compressors = 2
 )
 
-// encoding is what happens to data on the way: compressed first, then encrypted.
+// encoding describes how data is stored: compressed first, then encrypted.
 type encoding struct {
 	// Compression is zstd, gzip or none.
 	Compression string `json:"compression"`
-	// Key of 32 bytes for AES-256-GCM; none when the store keeps the data as it is.
+	// Key has 32 bytes for AES-256-GCM. It is empty if the data is not encrypted.
 	Key []byte `json:"key"`
-	// Context is authenticated with the data: one object can't be passed off as another.
+	// Context is authenticated with the data, so that one object can't be substituted for another.
 	Context string `json:"context"`
 }
 
-// meter counts and digests what passes.
+// meter counts and hashes the bytes that pass through it.
 type meter struct {
 	bytes  atomic.Int64
 	digest hash.Hash
@@ -48,7 +48,7 @@ func (m *meter) Write(data []byte) (int, error) {
 
 func (m *meter) sum() string { return hex.EncodeToString(m.digest.Sum(nil)) }
 
-// encode returns a writer whose data reaches the given one encoded; closing it ends the encoding.
+// encode returns a writer that encodes into the given one. Closing it completes the encoding.
 func (e *encoding) encode(to io.Writer) (io.WriteCloser, error) {
 	under := &layers{Writer: to}
 	if len(e.Key) > 0 {
@@ -76,7 +76,7 @@ func (e *encoding) encode(to io.Writer) (io.WriteCloser, error) {
 	return under, nil
 }
 
-// decode returns a reader of what the given one holds encoded.
+// decode returns a reader that decodes the given one.
 func (e *encoding) decode(from io.Reader) (io.Reader, error) {
 	if len(e.Key) > 0 {
 		cipher, err := e.cipher()
@@ -97,7 +97,7 @@ func (e *encoding) decode(from io.Reader) (io.Reader, error) {
 	}
 }
 
-// validate refuses what can't be done, before anything is.
+// validate rejects an invalid encoding before any work starts.
 func (e *encoding) validate() error {
 	if len(e.Key) != 0 && len(e.Key) != keyBytes {
 		return fmt.Errorf("the key has %d bytes; it must have %d", len(e.Key), keyBytes)
@@ -106,16 +106,16 @@ func (e *encoding) validate() error {
 	case "zstd", "gzip", "none":
 		return nil
 	default:
-		return fmt.Errorf("compression %q is not known: zstd, gzip or none", e.Compression)
+		return fmt.Errorf("compression %q is unknown; use zstd, gzip or none", e.Compression)
 	}
 }
 
-// cipher is Tink's AES256_GCM_HKDF_1MB, which Tink reads in other languages, too.
+// cipher returns Tink's AES256_GCM_HKDF_1MB, which Tink can also read in other languages.
 func (e *encoding) cipher() (*subtle.AESGCMHKDF, error) {
 	return subtle.NewAESGCMHKDF(e.Key, "SHA256", keyBytes, segmentBytes, 0)
 }
 
-// layers are writers upon each other, closed from the top.
+// layers is a stack of writers, which are closed from the top.
 type layers struct {
 	io.Writer
 	closers []io.Closer

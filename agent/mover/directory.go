@@ -13,14 +13,14 @@ import (
 	"strings"
 )
 
-// Of a file, so much is in memory at once.
+// The size of the buffer for copying a file.
 const copyBytes = 256 << 10
 
-// directory is a tree of files that is stored as one tar stream, or made of one. It holds directories and
-// regular files, with their modes; anything else in it is refused, on both ways.
+// directory is a file tree that is stored as one tar stream, or extracted from one. It may contain directories and
+// regular files, with their modes. Anything else is rejected in both directions.
 type directory string
 
-// pack writes it, in the order of its names.
+// pack writes the tar stream, sorted by name.
 func (d directory) pack(ctx context.Context, to io.Writer) error {
 	stream, buffer := tar.NewWriter(to), make([]byte, copyBytes)
 	err := d.walk(ctx, func(root *os.Root, name string, info fs.FileInfo) error {
@@ -41,7 +41,7 @@ func (d directory) pack(ctx context.Context, to io.Writer) error {
 	return stream.Close()
 }
 
-// packFile copies content; one that has changed its size since its header was written is refused by the stream.
+// packFile copies a file's content. The tar writer fails if the size has changed since the header was written.
 func packFile(ctx context.Context, root *os.Root, name string, stream *tar.Writer, buffer []byte) error {
 	file, err := root.Open(name)
 	if err != nil {
@@ -54,7 +54,7 @@ func packFile(ctx context.Context, root *os.Root, name string, stream *tar.Write
 	return stream.Flush()
 }
 
-// walk visits what is below it, directories before what they hold.
+// walk visits all entries, each directory before its contents.
 func (d directory) walk(ctx context.Context, visit func(*os.Root, string, fs.FileInfo) error) error {
 	root, err := os.OpenRoot(string(d))
 	if err != nil {
@@ -79,8 +79,8 @@ func (d directory) walk(ctx context.Context, visit func(*os.Root, string, fs.Fil
 	})
 }
 
-// unpack makes it of a stream, which it reads to its end. It must be there and be empty, and nothing is written
-// beside it. When that fails, what was written so far is left.
+// unpack extracts a stream, and reads it to its end. The directory must exist and be empty, and nothing is written
+// outside it. After a failure, the files written so far remain.
 func (d directory) unpack(ctx context.Context, from io.Reader, where string) error {
 	root, err := os.OpenRoot(string(d))
 	if err != nil {
@@ -94,7 +94,7 @@ func (d directory) unpack(ctx context.Context, from io.Reader, where string) err
 	if err := u.all(); err != nil {
 		return err
 	}
-	// Only then is it proven to be what was stored.
+	// The checksum is verified only at the end of the stream.
 	_, err = copyWhile(ctx, io.Discard, from, u.buffer)
 	return err
 }
@@ -102,12 +102,12 @@ func (d directory) unpack(ctx context.Context, from io.Reader, where string) err
 func (d directory) checkEmpty(root *os.Root) error {
 	found, err := fs.ReadDir(root.FS(), ".")
 	if err == nil && len(found) > 0 {
-		return &failedError{fmt.Sprintf("%s is not empty: there is %s", d, found[0].Name())}
+		return &failedError{fmt.Sprintf("%s is not empty: it contains %s", d, found[0].Name())}
 	}
 	return err
 }
 
-// unpacking is a stream that becomes a directory.
+// unpacking is the state of one extraction.
 type unpacking struct {
 	ctx    context.Context
 	root   *os.Root
@@ -137,12 +137,12 @@ func (u *unpacking) all() error {
 func (u *unpacking) one(header *tar.Header) error {
 	name := strings.TrimSuffix(header.Name, "/")
 	if !filepath.IsLocal(name) || name != path.Clean(name) || name == "." {
-		return u.damaged(fmt.Sprintf("%q is no name below a directory", header.Name))
+		return u.damaged(fmt.Sprintf("%q is not a path inside the directory", header.Name))
 	}
 	mode := fs.FileMode(header.Mode) & fs.ModePerm
 	switch header.Typeflag {
 	case tar.TypeDir:
-		// Its owner writes into it.
+		// The owner needs write permission during the extraction.
 		if err := u.root.Mkdir(name, mode|0o700); err != nil {
 			return err
 		}
@@ -163,21 +163,21 @@ func (u *unpacking) file(name string, mode fs.FileMode) error {
 		file.Close()
 		return err
 	}
-	// Whatever the umask is.
+	// Set the mode explicitly, regardless of the umask.
 	return errors.Join(file.Chmod(mode), file.Close())
 }
 
-// damaged says that a stream is none that pack has written.
+// damaged returns the error for a stream that pack can't have written.
 func (u *unpacking) damaged(why string) error {
 	return &damagedError{u.where + " is damaged: " + why}
 }
 
-// copyWhile copies until the end, or until that is not wanted any more.
+// copyWhile copies until the end of the input, or until the context is cancelled.
 func copyWhile(ctx context.Context, to io.Writer, from io.Reader, buffer []byte) (int64, error) {
 	return io.CopyBuffer(struct{ io.Writer }{to}, &wanted{ctx, from}, buffer)
 }
 
-// wanted is read for as long as its context lasts.
+// wanted is a reader that fails once its context is cancelled.
 type wanted struct {
 	ctx  context.Context
 	from io.Reader

@@ -115,7 +115,7 @@ func TestADirectoryThatIsNotEmptyIsNotTouched(t *testing.T) {
 
 	err := made.unpack(context.Background(), packed(t, &tar.Header{Name: "ibdata1"}), "it")
 
-	if err == nil || !strings.Contains(err.Error(), "is not empty: there is db") {
+	if err == nil || !strings.Contains(err.Error(), "is not empty: it contains db") {
 		t.Errorf("said: %v", err)
 	}
 	if described(t, made) != before {

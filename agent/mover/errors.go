@@ -13,23 +13,23 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 )
 
-// missingError is said of an object that is not there.
+// missingError means that an object doesn't exist.
 type missingError struct{ where string }
 
 func (e *missingError) Error() string { return e.where + " does not exist" }
 
-// damagedError is said of data that is not what was stored.
+// damagedError means that data differs from what was stored.
 type damagedError struct{ why string }
 
 func (e *damagedError) Error() string { return e.why }
 
-// failedError is said of a program that failed.
+// failedError means that a program failed.
 type failedError struct{ why string }
 
 func (e *failedError) Error() string { return e.why }
 
-// mayPass tells whether trying again may help: when the store or the way to it failed, not when it
-// answered no, nor when data or program are bad.
+// mayPass reports whether an error is retryable. A failure of the object store or the network is. A refused
+// request, damaged data and a failed program are not.
 func mayPass(err error) bool {
 	var missing *missingError
 	var damaged *damagedError
@@ -47,7 +47,7 @@ func mayPass(err error) bool {
 	return errors.As(err, &network) || errors.As(err, &lost) || errors.Is(err, errAbandoned) || errors.Is(err, context.Canceled)
 }
 
-// explain says what the store answered, with where.
+// explain adds the object's location to the object store's error.
 func explain(err error, where string) error {
 	if err == nil {
 		return nil
@@ -67,7 +67,7 @@ func explain(err error, where string) error {
 	return fmt.Errorf("%s: %w", where, err)
 }
 
-// answeredError has a sentence for people in place of the client's chain of wrappings.
+// answeredError replaces the S3 client's chain of wrapped errors with a readable message.
 type answeredError struct {
 	sentence string
 	cause    error

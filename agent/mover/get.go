@@ -7,7 +7,7 @@ import (
 	"io"
 )
 
-// get feeds an object to the program, or makes the directory of it, or only looks whether it is what was stored.
+// get pipes an object into the program, extracts it into the directory, or only verifies its checksum.
 func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result, error) {
 	body, err := bucket.join(ctx, t.Key, t.Expected)
 	if err != nil {
@@ -44,7 +44,7 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	return done, nil
 }
 
-// sourced marks failures of the store, which are none of the data.
+// sourced marks read errors of the object store, so that they aren't mistaken for damaged data.
 type sourced struct{ from io.Reader }
 
 func (s *sourced) Read(into []byte) (int, error) {
@@ -55,13 +55,13 @@ func (s *sourced) Read(into []byte) (int, error) {
 	return n, err
 }
 
-// lostError is said when the store stopped in the middle.
+// lostError means that the download broke off.
 type lostError struct{ cause error }
 
 func (e *lostError) Error() string { return e.cause.Error() }
 func (e *lostError) Unwrap() error { return e.cause }
 
-// proven lets its reader see the end only when everything was what is expected.
+// proven is a reader that returns EOF only if the size and the checksum are as expected.
 type proven struct {
 	from  io.Reader
 	where string
@@ -83,13 +83,13 @@ func (p *proven) Read(into []byte) (int, error) {
 	}
 }
 
-// unreadable tells a damaged object, or a wrong key, from a store that can't be reached.
+// unreadable distinguishes a damaged object or a wrong key from an unreachable object store.
 func unreadable(where string, err error) error {
 	var lost *lostError
 	if errors.As(err, &lost) {
 		return lost
 	}
-	return &damagedError{fmt.Sprintf("%s can't be read: the key is another one, or the data are damaged: %v", where, err)}
+	return &damagedError{fmt.Sprintf("%s can't be read: the encryption key is wrong, or the data are damaged: %v", where, err)}
 }
 
 func (s *sums) compare(found *sums, where string) error {
@@ -99,5 +99,5 @@ func (s *sums) compare(found *sums, where string) error {
 	if s.StoredBytes != found.StoredBytes {
 		return &damagedError{fmt.Sprintf("%s has %d bytes; %d were stored", where, found.StoredBytes, s.StoredBytes)}
 	}
-	return &damagedError{where + " is damaged: its SHA-256 is another one than when it was stored"}
+	return &damagedError{where + " is damaged: its SHA-256 differs from the one recorded when it was stored"}
 }

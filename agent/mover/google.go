@@ -13,14 +13,16 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 )
 
-// googleTokens names the server that lends a Pod its identity on GKE ("Workload Identity Federation for GKE"), as it does for
-// Google's own libraries. It isn't asked unless the user names it: elsewhere it would lend the node's.
+// googleTokens is the variable that names the metadata server on GKE ("Workload Identity Federation for GKE"), as
+// it does for Google's libraries. The server is used only if the user sets the variable, because elsewhere it would
+// return the node's identity.
 const googleTokens = "GCE_METADATA_HOST"
 
-// A request must not begin with a token that ends while it is under way.
+// A request must not start with a token that expires while it runs.
 const tokenMargin = time.Minute
 
-// identity is a Pod's at Google. Its store takes a token in place of a signature ("Cloud Storage XML API: authentication").
+// identity is a Pod's Google Cloud identity. Cloud Storage accepts a token instead of a signature ("Cloud Storage
+// XML API: authentication").
 type identity struct {
 	server string
 	lock   sync.Mutex
@@ -28,13 +30,13 @@ type identity struct {
 	ends   time.Time
 }
 
-// present is an option of all requests; each attempt has the token of its time.
+// present is a request option that adds a current token to each attempt.
 func (i *identity) present(stack *middleware.Stack) error {
 	return stack.Finalize.Add(middleware.FinalizeMiddlewareFunc("GoogleToken",
 		func(ctx context.Context, in middleware.FinalizeInput, next middleware.FinalizeHandler) (middleware.FinalizeOutput, middleware.Metadata, error) {
 			token, err := i.current(ctx)
 			if err != nil {
-				return middleware.FinalizeOutput{}, middleware.Metadata{}, fmt.Errorf("%s %s lends the Pod no identity: %w", googleTokens, i.server, err)
+				return middleware.FinalizeOutput{}, middleware.Metadata{}, fmt.Errorf("%s %s returned no token for the Pod: %w", googleTokens, i.server, err)
 			}
 			if request, ok := in.Request.(*smithyhttp.Request); ok {
 				request.Header.Set("Authorization", "Bearer "+token)
@@ -60,14 +62,14 @@ func (i *identity) current(ctx context.Context) (string, error) {
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return "", fmt.Errorf("it answers %s", answer.Status)
+		return "", fmt.Errorf("the response status is %s", answer.Status)
 	}
 	var lent struct {
 		Token   string `json:"access_token"`
 		Seconds int    `json:"expires_in"`
 	}
 	if json.NewDecoder(io.LimitReader(answer.Body, smallBytes)).Decode(&lent) != nil || lent.Token == "" {
-		return "", fmt.Errorf("its answer has no token")
+		return "", fmt.Errorf("the response has no token")
 	}
 	i.token, i.ends = lent.Token, time.Now().Add(time.Duration(lent.Seconds)*time.Second)
 	return i.token, nil

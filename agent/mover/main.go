@@ -1,11 +1,10 @@
-// Mover carries data between a program beside an engine and an object store: compressed, encrypted
-// and checked on the way, at constant memory and without a copy on disk. The agent starts it for one
-// task; a JVM for the same would take several times the memory, next to a database that has been
-// promised it.
+// Mover streams data between a program in the database's Pod and an object store. It compresses, encrypts and
+// verifies the data in constant memory, without a copy on disk. The agent starts it for one task. A JVM would need
+// several times the memory, which the Pod has reserved for the database.
 //
-// The task is one line of JSON on standard input, where secrets are seen by nobody else. Standard
-// input then stays open: when it ends, so has the agent, and the mover gives up. What happens is one
-// line of JSON each on standard output, the last one with "done" or "error".
+// The task is one line of JSON on standard input, where no other process can see its secrets. Standard input then
+// stays open. If it closes, the agent has exited, and the mover aborts. Events are lines of JSON on standard
+// output, and the last one has "done" or "error".
 package main
 
 import (
@@ -21,7 +20,7 @@ import (
 	"syscall"
 )
 
-// Of what is in use, so much more may be taken before garbage is collected: there is a database beside this.
+// How much the heap may grow before a garbage collection. It is low because the memory is shared with a database.
 const garbagePercent = 25
 
 func main() {
@@ -38,7 +37,7 @@ func main() {
 	reports.done(done)
 }
 
-// serve reads the task and does it, for as long as somebody wants that.
+// serve reads the task and runs it, until it ends or standard input is closed.
 func serve(ctx context.Context, input *bufio.Reader, reports *reports) (result, error) {
 	var task task
 	line, err := input.ReadBytes('\n')
@@ -46,12 +45,12 @@ func serve(ctx context.Context, input *bufio.Reader, reports *reports) (result, 
 		return result{}, fmt.Errorf("the task can't be read: %w", err)
 	}
 	if err := json.Unmarshal(line, &task); err != nil {
-		return result{}, fmt.Errorf("the task is not understood: %w", err)
+		return result{}, fmt.Errorf("the task is invalid: %w", err)
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	go func() {
-		// Nothing more is ever said; what is waited for is the end.
+		// No more input follows. This only waits for EOF.
 		_, _ = io.Copy(io.Discard, input)
 		cancel(errAbandoned)
 	}()
@@ -62,4 +61,4 @@ func serve(ctx context.Context, input *bufio.Reader, reports *reports) (result, 
 	return done, err
 }
 
-var errAbandoned = errors.New("nobody waits for it any more")
+var errAbandoned = errors.New("the task was aborted, because the agent has exited or cancelled it")

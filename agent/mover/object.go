@@ -12,30 +12,30 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 )
 
-// Whoever answers, and then sends nothing for so long while it is waited for, has lost what it was to send.
+// A response that sends nothing for this long during a read counts as a broken connection.
 const silence = 2 * time.Minute
 
-// Size of an object of which a store doesn't tell it.
+// The size of an object whose size the object store doesn't report.
 const unknown = -1
 
-var errSilent = errors.New("nothing more came")
+var errSilent = errors.New("the download stalled")
 
-// object is read to its end across connections that break: what is restored may take hours, and a connection of
-// hours has everything in its way that can end one.
+// object is a reader that resumes after a broken connection. A restore may take hours, and few connections last
+// that long.
 type object struct {
 	ctx    context.Context
 	bucket *bucket
 	key    string
-	// tag tells what began to be read from what was put in its place since.
+	// tag is the ETag, which detects that the object was replaced during the download.
 	tag      *string
 	at, size int64
 	body     io.ReadCloser
 	stop     context.CancelCauseFunc
-	// broken counts connections in a row that brought nothing.
+	// broken counts consecutive connections that delivered no data.
 	broken int
 }
 
-// stream begins to read an object.
+// stream starts to read an object.
 func (b *bucket) stream(ctx context.Context, key string) (io.ReadCloser, error) {
 	o := &object{ctx: ctx, bucket: b, key: key}
 	if err := o.open(); err != nil {
@@ -44,7 +44,7 @@ func (b *bucket) stream(ctx context.Context, key string) (io.ReadCloser, error) 
 	return o, nil
 }
 
-// open has the store send it from where it was read to.
+// open requests the object from the current offset.
 func (o *object) open() error {
 	wanted := &s3.GetObjectInput{Bucket: &o.bucket.name, Key: &o.key, IfMatch: o.tag}
 	if o.at > 0 {
@@ -64,7 +64,7 @@ func (o *object) open() error {
 		}
 	} else if !strings.HasPrefix(aws.ToString(got.ContentRange), fmt.Sprintf("bytes %d-", o.at)) {
 		o.Close()
-		return fmt.Errorf("%s: the connection broke after %d bytes, and the store does not go on from there", o.where(), o.at)
+		return fmt.Errorf("%s: the connection broke after %d bytes, and the object store can't resume from that offset", o.where(), o.at)
 	}
 	return nil
 }
@@ -98,7 +98,7 @@ func (o *object) Read(into []byte) (int, error) {
 	}
 }
 
-// some reads what comes next, and gives up a connection on which nothing does.
+// some reads the next bytes, and closes a connection that has stalled.
 func (o *object) some(into []byte) (int, error) {
 	patient := time.AfterFunc(o.bucket.silence, func() { o.stop(errSilent) })
 	defer patient.Stop()

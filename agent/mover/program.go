@@ -14,24 +14,24 @@ import (
 )
 
 const (
-	// Of what a program says, its end is kept.
+	// How much of the end of a program's messages is kept.
 	saidBytes = 4 << 10
-	// Of what it writes, the beginning is told.
+	// How much of the start of its data is reported.
 	headBytes = 64 << 10
-	// Between asking a program to end and ending it.
+	// The grace period between asking a program to exit and killing it.
 	grace = 5 * time.Second
 )
 
-// program is what writes or reads the data; nothing for none.
+// program is the process that writes or reads the data. It is empty if the task has none.
 type program struct {
 	Command     []string          `json:"command"`
 	Environment map[string]string `json:"environment"`
 	Directory   string            `json:"directory"`
-	// Input of a program that writes: the place for secrets.
+	// Input is the standard input of a program that writes the data. Secrets are passed here.
 	Input []byte `json:"input"`
 }
 
-// command makes the program ready to be started; it ends with the context, and with this process.
+// command prepares the program. It is terminated when the context is cancelled or this process exits.
 func (p *program) command(ctx context.Context, said *tail) *exec.Cmd {
 	command := exec.CommandContext(ctx, p.Command[0], p.Command[1:]...)
 	command.Dir = p.Directory
@@ -40,14 +40,14 @@ func (p *program) command(ctx context.Context, said *tail) *exec.Cmd {
 		command.Env = append(command.Env, name+"="+value)
 	}
 	command.Stderr = said
-	// A group of its own: what it has started ends with it.
+	// It gets its own process group, so that its children are terminated with it.
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL, Setpgid: true}
 	command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGTERM) }
 	command.WaitDelay = grace
 	return command
 }
 
-// produce runs the program to its end and hands over what it writes to its standard output.
+// produce runs the program to completion, and passes on its standard output.
 func (p *program) produce(ctx context.Context, to io.Writer) (string, error) {
 	said := &tail{}
 	command := p.command(ctx, said)
@@ -57,9 +57,9 @@ func (p *program) produce(ctx context.Context, to io.Writer) (string, error) {
 	return said.String(), p.explain(err, said)
 }
 
-// consume runs the program to its end with that as its standard input. When that can't be read to its
-// end, the program is killed before it can take what it got for all there is. What it writes goes to
-// the file, or is part of what it says.
+// consume runs the program to completion with the data as its standard input. If the data can't be read completely,
+// the program is killed before it sees EOF, so it never takes partial data for complete. Its output goes to the
+// file, or else into its messages.
 func (p *program) consume(ctx context.Context, from io.Reader, to *os.File) (string, error) {
 	said := &tail{}
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -101,8 +101,8 @@ func (p *program) consume(ctx context.Context, from io.Reader, to *os.File) (str
 	return said.String(), nil
 }
 
-// through is consume with a second program, which reads what the first one writes. This process has the
-// way between them open, too, until the first has succeeded: the second sees no end before.
+// through is like consume, with a second program that reads the first one's output. This process keeps the pipe
+// between them open until the first has succeeded, so the second sees no EOF before that.
 func (p *program) through(ctx context.Context, from io.Reader, next *program) (string, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -130,7 +130,7 @@ func (p *program) through(ctx context.Context, from io.Reader, next *program) (s
 	}
 	var itself *failedError
 	if errors.As(failed, &itself) {
-		// It may have seen but a broken pipe: the other one says why.
+		// It may have seen only a broken pipe. The other program's error has the cause.
 		select {
 		case err := <-ended:
 			if err != nil {
@@ -154,7 +154,7 @@ func (p *program) explain(err error, said *tail) error {
 	return &failedError{fmt.Sprintf("%s ended with %s: %s", p.Command[0], ended.ProcessState, last)}
 }
 
-// tail keeps the end of what is written.
+// tail keeps the last bytes that are written to it.
 type tail struct{ kept []byte }
 
 func (t *tail) Write(data []byte) (int, error) {
@@ -167,7 +167,7 @@ func (t *tail) Write(data []byte) (int, error) {
 
 func (t *tail) String() string { return string(t.kept) }
 
-// head keeps the beginning of what is written.
+// head keeps the first bytes that are written to it.
 type head struct{ kept []byte }
 
 func (h *head) Write(data []byte) (int, error) {

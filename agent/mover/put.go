@@ -9,16 +9,16 @@ import (
 )
 
 const (
-	// A store takes 10,000 parts of an object at most, of 5 MiB and more (Amazon S3 user guide,
-	// "Amazon S3 multipart upload limits").
+	// An object can have at most 10,000 parts of at least 5 MiB (Amazon S3 user guide, "Amazon S3 multipart upload
+	// limits").
 	mostParts = 10_000
 	partBytes = 8 << 20
-	// Sent at once while the next one fills: 4 parts are all the memory that data takes, whatever its size. What is
-	// more than a store takes of such parts goes on in further objects.
+	// These parts are uploaded concurrently while the next one fills, so the data never takes more memory than 4
+	// parts. Data that exceeds the part limit of one object continues in further objects.
 	senders = 3
 )
 
-// put stores what the program writes, or the directory: all of it, or nothing.
+// put stores the program's output or the directory, either completely or not at all.
 func put(ctx context.Context, bucket *bucket, t *task, reports *reports) (result, error) {
 	series, err := bucket.beginSeries(ctx, t.Key)
 	if err != nil {
@@ -46,7 +46,7 @@ func (t *task) send(ctx context.Context, series *series, reports *reports) (resu
 	head := &head{}
 	said, err := t.produce(parts.ctx, io.MultiWriter(raw, encoded), head)
 	if failed := parts.failure(); failed != nil {
-		// The program saw but a broken pipe.
+		// The program saw only a broken pipe.
 		return result{}, failed
 	}
 	if err != nil {
@@ -65,7 +65,7 @@ func (t *task) send(ctx context.Context, series *series, reports *reports) (resu
 	}, nil
 }
 
-// produce writes what is put; of a program the beginning goes to head as well.
+// produce writes the data to upload. The start of a program's output is also copied to head.
 func (t *task) produce(ctx context.Context, to io.Writer, head io.Writer) (string, error) {
 	if t.Directory != "" {
 		return "", t.Directory.pack(ctx, to)
@@ -73,9 +73,9 @@ func (t *task) produce(ctx context.Context, to io.Writer, head io.Writer) (strin
 	return t.Program.produce(ctx, io.MultiWriter(to, head))
 }
 
-// parts cuts what is written into parts and sends them, a few at once.
+// parts is a writer that splits the data into parts, and uploads several concurrently.
 type parts struct {
-	// Ends when a part can't be sent.
+	// This context is cancelled when the upload of a part fails.
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 	series *series
@@ -118,7 +118,7 @@ func (p *parts) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-// push has the filled part sent, and waits for a buffer that is free.
+// push starts the upload of the filled part, and waits for a free buffer.
 func (p *parts) push() error {
 	if p.series.last.isFull() {
 		if err := p.wait(); err != nil {
@@ -149,14 +149,14 @@ func (p *parts) push() error {
 	}
 }
 
-// wait ends when all parts so far are sent.
+// wait returns when all parts so far are uploaded.
 func (p *parts) wait() error {
 	sent := p.group
 	p.group = &errgroup.Group{}
 	return sent.Wait()
 }
 
-// finish sends what is left, of nothing too, and has the store put the parts together.
+// finish uploads the last part, even if there is no data at all, and completes the multipart upload.
 func (p *parts) finish() error {
 	if len(p.now) > 0 || p.series.last.isEmpty() {
 		if err := p.push(); err != nil {

@@ -14,15 +14,15 @@ import (
 )
 
 const (
-	// usual is what plugins send when their user names no region.
+	// usual is the default region, which plugins send if the user names none.
 	usual = "us-east-1"
-	// regionName is set by AWS beside the role of a Pod.
+	// regionName is the variable that AWS sets together with a Pod's role.
 	regionName = "AWS_REGION"
 	regionOf   = "X-Amz-Bucket-Region"
 )
 
-// region is the bucket's. Amazon S3 refuses requests that are signed for another one, but tells anybody which it is, also
-// together with a refusal (API reference, "HeadBucket"). Stores of others mostly take the usual name.
+// region returns the bucket's region. Amazon S3 refuses requests that are signed for another region, but reports
+// the right one even in a refusal (API reference, "HeadBucket"). Most other object stores accept the default.
 func (s *store) region(ctx context.Context, options s3.Options) string {
 	if cmp.Or(s.Region, usual) != usual || !s.isAmazons() {
 		return s.Region
@@ -35,14 +35,14 @@ func (s *store) region(ctx context.Context, options s3.Options) string {
 	case err == nil:
 		return cmp.Or(aws.ToString(found.BucketRegion), options.Region)
 	case errors.As(err, &refused):
-		// A store that is busy names none.
+		// A busy object store reports no region.
 		return cmp.Or(refused.Response.Header.Get(regionOf), s.Region, usual)
 	default:
 		return cmp.Or(s.Region, usual)
 	}
 }
 
-// near is the region of the Pod, whose endpoints can be reached where others can't.
+// near returns the Pod's region. Its endpoints may be reachable when those of other regions aren't.
 func (s *store) near() string { return cmp.Or(os.Getenv(regionName), s.Region, usual) }
 
 func (s *store) isAmazons() bool {

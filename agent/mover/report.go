@@ -10,28 +10,28 @@ import (
 	"time"
 )
 
-// pace is how often progress is told.
+// pace is the interval between progress reports.
 const pace = 500 * time.Millisecond
 
-// reports writes what happens, one line each.
+// reports writes events, one per line.
 type reports struct {
 	lock sync.Mutex
 	out  *json.Encoder
 }
 
 type report struct {
-	// Bytes that went through so far, before compression.
+	// Bytes is the amount processed so far, before compression.
 	Bytes *int64   `json:"bytes,omitempty"`
 	Done  *result  `json:"done,omitempty"`
 	Error *problem `json:"error,omitempty"`
 }
 
-// problem is why a task failed.
+// problem describes why a task failed.
 type problem struct {
 	Message string `json:"message"`
-	// Retryable when trying again may help.
+	// Retryable is true if another attempt may succeed.
 	Retryable bool `json:"retryable"`
-	// Missing when there is no such object.
+	// Missing is true if the object doesn't exist.
 	Missing bool `json:"missing"`
 }
 
@@ -39,7 +39,7 @@ func newReports(out io.Writer) *reports {
 	return &reports{out: json.NewEncoder(out)}
 }
 
-// tell writes a line; if nobody reads it any more, the end of standard input ends the task.
+// tell writes one line. Errors are ignored: if the agent is gone, EOF on standard input ends the task.
 func (r *reports) tell(said report) {
 	r.lock.Lock()
 	defer r.lock.Unlock()
@@ -57,7 +57,7 @@ func (r *reports) failed(err error) {
 	}})
 }
 
-// follow tells how far a counter is until the context ends.
+// follow reports a counter's progress until the context is cancelled.
 func (r *reports) follow(ctx context.Context, counter *atomic.Int64) {
 	ticker := time.NewTicker(pace)
 	defer ticker.Stop()

@@ -11,13 +11,13 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 )
 
-// later matches the end of the keys of objects that go on from another one.
+// later matches the key suffix of continuation objects.
 var later = regexp.MustCompile(`\.continued-\d{4,}$`)
 
-// continued is the key of the object with that number, from 2 on, of those that hold what was put under a key.
+// continued returns the key of a continuation object. Their numbers start at 2.
 func continued(key string, number int) string { return fmt.Sprintf("%s.continued-%04d", key, number) }
 
-// whole names each of what was put once, in however many objects it is.
+// whole returns one key for each upload, without its continuation objects.
 func whole(keys []string) []string {
 	for i, key := range keys {
 		keys[i] = later.ReplaceAllString(key, "")
@@ -26,11 +26,11 @@ func whole(keys []string) []string {
 	return slices.Compact(keys)
 }
 
-// series is what becomes of what is put: an object, and others that go on from it once it has all that a store takes.
+// series is the upload of one key: a first object, and continuation objects once that has reached the part limit.
 type series struct {
 	bucket *bucket
 	key    string
-	// first is complete after all others: who sees it can read everything.
+	// first is completed last, so a reader that sees it can read all the data.
 	first, last *upload
 	count       int
 }
@@ -43,7 +43,7 @@ func (b *bucket) beginSeries(ctx context.Context, key string) (*series, error) {
 	return &series{bucket: b, key: key, first: first, last: first, count: 1}, nil
 }
 
-// goOn begins the next object.
+// goOn starts the next continuation object.
 func (s *series) goOn(ctx context.Context) error {
 	if s.last != s.first {
 		if err := s.last.complete(ctx); err != nil {
@@ -68,7 +68,7 @@ func (s *series) complete(ctx context.Context) error {
 	return s.first.complete(ctx)
 }
 
-// abort lets the store throw away what it got, also when the task was cancelled.
+// abort discards what was uploaded, even if the task was cancelled.
 func (s *series) abort(ctx context.Context) {
 	s.first.abort(ctx)
 	if s.last != s.first {
@@ -82,7 +82,7 @@ func (s *series) abort(ctx context.Context) {
 	}
 }
 
-// joined reads all that was put under a key, from one object after the other.
+// joined reads an object and its continuation objects as one stream.
 type joined struct {
 	ctx      context.Context
 	bucket   *bucket
@@ -92,7 +92,7 @@ type joined struct {
 	now      io.ReadCloser
 }
 
-// join begins to read what was put.
+// join starts to read an object and its continuation objects.
 func (b *bucket) join(ctx context.Context, key string, expected *sums) (io.ReadCloser, error) {
 	first, err := b.stream(ctx, key)
 	if err != nil {
@@ -118,7 +118,7 @@ func (j *joined) Read(into []byte) (int, error) {
 		next, err := j.bucket.stream(j.ctx, continued(j.key, j.count+1))
 		var missing *missingError
 		if errors.As(err, &missing) {
-			// Whoever compares sizes says so.
+			// The caller's size check reports this.
 			return 0, io.EOF
 		}
 		if err != nil {
@@ -130,7 +130,7 @@ func (j *joined) Read(into []byte) (int, error) {
 	}
 }
 
-// goesOn tells whether there is more than was read, after an object that is full.
+// goesOn reports whether a continuation object follows a full object.
 func (j *joined) goesOn() bool {
 	return j.at < j.size && j.at == int64(j.count)*int64(j.bucket.parts)*partBytes
 }

@@ -9,7 +9,8 @@ import (
 
 const encodings = "Accept-Encoding"
 
-// leaveUnsigned keeps a header out of the signature that Google Cloud Storage changes before it looks at that.
+// leaveUnsigned excludes a header from the signature, because Google Cloud Storage changes it before verifying the
+// signature.
 func leaveUnsigned(stack *middleware.Stack) error {
 	var kept []string
 	hide := middleware.FinalizeMiddlewareFunc("HideEncodings",

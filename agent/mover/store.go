@@ -19,7 +19,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	"github.com/aws/smithy-go/middleware"
-	// Well-known authorities, for images that have none, as Redis' own.
+	// Bundles the public root CAs for images that have none, such as the official Redis image.
 	_ "golang.org/x/crypto/x509roots/fallback"
 	"golang.org/x/sys/unix"
 )
@@ -27,47 +27,48 @@ import (
 const (
 	attempts = 10
 	patience = 10 * time.Second
-	// Without an acknowledgement of what was sent, a connection is over: a network that swallows
-	// packets must not hold an operation for a quarter of an hour.
+	// A connection fails if sent data is not acknowledged for this long. Otherwise a network that drops packets
+	// would block an operation for 15 minutes.
 	unacknowledged = 30 * time.Second
 	answer         = time.Minute
-	// So many times as long a store may take to put the parts of an object together (Amazon S3 API reference,
+	// Completing a multipart upload may take this many times the normal timeout (Amazon S3 API reference,
 	// "CompleteMultipartUpload": several minutes).
 	assembling = 30
-	// Of an object that is read as a whole.
+	// The maximum size of an object that is read into memory.
 	smallBytes = 4 << 20
 )
 
-// store is an S3 store and who may use it.
+// store describes an S3 object store and its credentials.
 type store struct {
-	// Endpoint is a URL; empty for AWS's own of the region.
+	// Endpoint is a URL. If it is empty, the AWS endpoint of the region is used.
 	Endpoint string `json:"endpoint"`
 	Region   string `json:"region"`
 	Bucket   string `json:"bucket"`
-	// CA in PEM that signed the endpoint's certificate; none for the well-known ones.
+	// CA is the PEM certificate that signed the endpoint's certificate. If it is empty, the public root CAs are
+	// used.
 	CA        []byte `json:"ca"`
 	AccessKey string `json:"accessKey"`
 	SecretKey string `json:"secretKey"`
-	// SessionToken of a key that ends.
+	// SessionToken belongs to temporary credentials.
 	SessionToken string `json:"sessionToken"`
-	// Attempts of each request, when not the usual number.
+	// Attempts overrides the default number of attempts for each request.
 	Attempts int `json:"attempts"`
-	// silence that is borne, when not the usual one.
+	// silence overrides the default timeout for a stalled connection.
 	silence time.Duration
-	// answer that is waited for, when not for the usual time.
+	// answer overrides the default response timeout.
 	answer time.Duration
-	// parts that an object has at most, when not the usual number.
+	// parts overrides the maximum number of parts of an object.
 	parts int
 }
 
-// bucket is where objects are.
+// bucket is a client for one bucket.
 type bucket struct {
 	client   *s3.Client
 	name     string
 	attempts int
 	silence  time.Duration
 	parts    int
-	// patient waits for answers that take a store long.
+	// patient is the HTTP client for requests with a long response timeout.
 	patient *http.Client
 }
 
@@ -92,7 +93,7 @@ func (s *store) open(ctx context.Context) (*bucket, error) {
 		Credentials: access,
 		HTTPClient:  client,
 		Retryer:     retry.NewStandard(func(o *retry.StandardOptions) { o.MaxAttempts = tries }),
-		// Stores of others don't know the newer checksums; ours are in the manifest.
+		// Other object stores don't support the newer checksums. UPM's own are in the manifest.
 		RequestChecksumCalculation: aws.RequestChecksumCalculationWhenRequired,
 		ResponseChecksumValidation: aws.ResponseChecksumValidationWhenRequired,
 		APIOptions:                 []func(*middleware.Stack) error{leaveUnsigned},
@@ -115,7 +116,7 @@ func (s *store) open(ctx context.Context) (*bucket, error) {
 	}, nil
 }
 
-// patiently is an option of requests whose answers take a store long.
+// patiently is a request option that selects the long response timeout.
 func (b *bucket) patiently(options *s3.Options) { options.HTTPClient = b.patient }
 
 func (s *store) transport() (*http.Transport, error) {
@@ -131,7 +132,7 @@ func (s *store) transport() (*http.Transport, error) {
 		},
 	}
 	transport := &http.Transport{
-		// As the container's environment says: HTTPS_PROXY, NO_PROXY.
+		// The proxy comes from the container's HTTPS_PROXY and NO_PROXY.
 		Proxy:                 http.ProxyFromEnvironment,
 		DialContext:           dialer.DialContext,
 		TLSHandshakeTimeout:   patience,
@@ -142,14 +143,15 @@ func (s *store) transport() (*http.Transport, error) {
 	if len(s.CA) > 0 {
 		pool := x509.NewCertPool()
 		if !pool.AppendCertsFromPEM(s.CA) {
-			return nil, errors.New("the store's CA holds no certificate in PEM")
+			return nil, errors.New("the object store's CA has no PEM certificate")
 		}
 		transport.TLSClientConfig = &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}
 	}
 	return transport, nil
 }
 
-// trusting is for the service that lends roles: it is often of somebody else than the store, whose authority then doesn't know it.
+// trusting is for the token service (STS). It often has another provider than the object store, so the store's CA
+// alone can't verify it.
 func (s *store) trusting(transport *http.Transport) (*http.Transport, error) {
 	if len(s.CA) == 0 {
 		return transport, nil
@@ -209,7 +211,7 @@ func (b *bucket) objects(ctx context.Context, prefix string) ([]string, error) {
 	return keys, nil
 }
 
-// remove removes the objects whose keys begin so, and what was sent of others that never came to be.
+// remove deletes the objects with this key prefix, and aborts the incomplete uploads with it.
 func (b *bucket) remove(ctx context.Context, prefix string) ([]string, error) {
 	if err := b.abandon(ctx, prefix); err != nil {
 		return nil, err

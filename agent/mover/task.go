@@ -5,40 +5,40 @@ import (
 	"fmt"
 )
 
-// task is what the agent wants.
+// task is the agent's request.
 type task struct {
 	// Verb is put, get, check, write, read, list, unfinished or remove.
 	Verb  string `json:"verb"`
 	Store store  `json:"store"`
-	// Key of the object; of list, unfinished and remove the beginning of keys.
+	// Key is the object's key. For list, unfinished and remove, it is a key prefix.
 	Key      string   `json:"key"`
 	Encoding encoding `json:"encoding"`
-	// Program whose output is put, or that is fed what is got.
+	// Program produces the data for put, or consumes the data of get.
 	Program program `json:"program"`
-	// Directory that is put, or that is filled with what is got, in the place of a program.
+	// Directory is uploaded by put or filled by get, instead of running a program.
 	Directory directory `json:"directory"`
-	// Next reads what a program that is fed writes; none when nobody does.
+	// Next is an optional second program, which reads the output of Program during get.
 	Next *program `json:"next"`
-	// Expected of what is got or checked.
+	// Expected has the sizes and checksums that get and check verify.
 	Expected *sums `json:"expected"`
-	// Content of what is written.
+	// Content is the data for write.
 	Content []byte `json:"content"`
 }
 
-// result is how a task ended.
+// result is the outcome of a task.
 type result struct {
 	Sums *sums `json:"sums,omitempty"`
-	// Content of what was read.
+	// Content is the data that read returns.
 	Content []byte `json:"content,omitempty"`
-	// Keys that there are, or that were removed.
+	// Keys are the keys that were listed or removed.
 	Keys []string `json:"keys,omitempty"`
-	// Head is how the bytes that were put begin.
+	// Head is the start of the data that put uploaded.
 	Head string `json:"head,omitempty"`
 	// Said is the end of what the program wrote to its standard error.
 	Said string `json:"said,omitempty"`
 }
 
-// sums are sizes and SHA-256 digests: of what is stored, and of what that stands for.
+// sums has the sizes and SHA-256 digests of the stored data and of the original data.
 type sums struct {
 	StoredBytes  int64  `json:"storedBytes"`
 	StoredSHA256 string `json:"storedSha256"`
@@ -69,7 +69,7 @@ func (t *task) do(ctx context.Context, reports *reports) (result, error) {
 		keys, err := bucket.remove(ctx, t.Key)
 		return result{Keys: keys}, err
 	default:
-		return result{}, fmt.Errorf("verb %q is not known", t.Verb)
+		return result{}, fmt.Errorf("verb %q is unknown", t.Verb)
 	}
 }
 

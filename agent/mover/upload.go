@@ -16,27 +16,27 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 )
 
-// begin makes a multipart upload, which nobody sees until it is complete.
+// begin starts a multipart upload, which is invisible until it is completed.
 func (b *bucket) begin(ctx context.Context, key string) (*upload, error) {
-	// The store may have made it when the task is cancelled, and only who knows its id can abort it.
+	// This request outlasts a cancellation: the upload may already exist, and aborting it needs its id.
 	ctx, stop := outlasting(ctx)
 	defer stop()
 	made, err := b.client.CreateMultipartUpload(ctx, &s3.CreateMultipartUploadInput{Bucket: &b.name, Key: &key})
 	if err != nil {
 		return nil, explain(err, b.where(key))
 	}
-	// Never moved: senders write into it.
+	// This slice must never be reallocated, because concurrent uploads write into it.
 	return &upload{bucket: b, key: key, id: made.UploadId, sent: make([]types.CompletedPart, 0, b.parts)}, nil
 }
 
-// outlasting is a context that ends a while after the given one.
+// outlasting returns a context that is cancelled some time after the given one.
 func outlasting(ctx context.Context) (context.Context, context.CancelFunc) {
 	longer, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	stop := context.AfterFunc(ctx, func() { time.AfterFunc(grace, cancel) })
 	return longer, func() { stop(); cancel() }
 }
 
-// upload is an object that becomes.
+// upload is a multipart upload in progress.
 type upload struct {
 	bucket *bucket
 	key    string
@@ -48,7 +48,7 @@ type upload struct {
 func (u *upload) isEmpty() bool { return len(u.sent) == 0 }
 func (u *upload) isFull() bool  { return len(u.sent) == cap(u.sent) }
 
-// reserve gives the next part its number, and a place for what the store says of it.
+// reserve returns the next part's number, and a slot for the object store's response.
 func (u *upload) reserve(size int) (int32, *types.CompletedPart) {
 	u.sent = append(u.sent, types.CompletedPart{})
 	u.bytes += int64(size)
@@ -66,8 +66,8 @@ func (u *upload) part(ctx context.Context, number int32, content []byte) (types.
 	return types.CompletedPart{ETag: sent.ETag, PartNumber: &number}, nil
 }
 
-// digest is what a store wants of an object that nobody may change for a time (S3 Object Lock). All stores know this
-// one, unlike the newer checksums.
+// digest returns the MD5 checksum that S3 Object Lock requires. All object stores support it, unlike the newer
+// checksums.
 func digest(content []byte) *string {
 	sum := md5.Sum(content)
 	return aws.String(base64.StdEncoding.EncodeToString(sum[:]))
@@ -83,7 +83,7 @@ func (u *upload) complete(ctx context.Context) error {
 	return explain(err, u.bucket.where(u.key))
 }
 
-// isThere tells whether a store that knows no such upload has completed it before, and its answer was lost.
+// isThere reports whether an unknown upload was in fact completed by an earlier attempt whose response was lost.
 func (u *upload) isThere(ctx context.Context, err error) bool {
 	var said smithy.APIError
 	if !errors.As(err, &said) || said.ErrorCode() != "NoSuchUpload" {
@@ -93,7 +93,7 @@ func (u *upload) isThere(ctx context.Context, err error) bool {
 	return err == nil && aws.ToInt64(found.ContentLength) == u.bytes
 }
 
-// abort lets the store throw away what it got. The task may have been cancelled: this is done nevertheless.
+// abort discards the uploaded parts, even if the task was cancelled.
 func (u *upload) abort(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
 	defer cancel()
@@ -102,8 +102,9 @@ func (u *upload) abort(ctx context.Context) {
 	})
 }
 
-// unfinished lists the keys of uploads that were begun and neither completed nor aborted, as when the store could not
-// be reached any more: nobody sees them, and somebody pays for them. Where that may not be asked, there are none.
+// unfinished lists the keys of uploads that were neither completed nor aborted, for example because the object
+// store became unreachable. They are invisible, but cost money. The list is empty if the object store refuses the
+// request.
 func (b *bucket) unfinished(ctx context.Context, prefix string) ([]string, error) {
 	keys := []string{}
 	err := b.eachUpload(ctx, prefix, func(one types.MultipartUpload) error {
@@ -113,7 +114,7 @@ func (b *bucket) unfinished(ctx context.Context, prefix string) ([]string, error
 	return whole(keys), err
 }
 
-// abandon aborts them.
+// abandon aborts those uploads.
 func (b *bucket) abandon(ctx context.Context, prefix string) error {
 	return b.eachUpload(ctx, prefix, func(one types.MultipartUpload) error {
 		_, err := b.client.AbortMultipartUpload(ctx, &s3.AbortMultipartUploadInput{
@@ -142,7 +143,7 @@ func (b *bucket) eachUpload(ctx context.Context, prefix string, do func(types.Mu
 	return nil
 }
 
-// refuses tells whether the store may not be asked that, or can't answer it.
+// refuses reports whether the object store forbids the request or doesn't implement it.
 func refuses(err error) bool {
 	var answer *smithyhttp.ResponseError
 	return errors.As(err, &answer) && (answer.HTTPStatusCode() == http.StatusForbidden || answer.HTTPStatusCode() == http.StatusNotImplemented)

@@ -193,7 +193,7 @@ class MoverStoreIT {
         .isInstanceOfSatisfying(
             PluginException.class,
             refused -> assertThat(refused.kind()).isEqualTo(PluginException.Kind.USER))
-        .hasMessageContaining("the key is another one, or the data are damaged");
+        .hasMessageContaining("the encryption key is wrong, or the data are damaged");
   }
 
   @Test
