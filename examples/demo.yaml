@@ -1,5 +1,5 @@
-# What `./upm up` creates: three MySQL units, one source and two replicas; a write is acknowledged when a replica has it, too.
-# The passwords are in the Secret demo-secret (a key for each user), which `./upm up` makes with random ones.
+# `./upm up` creates this: three MySQL units, one source and two replicas. A write is acknowledged when a replica has it too.
+# The passwords are in the Secret demo-secret, with one key for each user. `./upm up` generates them.
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: UnitSet
 metadata:

@@ -7,7 +7,7 @@ metadata:
 type: Opaque
 stringData:
   admin: change-me-1
-  # What nodes log in at each other with.
+  # The password that the nodes use to authenticate to each other.
   replication: change-me-2
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2

@@ -26,5 +26,5 @@ spec:
   secret: {name: reports-secret, mountPath: /SECRET_MOUNT}
   topology:
     mode: rpl_async
-    # One port of every Kubernetes node leads to the source, another to the replicas.
+    # Every Kubernetes node gets one port for the source, and another for the replicas.
     service: {type: NodePort}

@@ -1,5 +1,5 @@
-# Replication between MySQL servers that don't run in Kubernetes. UPM sets it up, keeps it going, and leads the Services
-# legacy-readwrite and legacy-readonly to whoever is source and replica.
+# Replication between MySQL servers that run outside Kubernetes. UPM sets it up and maintains it. The Service legacy-readwrite routes
+# to the source, and legacy-readonly to the replicas.
 #
 # The servers need GTIDs (gtid_mode=ON, enforce_gtid_consistency=ON) and different values of server_id. Both users must exist on
 # each of them: "replication" with REPLICATION SLAVE; "admin" with RELOAD, PROCESS, REPLICATION SLAVE, REPLICATION CLIENT,

@@ -1,11 +1,11 @@
-# A replication group of three: it elects its primary itself, and a write is acknowledged when two of them have received it.
+# Group Replication with three members. The group elects its primary, and a write is acknowledged when two members have received it.
 # Clients write to Service ledger-readwrite and read from ledger-readonly.
 apiVersion: v1
 kind: Secret
 metadata:
   name: ledger-secret
 type: Opaque
-# One key for each database user. Change them, or make the Secret in another way.
+# One key for each database user. Change the passwords, or create the Secret in another way.
 stringData:
   root: change-me-1
   replication: change-me-2
@@ -19,7 +19,7 @@ metadata:
 spec:
   type: mysql
   version: "8.0.33"
-  # An odd number: 3 bear the loss of one, 5 that of two.
+  # Use an odd number: 3 members tolerate one failure, and 5 tolerate two.
   units: 3
   resources:
     requests: {cpu: 500m, memory: 2Gi}
@@ -27,7 +27,7 @@ spec:
   storages:
     - {name: data, mountPath: /DATA_MOUNT, size: 20Gi}
   secret: {name: ledger-secret, mountPath: /SECRET_MOUNT}
-  # Members on one node are lost together.
+  # Members on the same node would fail together.
   podAntiAffinityPreset: soft
   topology:
     mode: group_replication

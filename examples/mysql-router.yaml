@@ -1,11 +1,11 @@
 # Two MySQL Routers in front of a source and its replica.
-# Clients connect to Service tickets-router-svc: 6446 writes, 6447 writes by the X protocol, 6448 reads.
+# Clients connect to the Service tickets-router-svc: port 6446 for writes, 6447 for writes with the X protocol, and 6448 for reads.
 apiVersion: v1
 kind: Secret
 metadata:
   name: tickets-secret
 type: Opaque
-# One key for each database user. Change them, or make the Secret in another way.
+# One key for each database user. Change the passwords, or create the Secret in another way.
 stringData:
   root: change-me-1
   replication: change-me-2

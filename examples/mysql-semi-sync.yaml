@@ -1,11 +1,11 @@
-# A replicated MySQL in one manifest: the runtime makes the MysqlReplication "orders" and keeps it.
+# MySQL with semi-synchronous replication. The runtime creates and maintains the MysqlReplication "orders".
 # Clients write to Service orders-readwrite and read from orders-readonly.
 apiVersion: v1
 kind: Secret
 metadata:
   name: orders-secret
 type: Opaque
-# One key for each database user. Change them, or make the Secret in another way.
+# One key for each database user. Change the passwords, or create the Secret in another way.
 stringData:
   root: change-me-1
   replication: change-me-2
@@ -29,7 +29,7 @@ spec:
     - {name: log, mountPath: /LOG_MOUNT, size: 2Gi}
   secret: {name: orders-secret, mountPath: /SECRET_MOUNT}
   env:
-    # Names of the database users; these are what they are called when nothing is said.
+    # The names of the database users. These are the defaults.
     - {name: ADM_USER, value: root}
     - {name: REPL_USER, value: replication}
     - {name: MON_USER, value: monitor}

@@ -6,7 +6,7 @@ metadata:
 type: Opaque
 stringData:
   postgres: change-me-1
-  # What standbys log in with.
+  # The password that standbys use for replication.
   replication: change-me-2
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2

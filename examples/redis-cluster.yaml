@@ -1,5 +1,5 @@
-# Six units of Redis Cluster: three shards, each with a replica that takes over when its source fails. For clients that know
-# Redis Cluster; they begin at the Service cart-readwrite. More units, two at a time, are more shards, and get their part of the keys.
+# Redis Cluster with six units: three shards, each with a replica that takes over when its source fails. Clients must support Redis
+# Cluster, and use the Service cart-readwrite as their seed. Every two further units add a shard, and the slots are rebalanced.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -7,7 +7,7 @@ metadata:
 type: Opaque
 stringData:
   admin: change-me-1
-  # Whom clients are that give a password and no name.
+  # The default user, for clients that send a password without a user name.
   default: change-me-2
   replication: change-me-3
   monitor: change-me-4

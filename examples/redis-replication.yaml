@@ -1,4 +1,4 @@
-# Three units of Redis, one of which takes writes. A write that "WAIT 1" confirmed outlives the loss of any unit.
+# Three Redis units: one source and two replicas. A write that "WAIT 1" has confirmed survives the loss of any one unit.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -6,7 +6,7 @@ metadata:
 type: Opaque
 stringData:
   admin: change-me-1
-  # Whom clients are that give a password and no name.
+  # The default user, for clients that send a password without a user name.
   default: change-me-2
   replication: change-me-3
   monitor: change-me-4

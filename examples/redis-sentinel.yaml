@@ -1,4 +1,4 @@
-# Three units of Redis with a Sentinel beside each. Clients ask the Sentinels (sessions-headless-svc:26379) for "sessions".
+# Three Redis units, each with a Sentinel in its Pod. Clients ask the Sentinels (sessions-headless-svc:26379) for "sessions".
 apiVersion: v1
 kind: Secret
 metadata:
@@ -6,7 +6,7 @@ metadata:
 type: Opaque
 stringData:
   admin: change-me-1
-  # Whom clients are that give a password and no name, to the Sentinels, too.
+  # The default user, for clients that send a password without a user name. The Sentinels accept it too.
   default: change-me-2
   replication: change-me-3
   monitor: change-me-4

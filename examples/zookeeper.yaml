@@ -6,7 +6,7 @@ metadata:
 type: Opaque
 stringData:
   admin: change-me-1
-  # What members log in at each other with.
+  # The password that the members use to authenticate to each other.
   replication: change-me-2
   # For applications that log in.
   client: change-me-3

@@ -6,30 +6,30 @@ image:
 # Image with the agent, which an init container copies into each database Pod.
 agentImage:
   reference: upm.local/upm-agent:0.1.0
-  # How Pods that are there get another one. InPlace: an ephemeral container of the new image puts it beside the running one, which makes
-  # way; no Pod is replaced and no database restarted. WithPod: when the Pod is replaced for another reason.
+  # How existing Pods get a new agent. InPlace: an ephemeral container installs it and the running agent restarts from it, so no Pod is
+  # replaced and no database is restarted. WithPod: only when the Pod is replaced for another reason.
   changes: InPlace
 
 imagePullSecrets: []
 
-# The only architecture that the images above, or those of your engines, are for, as nodes name it: amd64 or arm64. In a cluster with
-# other nodes, too, the runtime and new Pods of databases then keep to these; what a UnitSet says about kubernetes.io/arch itself holds.
+# Set this to amd64 or arm64 if the images above, or those of your engines, exist for only one architecture. The runtime and new
+# database Pods are then scheduled only on such nodes. A UnitSet's own rule for kubernetes.io/arch takes precedence.
 architecture: ""
 
-# Images of engines in place of their plugins' own, by engine and version, such as for a private registry:
+# Overrides the plugins' default engine images, by engine and version, for example for a private registry:
 #   imageOverrides:
 #     ENGINE:
 #       "1.2.3": registry.example.com/engine:1.2.3
 #       1.x: registry.example.com/engine:{version}
 imageOverrides: {}
 
-# Plugins that are installed as objects of kind Plugin.
+# Settings for plugins that are installed as Plugin objects.
 plugins:
-  # What is asked of every plugin's signature; a Plugin's own signaturePolicy can only ask for more.
-  # Required: by one of trustedKeys. IfPresent: one that is there must be right, as soon as a key is trusted. None.
+  # The signature policy for all plugins. A Plugin's own signaturePolicy can only be stricter. Required: one of trustedKeys must have
+  # signed it. IfPresent: a signature must be valid if there is one and any key is trusted. None: signatures aren't checked.
   signaturePolicy: IfPresent
-  # What is asked of the TCK reports of plugins that are installed; those of the runtime's image are its builder's business.
-  # IfPresent: one that is there must prove what the plugin can do. Required: and there must be one.
+  # The policy for the TCK reports of installed plugins. It doesn't apply to plugins in the runtime's image. IfPresent: a report, if
+  # there is one, must cover the plugin's features. Required: there must also be a report.
   tckPolicy: IfPresent
   # Public keys in PEM, Ed25519 or ECDSA with P-256:
   #   trustedKeys:
@@ -37,24 +37,24 @@ plugins:
   #       publicKey: |
   #         -----BEGIN PUBLIC KEY-----
   trustedKeys: []
-  # Certificates in PEM of authorities whose servers plugins may come from, beside those that Java trusts.
+  # CA certificates in PEM for the servers that plugins are downloaded from, in addition to those that Java trusts.
   authorities: ""
-  # Registries, as host:port, that are asked without TLS.
+  # Registries, as host:port, that are accessed without TLS.
   unencryptedRegistries: []
   cache:
-    # Where fetched plugins are kept. By default it goes with the Pod, which fetches them again when it is replaced; a claim (with
-    # ReadWriteMany where replicas run on several nodes) keeps them, so that the source need not be there then.
+    # The cache of downloaded plugins. By default it is lost with the Pod, and the next Pod downloads them again. A PVC keeps them, so
+    # the source doesn't have to be available then. It needs ReadWriteMany if the replicas run on several nodes.
     existingClaim: ""
     sizeLimit: 1Gi
 
-# What `upm assemble` wrote, set with --set-file lock=upm.lock: exactly those plugins serve, and none that the image brings along.
+# The lock file from `upm assemble`; set it with --set-file lock=upm.lock. Only its plugins are loaded, and none from the image.
 lock: ""
 
-# One is at work, the others stand by.
+# One replica is the leader, and the others are standbys.
 replicas: 2
 
-# How long after the leader's node is lost another one takes over. The leader pauses when the API server hasn't answered for four fifths of
-# it, and restarts after twice as long: raise it where the API server is often that slow.
+# The duration of the leader's lease: how long a standby waits to take over when the leader's node is lost. The leader pauses when the
+# API server hasn't answered for four fifths of it, and restarts after twice as long. Raise it if the API server is often that slow.
 leaseSeconds: 5
 
 resources:
@@ -65,37 +65,37 @@ resources:
     memory: 512Mi
 
 webhook:
-  # Refuses bad objects at once. Without it the same sentences stand in their conditions.
+  # Rejects invalid objects when they are applied. Without the webhook, the same messages appear in their conditions.
   enabled: true
-  # Ignore: while the runtime is away, objects are accepted, and judged by the runtime when it is back; the sentence stands in
-  # their conditions then, and nothing is changed for a bad one. So databases can be scaled, paused and deleted at any time.
-  # Fail: they are refused meanwhile, deletion excepted.
+  # What happens while the runtime is unavailable. Ignore: objects are accepted, so databases can be scaled, paused and deleted at any
+  # time. The runtime validates them later; it reports an invalid one in its conditions and changes nothing for it. Fail: all changes
+  # except deletions are rejected.
   failurePolicy: Ignore
-  # Where the runtime listens. Firewalls of managed control planes often let only some ports through to nodes, such as 10250.
+  # The webhook's port. Firewalls of managed control planes often allow only some ports to the nodes, such as 10250.
   port: 8443
 
-# Where the control plane reaches nodes only, and no Pods (EKS with an overlay network). Ports are then the nodes' own.
+# Enable this if the control plane can reach nodes but not Pods (EKS with an overlay network). The runtime then uses the nodes' ports.
 hostNetwork: false
 
-# How plugins are fetched from outside.
+# The HTTP proxy for plugin downloads.
 proxy:
-  # With a port: http://proxy.example.com:3128
+  # Include the port: http://proxy.example.com:3128
   url: ""
-  # Hosts, domains (.example.com) and networks (10.0.0.0/8) that are reached without; those of the cluster are anyway.
+  # Hosts, domains (.example.com) and networks (10.0.0.0/8) that bypass the proxy. Addresses in the cluster always do.
   except: []
 
 podDisruptionBudget:
   enabled: true
 
 metrics:
-  # Where the runtime's metrics and health are told.
+  # The port of the runtime's metrics and health endpoints.
   port: 8080
   # Annotations of the metrics Service.
   annotations: {}
-  # What follows needs the resource kinds of the Prometheus operator; labels are what your Prometheus selects by.
+  # The monitors and rules need the CRDs of the Prometheus operator. Set labels to what your Prometheus selects.
   # Metrics of the runtime.
   serviceMonitor: {enabled: false, interval: 30s, labels: {}}
-  # Metrics of the agents beside all databases, in all namespaces.
+  # Metrics of the agents in all database Pods, in all namespaces.
   podMonitor: {enabled: false, interval: 30s, labels: {}}
   # Alerts.
   rules: {enabled: false, labels: {}}

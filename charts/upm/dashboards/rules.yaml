@@ -1,4 +1,4 @@
-# Alerts, as groups of a PrometheusRule. Put into one by templates/monitoring.yaml.
+# The alert groups. templates/monitoring.yaml wraps them in a PrometheusRule.
 - name: upm-runtime
   rules:
     - alert: UpmRuntimeAbsent
@@ -6,22 +6,22 @@
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "No runtime is heard"
-        description: "No process of upm-runtime answers. Databases serve; nothing is changed, failed over or reported meanwhile."
+        summary: "The UPM runtime is down"
+        description: "No upm-runtime Pod reports metrics. Databases keep running, but UPM makes no changes, failovers or status updates."
     - alert: UpmNoLeader
       expr: 'max(upm_leader) == 0'
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "No runtime leads"
-        description: "Processes of upm-runtime answer and none holds the lease: see kubectl -n upm-system get lease upm-runtime."
+        summary: "The UPM runtime has no leader"
+        description: "upm-runtime is running, but no Pod holds the lease. Run kubectl -n upm-system get lease upm-runtime."
     - alert: UpmReconcileErrors
       expr: 'sum by (kind) (rate(upm_reconcile_seconds_count{outcome="error"}[10m])) > 0'
       for: 15m
       labels: {severity: warning}
       annotations:
         summary: "Reconciling {{ $labels.kind }} fails"
-        description: "It is tried again and again: see the log of upm-runtime."
+        description: "The runtime keeps retrying. Check the log of upm-runtime."
     - alert: UpmUnitSetsNotReady
       expr: 'max(upm_unitsets{ready="false"}) > 0'
       for: 15m
@@ -34,22 +34,22 @@
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $value }} agents are silent"
-        description: "Their databases may serve: see the condition AgentConnected of the Units."
+        summary: "{{ $value }} agents are unreachable"
+        description: "Their databases may still be running. Check the condition AgentConnected of the Units."
     - alert: UpmBackupTooOld
       expr: 'time() - max by (schedule_namespace, schedule) (upm_backup_due_timestamp_seconds) > 2 * 3600'
       for: 5m
       labels: {severity: warning}
       annotations:
         summary: "The last good backup of {{ $labels.schedule_namespace }}/{{ $labels.schedule }} is too old"
-        description: "The one that was due after it isn't there two hours later: kubectl -n {{ $labels.schedule_namespace }} describe backupschedule {{ $labels.schedule }} says why."
+        description: "The next backup is more than two hours overdue. kubectl -n {{ $labels.schedule_namespace }} describe backupschedule {{ $labels.schedule }} says why."
     - alert: UpmRuntimeCertificateExpires
       expr: 'min by (certificate) (upm_certificate_expiry_timestamp_seconds) - time() < 7 * 86400'
       for: 1h
       labels: {severity: critical}
       annotations:
         summary: "The certificate {{ $labels.certificate }} expires within a week"
-        description: "It should have been renewed long ago: see the log of upm-runtime."
+        description: "Its automatic renewal is overdue. Check the log of upm-runtime."
 - name: upm-units
   rules:
     - alert: UpmEngineDown
@@ -57,14 +57,14 @@
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "The engine of {{ $labels.pod }} doesn't run"
-        description: "Unless it was stopped: upm logs {{ $labels.pod }} --tail 50."
+        summary: "The engine of {{ $labels.pod }} is not running"
+        description: "If it wasn't stopped on purpose, run upm logs {{ $labels.pod }} --tail 50."
     - alert: UpmEngineNotReady
       expr: 'upm_engine_up == 1 and upm_engine_ready == 0'
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "The engine of {{ $labels.pod }} runs and doesn't serve"
+        summary: "The engine of {{ $labels.pod }} is running but not ready"
         description: "upm status unit/{{ $labels.pod }} says why."
     - alert: UpmEngineRestarts
       expr: 'delta(upm_engine_starts[30m]) > 3'
@@ -72,14 +72,14 @@
       labels: {severity: warning}
       annotations:
         summary: "The engine of {{ $labels.pod }} was started {{ $value }} times within half an hour"
-        description: "upm logs {{ $labels.pod }} shows what it said."
+        description: "upm logs {{ $labels.pod }} shows the engine's log."
     - alert: UpmReplicationLag
       expr: 'upm_replication_lag_seconds > 60'
       for: 10m
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.pod }} is {{ $value }} s behind"
-        description: "It lacks resources, or a long transaction runs."
+        description: "The replica lacks resources, or is applying a long transaction."
     - alert: UpmConfigRefused
       expr: 'upm_config_refused == 1'
       for: 5m
@@ -93,28 +93,28 @@
       labels: {severity: warning}
       annotations:
         summary: "The volume {{ $labels.volume }} of {{ $labels.pod }} has {{ $value | humanizePercentage }} left"
-        description: "Raise its size in spec.storages, or see what fills it."
+        description: "Raise its size in spec.storages, or find out what is using the space."
     - alert: UpmVolumeFull
       expr: 'upm_volume_available_bytes / upm_volume_size_bytes < 0.03'
       for: 1m
       labels: {severity: critical}
       annotations:
         summary: "The volume {{ $labels.volume }} of {{ $labels.pod }} is full"
-        description: "The engine stops, or refuses writes, within moments: raise its size in spec.storages."
+        description: "The engine is about to stop or refuse writes. Raise its size in spec.storages."
     - alert: UpmEngineMetricsUnreadable
       expr: 'upm_engine_scrape_success == 0'
       for: 10m
       labels: {severity: warning}
       annotations:
         summary: "The engine's own metrics of {{ $labels.pod }} can't be read"
-        description: "Alerts that need them are silent meanwhile: upm logs {{ $labels.pod }} --of agent says why."
+        description: "Alerts that depend on them can't fire. upm logs {{ $labels.pod }} --of agent says why."
     - alert: UpmAgentCertificateExpires
       expr: 'upm_agent_certificate_expiry_timestamp_seconds - time() < 7 * 86400'
       for: 1h
       labels: {severity: critical}
       annotations:
         summary: "The certificate of the agent in {{ $labels.pod }} expires within a week"
-        description: "The runtime renews it after two thirds of its life: is it there?"
+        description: "The runtime renews it after two thirds of its lifetime. Check that the runtime is running."
 - name: upm-mysql
   rules:
     - alert: UpmMysqlConnectionsRunOut
@@ -123,20 +123,20 @@
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections"
-        description: "Let applications keep fewer, or raise spec.parameters.max_connections, which takes memory."
+        description: "Reduce the applications' connections, or raise spec.parameters.max_connections, which takes memory."
     - alert: UpmMysqlConnectionsRefused
       expr: 'increase(mysql_connection_errors_total{error="max_connections"}[5m]) > 0'
       for: 0m
       labels: {severity: critical}
       annotations:
         summary: "{{ $labels.pod }} refuses clients: too many connections"
-        description: "Let applications keep fewer, or raise spec.parameters.max_connections, which takes memory."
+        description: "Reduce the applications' connections, or raise spec.parameters.max_connections, which takes memory."
     - alert: UpmMysqlReplicationStopped
       expr: '(mysql_replica_io_running == 0 or mysql_replica_sql_running == 0) and on (namespace, pod) mysql_read_only == 1'
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $labels.pod }} doesn't replicate"
+        summary: "{{ $labels.pod }} is not replicating"
         description: "upm status unit/{{ $labels.pod }} says why; see also mysql_replica_io_error_code and mysql_replica_sql_error_code."
     - alert: UpmMysqlCommitsWait
       expr: 'min_over_time(mysql_semi_sync_source_wait_sessions[1m]) > 0'
@@ -144,14 +144,14 @@
       labels: {severity: critical}
       annotations:
         summary: "{{ $value }} commits on {{ $labels.pod }} wait for a replica"
-        description: "No replica acknowledges them, so clients wait: is one there and connected? upm status unit/{{ $labels.pod }}."
+        description: "No replica acknowledges them, so clients are blocked. Check that a replica is connected: upm status unit/{{ $labels.pod }}."
     - alert: UpmMysqlBufferPoolTooSmall
       expr: 'rate(mysql_innodb_buffer_pool_reads_total[10m]) / rate(mysql_innodb_buffer_pool_read_requests_total[10m]) > 0.05 and rate(mysql_innodb_buffer_pool_reads_total[10m]) > 100'
       for: 30m
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.pod }} reads {{ $value | humanizePercentage }} of the pages that it needs from disk"
-        description: "What is used doesn't fit into the buffer pool: more memory in spec.resources, or better indexes."
+        description: "The working set doesn't fit into the buffer pool. Add memory in spec.resources, or improve the indexes."
     - alert: UpmMysqlRedoFills
       expr: 'mysql_innodb_checkpoint_age_bytes / mysql_innodb_redo_capacity_bytes > 0.8'
       for: 10m
@@ -171,8 +171,8 @@
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} has {{ $value | humanize }} changes that purge can't clear up"
-        description: "A transaction is open for long: SELECT * FROM information_schema.innodb_trx ORDER BY trx_started."
+        summary: "The InnoDB history list of {{ $labels.pod }} has {{ $value | humanize }} entries"
+        description: "A long-running transaction blocks purge. To find it: SELECT * FROM information_schema.innodb_trx ORDER BY trx_started."
 - name: upm-redis
   rules:
     - alert: UpmRedisMemoryRunsOut
@@ -181,49 +181,49 @@
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its memory for data"
-        description: "Then it refuses writes, or drops keys where maxmemory-policy says so: more memory in spec.resources."
+        description: "At the limit it refuses writes or evicts keys, depending on maxmemory-policy. Add memory in spec.resources."
     - alert: UpmRedisConnectionsRunOut
       expr: 'redis_clients / redis_max_clients > 0.9'
       for: 5m
       labels: {severity: warning}
       annotations:
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections"
-        description: "Let applications keep fewer, or raise spec.parameters.maxclients."
+        description: "Reduce the applications' connections, or raise spec.parameters.maxclients."
     - alert: UpmRedisConnectionsRefused
       expr: 'increase(redis_rejected_connections_total[5m]) > 0'
       for: 0m
       labels: {severity: critical}
       annotations:
         summary: "{{ $labels.pod }} refuses clients: too many connections"
-        description: "Let applications keep fewer, or raise spec.parameters.maxclients."
+        description: "Reduce the applications' connections, or raise spec.parameters.maxclients."
     - alert: UpmRedisReplicationStopped
       expr: 'redis_source_link == 0'
       for: 5m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $labels.pod }} doesn't hear its source"
-        description: "upm topology says what is waited for; upm logs {{ $labels.pod }} what it tried."
+        summary: "{{ $labels.pod }} is not connected to its source"
+        description: "upm topology shows what UPM is waiting for, and upm logs {{ $labels.pod }} shows the connection attempts."
     - alert: UpmRedisAllDataAgain
       expr: 'increase(redis_replica_syncs_total{kind="full"}[1h]) > 5'
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} gave all data to a replica {{ $value | humanize }} times within an hour"
-        description: "Replicas that were away for a moment lacked more than it keeps for them: raise spec.parameters.repl-backlog-size."
+        summary: "{{ $labels.pod }} served {{ $value | humanize }} full resynchronizations within an hour"
+        description: "The replication backlog is too small for replicas that disconnect briefly. Raise spec.parameters.repl-backlog-size."
     - alert: UpmRedisWritesNotKept
       expr: 'redis_append_only == 1 and redis_append_only_succeeded == 0'
       for: 1m
       labels: {severity: critical}
       annotations:
         summary: "{{ $labels.pod }} can't write its append-only file"
-        description: "It refuses writes until it can: is its volume full? upm logs {{ $labels.pod }} says why."
+        description: "It refuses writes until that works again. Check whether its volume is full. upm logs {{ $labels.pod }} says why."
     - alert: UpmRedisSnapshotFails
       expr: 'redis_last_snapshot_succeeded == 0'
       for: 15m
       labels: {severity: warning}
       annotations:
         summary: "The last snapshot of {{ $labels.pod }} failed"
-        description: "Backups and replicas that begin anew need one: is there room on its volume, and memory for a copy of what changes meanwhile?"
+        description: "Backups and full resynchronizations need a snapshot. Check the free disk space, and the memory for copy-on-write."
 - name: upm-zookeeper
   rules:
     - alert: UpmZookeeperHasNoLeader
@@ -231,7 +231,7 @@
       for: 2m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $labels.pod }} has no leader, and serves nobody"
+        summary: "{{ $labels.pod }} has no leader, and refuses clients"
         description: "upm status says which members are missing."
     - alert: UpmZookeeperMemberIsMissing
       expr: 'zookeeper_synced_followers + 1 < zookeeper_voters'
@@ -239,42 +239,42 @@
       labels: {severity: warning}
       annotations:
         summary: "Not all voters follow {{ $labels.pod }}"
-        description: "Fewer may fail now before the majority is lost: upm status says which is missing."
+        description: "The ensemble now tolerates fewer failures. upm status says which member is missing."
     - alert: UpmZookeeperElectsOften
       expr: 'increase(zookeeper_elections_total[1h]) > 20'
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} looked for a leader {{ $value | humanize }} times within an hour"
-        description: "Look at its volume and its processor, or raise spec.parameters.sync_limit. With much data raise init_limit."
+        summary: "{{ $labels.pod }} started {{ $value | humanize }} leader elections within an hour"
+        description: "Check its disk latency and CPU, or raise spec.parameters.sync_limit. For a large data set, raise init_limit."
     - alert: UpmZookeeperVolumeIsSlow
       expr: 'rate(zookeeper_fsync_seconds_total[5m]) / rate(zookeeper_fsyncs_total[5m]) > 0.1'
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "A flush takes {{ $value | humanizeDuration }} on {{ $labels.pod }}"
-        description: "Each write waits for one: take a faster storage class."
+        summary: "An fsync takes {{ $value | humanizeDuration }} on {{ $labels.pod }}"
+        description: "Every write waits for an fsync. Use a faster storage class."
     - alert: UpmZookeeperRequestsWait
       expr: 'zookeeper_outstanding_requests > 100'
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $value | humanize }} requests wait on {{ $labels.pod }}"
-        description: "It gets more than it can answer: more CPU in spec.resources, or a faster volume."
+        summary: "{{ $value | humanize }} requests are queued on {{ $labels.pod }}"
+        description: "The server is overloaded. Add CPU in spec.resources, or use a faster volume."
     - alert: UpmZookeeperDataDiffer
       expr: 'increase(zookeeper_digest_mismatches_total[10m]) > 0'
       for: 0m
       labels: {severity: critical}
       annotations:
         summary: "The data of {{ $labels.pod }} differ from the leader's"
-        description: "If it is the only one, delete its volume claim and its Pod: it gets the data anew."
+        description: "If no other member is affected, delete its PVC and its Pod. It then resynchronizes from the leader."
     - alert: UpmZookeeperFilesRunOut
       expr: 'zookeeper_open_files / zookeeper_max_open_files > 0.9'
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the files and sockets open that it may"
-        description: "Let applications keep fewer connections, or lower spec.parameters.max_client_cnxns."
+        summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its file descriptors"
+        description: "Reduce the applications' connections, or lower spec.parameters.max_client_cnxns."
 - name: upm-kafka
   rules:
     - alert: UpmKafkaPartitionsAreOffline
@@ -283,48 +283,48 @@
       labels: {severity: critical}
       annotations:
         summary: "{{ $value }} partitions of {{ $labels.unitset }} have no leader"
-        description: "Bring back the brokers that have them: upm status says which are missing."
+        description: "Bring back the brokers that have their replicas. upm status says which are missing."
     - alert: UpmKafkaRefusesWrites
       expr: 'kafka_under_min_isr_partitions > 0'
       for: 2m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $value }} partitions on {{ $labels.pod }} have too few copies in sync"
+        summary: "{{ $value }} partitions on {{ $labels.pod }} have fewer in-sync replicas than min.insync.replicas"
         description: "They refuse writes with acks=all: upm status says which brokers are missing or behind."
     - alert: UpmKafkaCopiesAreBehind
       expr: 'kafka_under_replicated_partitions > 0'
       for: 15m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $value }} partitions on {{ $labels.pod }} have a copy that isn't in sync"
-        description: "Restarts wait for them: upm status says which broker is behind."
+        summary: "{{ $value }} partitions on {{ $labels.pod }} are under-replicated"
+        description: "Rolling restarts wait until they are in sync. upm status says which broker is behind."
     - alert: UpmKafkaHasNoController
       expr: 'sum by (namespace, unitset) (kafka_active_controller) == 0'
       for: 2m
       labels: {severity: critical}
       annotations:
-        summary: "No controller of {{ $labels.unitset }} leads"
+        summary: "{{ $labels.unitset }} has no active controller"
         description: "No broker is replaced and no topic changes until a majority of the controllers runs: see upm status."
     - alert: UpmKafkaElectsOften
       expr: 'max by (namespace, unitset) (changes(kafka_controller_epoch[1h])) > 10'
       for: 0m
       labels: {severity: warning}
       annotations:
-        summary: "The controllers of {{ $labels.unitset }} elected {{ $value }} times within an hour"
-        description: "Look at their volumes and processors, or raise spec.parameters.controller_quorum_fetch_timeout_ms."
+        summary: "The controllers of {{ $labels.unitset }} held {{ $value }} elections within an hour"
+        description: "Check their disk latency and CPU, or raise spec.parameters.controller_quorum_fetch_timeout_ms."
     - alert: UpmKafkaVolumeIsOffline
       expr: 'kafka_offline_volumes > 0'
       for: 0m
       labels: {severity: critical}
       annotations:
-        summary: "{{ $labels.pod }} has given up a volume"
-        description: "Make it larger in spec.storages if it is full, then delete the Pod."
+        summary: "{{ $labels.pod }} has an offline log directory"
+        description: "If the volume is full, raise its size in spec.storages. Then delete the Pod."
     - alert: UpmKafkaConsumersFallBehind
       expr: 'min_over_time(kafka_consumer_group_lag_records[30m]) > 10000 and deriv(kafka_consumer_group_lag_records[30m]) > 0'
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "Group {{ $labels.group }} is {{ $value | humanize }} records behind in {{ $labels.topic }}, and that grows"
+        summary: "Group {{ $labels.group }} is {{ $value | humanize }} records behind in {{ $labels.topic }}, and the lag is growing"
         description: "Start or add consumers before the retention deletes what they have not read."
     - alert: UpmKafkaCertificateExpires
       expr: 'kafka_certificate_expiry_timestamp_seconds - time() < 7 * 86400'
@@ -332,14 +332,14 @@
       labels: {severity: warning}
       annotations:
         summary: "The certificate of {{ $labels.pod }} expires within a week"
-        description: "Renew it in its Secret: the broker takes it without a restart."
+        description: "Renew it in its Secret. The broker loads it without a restart."
     - alert: UpmKafkaFilesRunOut
       expr: 'kafka_open_files / kafka_max_open_files > 0.9'
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the files and sockets open that it may"
-        description: "Add brokers, or let topics have larger segments."
+        summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its file descriptors"
+        description: "Add brokers, or increase the topics' segment size."
 - name: upm-postgresql
   rules:
     - alert: UpmPostgresqlTransactionIdsRunOut
@@ -348,63 +348,63 @@
       labels: {severity: critical}
       annotations:
         summary: "Database {{ $labels.database }} on {{ $labels.pod }} has used half of its transaction ids"
-        description: "It takes no writes when all are used. End old transactions, drop unused replication slots, then run VACUUM in it."
+        description: "It refuses writes when all are used, to prevent wraparound. End old transactions, drop unused replication slots, then run VACUUM in it."
     - alert: UpmPostgresqlTransactionIsOld
       expr: 'postgresql_longest_transaction_seconds > 3600 or postgresql_oldest_prepared_seconds > 3600'
       for: 5m
       labels: {severity: warning}
       annotations:
         summary: "A transaction on {{ $labels.pod }} has been open for {{ $value | humanizeDuration }}"
-        description: "Dead rows are not removed meanwhile. upm status says how to end it; spec.parameters.idle_in_transaction_session_timeout prevents forgotten ones."
+        description: "VACUUM can't remove dead rows while it is open. upm status says how to end it; spec.parameters.idle_in_transaction_session_timeout prevents forgotten ones."
     - alert: UpmPostgresqlSlotHasNoReader
       expr: 'postgresql_slot_active == 0 and postgresql_slot_kept_bytes > 2^30 or postgresql_slot_active == 0 and postgresql_slot_kept_bytes > postgresql_slot_safe_bytes'
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "Nobody reads the replication slot {{ $labels.slot }} on {{ $labels.pod }}"
-        description: "WAL is kept for it up to max_slot_wal_keep_size. Start its reader, or drop it with pg_drop_replication_slot."
+        summary: "The replication slot {{ $labels.slot }} on {{ $labels.pod }} is inactive"
+        description: "WAL is kept for it up to max_slot_wal_keep_size. Start its consumer, or drop the slot with pg_drop_replication_slot."
     - alert: UpmPostgresqlSlotIsLost
       expr: 'postgresql_slot_lost == 1'
       for: 10m
       labels: {severity: warning}
       annotations:
-        summary: "The WAL of the replication slot {{ $labels.slot }} on {{ $labels.pod }} was given up"
-        description: "Its reader has to begin anew: drop the slot with pg_drop_replication_slot. Standbys of UPM are filled anew by themselves."
+        summary: "The replication slot {{ $labels.slot }} on {{ $labels.pod }} has lost required WAL"
+        description: "Its consumer must be reinitialized. Drop the slot with pg_drop_replication_slot. UPM re-clones its own standbys automatically."
     - alert: UpmPostgresqlTablesAreBloated
       expr: 'postgresql_table_bloat_bytes > 2^30 and postgresql_table_bloat_bytes > postgresql_table_bytes / 2'
       for: 1h
       labels: {severity: warning}
       annotations:
-        summary: "{{ $value | humanize1024 }}B in the tables of {{ $labels.database }} on {{ $labels.pod }} are unused"
-        description: "upm status names the worst table. Lower spec.parameters.autovacuum_vacuum_scale_factor; VACUUM FULL gives the room back, and locks the table meanwhile."
+        summary: "{{ $value | humanize1024 }}B in the tables of {{ $labels.database }} on {{ $labels.pod }} are bloat"
+        description: "upm status names the worst table. Lower spec.parameters.autovacuum_vacuum_scale_factor; VACUUM FULL reclaims the space, but locks the table."
     - alert: UpmPostgresqlConnectionsRunOut
       expr: 'sum without (state) (postgresql_sessions) / postgresql_max_connections > 0.9'
       for: 5m
       labels: {severity: warning}
       annotations:
-        summary: "{{ $labels.pod }} has {{ $value | humanizePercentage }} of the sessions that it takes"
-        description: "Let applications keep fewer connections, or raise spec.parameters.max_connections."
+        summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its connections"
+        description: "Reduce the applications' connections, or raise spec.parameters.max_connections."
     - alert: UpmPostgresqlPagesAreDamaged
       expr: 'increase(postgresql_checksum_failures_total[10m]) > 0'
       for: 0m
       labels: {severity: critical}
       annotations:
         summary: "{{ $labels.pod }} has read damaged pages in {{ $labels.database }}"
-        description: "Its log names them. Fill the unit anew from another, or from a backup."
+        description: "Its log names them. Re-clone the unit from another one, or restore a backup."
     - alert: UpmPostgresqlArchivingFails
       expr: 'postgresql_archive_pending_seconds > 300'
       for: 1m
       labels: {severity: critical}
       annotations:
         summary: "WAL on {{ $labels.pod }} has waited {{ $value | humanizeDuration }} to be archived"
-        description: "It fills the volume, and no backup has it. upm status says what the store answers."
+        description: "It fills the volume, and no backup has it. upm status shows the object store's error."
     - alert: UpmPostgresqlArchiveHasAGap
       expr: 'postgresql_archive_restorable == 0'
       for: 30m
       labels: {severity: warning}
       annotations:
-        summary: "The present state of {{ $labels.pod }} can't be restored from its archive"
-        description: "Make a physical-backup. upm status says what is missing."
+        summary: "The current state of {{ $labels.pod }} can't be restored from its archive"
+        description: "Take a physical-backup. upm status says what is missing."
 - name: upm-elasticsearch
   rules:
     - alert: UpmElasticsearchHasNoMaster

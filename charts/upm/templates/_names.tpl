@@ -1,4 +1,4 @@
-{{/* The same whatever the release is called: resource kinds and webhook are the cluster's, so there is one UPM in it. */}}
+{{/* The name doesn't depend on the release: the CRDs and the webhook are cluster-scoped, so a cluster has only one UPM. */}}
 {{- define "upm.name" -}}
 upm-runtime
 {{- end -}}

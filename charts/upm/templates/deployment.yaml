@@ -11,7 +11,7 @@ spec:
   strategy:
     rollingUpdate:
       {{- if .Values.hostNetwork }}
-      # A node has each port once.
+      # With hostNetwork, two Pods can't use the same port on one node.
       maxUnavailable: 1
       maxSurge: 0
       {{- else }}
@@ -41,7 +41,7 @@ spec:
       {{- end }}
       securityContext:
         runAsNonRoot: true
-        {{- /* OpenShift gives ids of its own, and refuses others. */}}
+        {{- /* OpenShift assigns its own user ids, and rejects others. */}}
         {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
         runAsUser: 65532
         runAsGroup: 65532
@@ -71,7 +71,7 @@ spec:
               value: {{ . }}
             {{- end }}
             - name: UPM_PLUGIN_DIRECTORY
-              # With a lock what the image brings along doesn't count.
+              # With a lock file, the plugins in the image are ignored.
               value: {{ ternary "/opt/upm/none" "/opt/upm/plugins" (not (empty .Values.lock)) }}
             - name: UPM_WORK_DIRECTORY
               value: /tmp/upm
@@ -107,7 +107,7 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          # A runtime that starts has plugins to load and caches to fill; nothing is killed for being slow.
+          # A starting runtime loads plugins and fills caches, and must not be killed for being slow.
           startupProbe:
             httpGet:
               path: /healthz

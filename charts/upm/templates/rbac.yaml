@@ -4,28 +4,28 @@ metadata:
   name: {{ include "upm.name" . }}
   labels: {{- include "upm.labels" . | nindent 4 }}
 rules:
-  # Its own resources, those that plugins declare included.
+  # UPM's own resources, including those that plugins declare.
   - apiGroups: [upm.syntropycloud.io]
     resources: ["*"]
     verbs: [get, list, watch, create, patch, update, delete]
-  # Plugins bring resource kinds along. Never deleted: with a kind go all its objects.
+  # Plugins install their CRDs. The runtime never deletes one, because that would delete all its objects.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     verbs: [get, list, watch, create, patch]
   - apiGroups: [""]
     resources: [pods, services, configmaps, persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, update, delete]
-  # CPU and memory of running Pods.
+  # Resizes the CPU and memory of running Pods.
   - apiGroups: [""]
     resources: [pods/resize]
     verbs: [patch]
   {{- if eq .Values.agentImage.changes "InPlace" }}
-  # Another agent beside a running database.
+  # Upgrades the agent while the database keeps running.
   - apiGroups: [""]
     resources: [pods/ephemeralcontainers]
     verbs: [patch]
   {{- end }}
-  # To tell a lost node from a lost connection, and what its volumes can do.
+  # Distinguishes a lost node from a lost connection, and reads what volumes support.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list, watch]
@@ -35,28 +35,28 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get, list, watch]
-  # Writes <unit>-agent-tls and watches those by their label; reads the passwords that UnitSets and topologies name, by name. RBAC
-  # knows neither labels nor names that aren't known beforehand, so it has to be all of them. Never deletes one.
+  # Writes <unit>-agent-tls and watches those Secrets by label. Reads the Secrets that UnitSets and topologies name. RBAC can't select
+  # by label or by names unknown in advance, so this covers all Secrets. The runtime never deletes one.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch]
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, patch, update, delete]
-  # One for each UnitSet of several units; those of users are read.
+  # Creates one for each UnitSet with several units, and reads those of users.
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
-  # What a Project makes. Never deleted: what is in a namespace outlives its Project. A namespace that is being deleted is told
-  # when its last unit has stopped.
+  # The objects that a Project creates. They are never deleted, because a namespace's contents outlive its Project. A terminating
+  # namespace is updated when its last unit has stopped.
   - apiGroups: [""]
     resources: [namespaces, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # A Project's new service account may make Secrets in its namespace. Kubernetes lets nobody grant more than they have.
+  # A Project's new service account may create Secrets in its namespace. Kubernetes lets nobody grant more than they have.
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [create]
-  # spec.certificateProfile and spec.podMonitor of a UnitSet, spec.ca of a Project; only where these kinds are installed.
+  # For spec.certificateProfile and spec.podMonitor of a UnitSet, and spec.ca of a Project, if these CRDs are installed.
   - apiGroups: [cert-manager.io]
     resources: [issuers, certificates]
     verbs: [get, list, watch, create, patch, delete]
@@ -67,7 +67,7 @@ rules:
     resources: [events]
     verbs: [create, patch]
   {{- if .Values.webhook.enabled }}
-  # To write its certificate's authority there.
+  # Writes the CA bundle into the webhook configuration.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     resourceNames: [{{ include "upm.name" . }}]

@@ -10,7 +10,7 @@ webhooks:
     sideEffects: None
     failurePolicy: {{ .Values.webhook.failurePolicy }}
     timeoutSeconds: 5
-    # The certificate is the runtime's own: it writes caBundle here when it starts.
+    # The runtime issues its own certificate, and writes caBundle here when it starts.
     clientConfig:
       service:
         name: {{ include "upm.name" . }}-webhook
@@ -23,14 +23,14 @@ webhooks:
         operations: [CREATE, UPDATE]
         resources: ["*"]
         scope: "*"
-    # Whoever wants to get rid of an object, or of a finalizer, needs no runtime for it.
+    # Deleting an object or removing a finalizer must work without the runtime.
     matchConditions:
       - name: not-being-deleted
         expression: "!has(object.metadata.deletionTimestamp)"
-      # What the runtime writes itself it has judged already.
+      # The runtime has already validated what it writes itself.
       - name: not-by-the-runtime
         expression: request.userInfo.username != "system:serviceaccount:{{ .Release.Namespace }}:{{ include "upm.name" . }}"
-  # Only warns: "kubectl scale" doesn't pass the webhook above.
+  # This webhook only warns. "kubectl scale" bypasses the one above.
   - name: scale.upm.syntropycloud.io
     admissionReviewVersions: [v1]
     sideEffects: None
@@ -48,7 +48,7 @@ webhooks:
         operations: [UPDATE]
         resources: [unitsets/scale]
         scope: Namespaced
-  # Before the unit that takes the writes is evicted, another one takes them. Any Pod is evicted at once while the runtime is away.
+  # Switches over before a primary is evicted. While the runtime is unavailable, every eviction is allowed at once.
   - name: evict.upm.syntropycloud.io
     admissionReviewVersions: [v1]
     sideEffects: NoneOnDryRun
