@@ -21,13 +21,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Renders the configuration files. This is a pure function: the same input always gives the same bytes.
+ * Renders the configuration files. This is a pure function: the same input always gives the same
+ * bytes.
  */
 final class KeyValueConfig implements ConfigRenderer {
   static final String FILE = "store.conf";
 
   /**
-   * A real engine's program is in its image. This sample is so small that it is shipped as a configuration file.
+   * A real engine's program is in its image. This sample is so small that it is shipped as a
+   * configuration file.
    */
   static final String PROGRAM = "server.pl";
 
@@ -61,7 +63,8 @@ final class KeyValueConfig implements ConfigRenderer {
   }
 
   /**
-   * Converts a value to the server's format. Users may write {@code 1M} or {@code true}, but the server reads only bytes, ON and OFF.
+   * Converts a value to the server's format. Users may write {@code 1M} or {@code true}, but the
+   * server reads only bytes, ON and OFF.
    */
   private static String toServerFormat(Parameter parameter, String value) {
     if (parameter.type() == ParameterType.SIZE) {

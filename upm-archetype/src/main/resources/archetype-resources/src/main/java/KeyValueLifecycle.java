@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Initializes, starts, stops and probes the server. It runs in the agent, in the server's container.
+ * Initializes, starts, stops and probes the server. It runs in the agent, in the server's
+ * container.
  */
 final class KeyValueLifecycle implements EngineLifecycle {
   /**
-   * The connect timeout and the read timeout together must stay below the 3 seconds that a probe may take.
+   * The connect timeout and the read timeout together must stay below the 3 seconds that a probe
+   * may take.
    */
   private static final int TIMEOUT_MILLIS = 1000;
 
@@ -42,7 +44,8 @@ final class KeyValueLifecycle implements EngineLifecycle {
   }
 
   /**
-   * This is one atomic step. If your engine needs several, initialize a temporary directory and then rename it.
+   * This is one atomic step. If your engine needs several, initialize a temporary directory and
+   * then rename it.
    */
   @Override
   public void initialize(Instance instance) {

@@ -17,14 +17,13 @@ import io.upm.spi.instance.EngineLifecycle;
 import java.util.List;
 
 /**
- * The plugin's entry point, which is listed in {@code META-INF/services}. It describes the engine's versions, port, volume and parameters.
+ * The plugin's entry point, which is listed in {@code META-INF/services}. It describes the engine's
+ * versions, port, volume and parameters.
  */
 public final class KeyValuePlugin implements EnginePlugin {
   static final Port PORT = new Port("keyvalue", 7070, true);
 
-  /**
-   * The minimum resources of a unit. The agent uses about 80 MiB of this memory.
-   */
+  /** The minimum resources of a unit. The agent uses about 80 MiB of this memory. */
   static final Limits MINIMUM = new Limits(192L << 20, 50);
 
   private static final EngineDescriptor DESCRIPTOR =

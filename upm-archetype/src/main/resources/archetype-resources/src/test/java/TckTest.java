@@ -4,7 +4,8 @@ import io.upm.spi.EnginePlugin;
 import io.upm.testkit.EnginePluginContract;
 
 /**
- * Runs the TCK. If your plugin gains features such as topologies, describe them by overriding methods of {@code PluginUnderTest}.
+ * Runs the TCK. If your plugin gains features such as topologies, describe them by overriding
+ * methods of {@code PluginUnderTest}.
  */
 class TckTest extends EnginePluginContract {
   @Override
