@@ -107,7 +107,7 @@ lend_artifacts() {
   # shellcheck disable=SC2046 # one word each
   due=$(bring_modules $({ needed_modules upm-scenarios; needed_modules plugins/kit; } | awk '!seen[$0]++'))
   if [[ -n $due ]]; then
-    note "compiling what plugins are built with ..."
+    note "compiling the libraries for plugins ..."
     forget_classes <<<"$due"
     maven --quiet "-Dmaven.repo.local=$REPOSITORY" -DskipTests --projects "$(cut -d' ' -f1 <<<"$due" | paste -sd,)" install >&2
     keep_modules <<<"$due"

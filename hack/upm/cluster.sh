@@ -7,7 +7,7 @@ SYSTEM=upm-system
 choose_cluster() {
   if [[ -n ${KUBECONFIG:-} ]]; then
     FOREIGN=1
-    [[ -r $KUBECONFIG ]] || die "KUBECONFIG is set to $KUBECONFIG, which can't be read; unset it for a node of your own"
+    [[ -r $KUBECONFIG ]] || die "KUBECONFIG is set to $KUBECONFIG, which can't be read; unset it to use a local cluster"
   else
     FOREIGN=0
     export KUBECONFIG=$KUBECONFIG_ADMIN

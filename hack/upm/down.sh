@@ -22,7 +22,7 @@ remove_own() {
 
 remove_tests() {
   env -u UPM_STATE -u UPM_OCTET -u KUBECONFIG UPM_CLUSTER="$(tests_cluster)" "$REPO/upm" down ||
-    note "what belongs to the tests stays"
+    note "the tests' resources are kept"
 }
 
 # What the tests' containers left: the socket, its network and state.
@@ -38,7 +38,7 @@ purge() {
     node down --purge
   fi
   rm -f "$JAVA_STAMP"
-  note "the caches are gone"
+  note "the caches are removed"
 }
 
 # remove_set NAME: with its data.
@@ -72,7 +72,7 @@ remove_unused_crds() {
     if [[ -z $(kube get "${crd##*/}" --all-namespaces --output name) ]]; then
       kube delete "$crd"
     else
-      note "${crd##*/} stays: there are objects of it"
+      note "${crd##*/} is kept, because objects of this CRD still exist"
     fi
   done
 }

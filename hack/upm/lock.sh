@@ -5,7 +5,7 @@ lock() {
   local file=$UPM_CACHE/up-$UPM_CLUSTER.lock
   mkdir -p "$UPM_CACHE"
   exec {LOCK}<>"$file"
-  flock --nonblock "$LOCK" || die "another one is at work: ./upm $(<"$file")"
+  flock --nonblock "$LOCK" || die "another command is running: ./upm $(<"$file")"
   echo "$1, process $$, since $(date +%T)" >"$file"
 }
 

@@ -145,7 +145,7 @@ finish_step() {
   say_step "$name" "FAILED after $(duration $((SECONDS - STEP_BEGAN[$name])))"
   {
     tail -n 20 "$LOGS/$name.log" | sed 's/^/    /'
-    echo "The whole log: $LOGS/$name.log"
+    echo "Full log: $LOGS/$name.log"
   } >&2
 }
 

@@ -21,15 +21,15 @@ run_release() {
   done
   [[ $PLATFORMS =~ ^linux/amd64(,linux/arm64)?$ ]] ||
     die "release: --platforms is linux/amd64 or linux/amd64,linux/arm64, not $PLATFORMS"
-  [[ $(dpkg --print-architecture) == amd64 ]] || die "release: releases are made on amd64, also those for arm64"
+  [[ $(dpkg --print-architecture) == amd64 ]] || die "release: releases must be built on amd64, even those for arm64"
   find_tools
   begin_release
   declare_build do_java_tests
   if with_arm64; then step arm64 "UPM's images for arm64" "packages java" "agent runtime"; fi
-  step release "the folder" "programs agent runtime $(if with_arm64; then echo arm64; fi)"
+  step release "release folder" "programs agent runtime $(if with_arm64; then echo arm64; fi)"
   only_steps release
   run_steps "$(new_logs release)"
-  [[ -z $STEP_FAILED ]] || die "release: not finished; run it again to go on from there"
+  [[ -z $STEP_FAILED ]] || die "release: not finished; run it again to continue"
   echo "$OUT: $(du -sh "$OUT" | cut -f1), in $(duration "$SECONDS"); INSTALL.md says what to do with it"
 }
 
@@ -85,7 +85,7 @@ release_maven() {
   find "$OUT/maven" -type f ! -name '*.pom' ! -name '*.jar' -delete
   # Maven asks for them.
   find "$OUT/maven" -type f -print0 | while read -r -d '' file; do sha1sum <"$file" | cut -d' ' -f1 >"$file.sha1"; done
-  echo "> list of components"
+  echo "> SBOM"
   mkdir -p "$OUT/sbom"
   maven "-Dmaven.repo.local=$REPOSITORY" --projects '!acceptance' "$SBOM_PLUGIN:makeAggregateBom" -DincludeTestScope=false \
     -DoutputFormat=json -DoutputName="upm-$version.cdx" "-DoutputDirectory=$OUT/sbom"

@@ -66,6 +66,6 @@ print_unsteady() {
   while read -r line; do
     class=${line#* }
     class=${class%%:*}
-    echo "unsteady, time $(grep -c " $class: " "$UNSTEADY") on this machine: $line"
+    echo "flaky, occurrence $(grep -c " $class: " "$UNSTEADY") on this machine: $line"
   done <"$LOGS/unsteady"
 }

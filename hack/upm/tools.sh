@@ -88,8 +88,8 @@ locate_git() { command -v git >/dev/null || missing_tool git "git was not found 
 
 need_root() {
   if ((EUID == 0)); then return; fi
-  command -v sudo >/dev/null || die "this needs root, and there is no sudo"
-  note "this needs root: going on with sudo"
+  command -v sudo >/dev/null || die "this command needs root, and sudo is not installed"
+  note "this command needs root, so it continues with sudo"
   local kept=PATH,KUBECONFIG,JAVA_HOME,MAVEN_HOME,CI,TERM,http_proxy,https_proxy,no_proxy,HTTP_PROXY,HTTPS_PROXY,NO_PROXY
   kept+=,UPM_CLUSTER,UPM_STATE,UPM_CACHE,UPM_OCTET,UPM_KUBERNETES,UPM_REGISTRY,UPM_DEBIAN_MIRROR
   exec sudo -H --preserve-env="$kept" env PATH="$PATH" "$REPO/upm" "$@"

@@ -24,7 +24,7 @@ run_up() {
     step demo "$DEMO_TITLE" "$INSTALLED"
   fi
   run_steps "$(new_logs up)"
-  [[ -z $STEP_FAILED ]] || die "up: not finished; run it again to go on from there"
+  [[ -z $STEP_FAILED ]] || die "up: not finished; run it again to continue"
   case $SAMPLE in
     none) ;;
     "") show_demo ;;
@@ -106,7 +106,7 @@ show_status() {
 show_demo() {
   show_status demo
   echo
-  echo "To look in:"
+  echo "To connect:"
   echo
   mysql_words
 }
