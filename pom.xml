@@ -23,6 +23,8 @@
     <module>upm-scenarios</module>
     <module>upm-archetype</module>
     <module>agent/protocol</module>
+    <module>upm-api</module>
+    <module>upm-view</module>
     <!-- Takes longest: Maven begins with it while others are built beside it. -->
     <module>upm-runtime</module>
     <module>agent/instance-manager</module>
@@ -36,6 +38,7 @@
     <module>plugins/postgresql</module>
     <module>plugins/pgbouncer</module>
     <module>plugins/proxysql</module>
+    <module>upm-cli</module>
     <module>acceptance</module>
   </modules>
 
@@ -102,7 +105,13 @@
       <dependency><groupId>io.upm</groupId><artifactId>upm-archetype</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-agent-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-agent</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency>
         <groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version>

@@ -9,6 +9,7 @@
 
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-agent</artifactId><scope>test</scope></dependency>
     <dependency>

@@ -1,4 +1,4 @@
-# Generated from io.upm.runtime.api.Backup; edit that.
+# Generated from io.upm.api.Backup; edit that.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

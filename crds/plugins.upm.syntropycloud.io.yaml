@@ -1,4 +1,4 @@
-# Generated from io.upm.runtime.api.Plugin; edit that.
+# Generated from io.upm.api.Plugin; edit that.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -219,7 +219,7 @@ spec:
                         type: string
                       type: array
                     heldBy:
-                      description: "What keeps a Leaked version in memory: a thread or a static field, and the path of references."
+                      description: "For a Leaked version: how to find out what keeps it in memory."
                       type: string
                     inFlight:
                       description: Calls that are inside it while it drains.

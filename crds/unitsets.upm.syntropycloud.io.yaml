@@ -1,4 +1,4 @@
-# Generated from io.upm.runtime.api.UnitSet; edit that.
+# Generated from io.upm.api.UnitSet; edit that.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -5,7 +5,7 @@
   <parent><groupId>io.upm</groupId><artifactId>upm-parent</artifactId><version>0.1.0</version></parent>
   <artifactId>upm-runtime</artifactId>
   <name>UPM runtime</name>
-  <description>Operator, plugin host and command line; knows Kubernetes and no database.</description>
+  <description>Operator and plugin host; knows Kubernetes and no database.</description>
 
   <properties>
     <!-- Plugins get processors of their own; see PluginThreads. The runtime's image has the same. -->
@@ -15,26 +15,24 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-agent-protocol</artifactId></dependency>
-    <!-- What "upm plugin init" writes. -->
-    <dependency><groupId>io.upm</groupId><artifactId>upm-archetype</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.javaoperatorsdk</groupId><artifactId>operator-framework-core</artifactId></dependency>
     <!-- The client itself comes with JOSDK, in the version that it is built for. -->
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-okhttp</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>generator-annotations</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
 
+    <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.fabric8</groupId><artifactId>crd-generator-api-v2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -72,6 +70,17 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The command line tool's integration tests run the controllers with these. Also without tests, as Maven resolves it even then. -->
+            <id>test-fixtures</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- What is no dependency any more. -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -93,8 +102,6 @@
             <id>unused-dependencies</id>
             <configuration>
               <ignoredUnusedDeclaredDependencies combine.children="append">
-                <!-- Resources only. -->
-                <dependency>io.upm:upm-archetype</dependency>
                 <!-- Found as a service. -->
                 <dependency>io.fabric8:kubernetes-httpclient-okhttp</dependency>
               </ignoredUnusedDeclaredDependencies>

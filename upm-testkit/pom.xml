@@ -25,6 +25,7 @@
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
 
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

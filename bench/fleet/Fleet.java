@@ -7,8 +7,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
+import io.upm.api.UnitSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +23,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Creates UnitSets of three units, waits until all are Ready, leaves them alone for a while, and upgrades one; says what that
- * took. Called by {@code run}: Fleet KUBECONFIG AUDIT-LOG RUNTIME-PID SETS IDLE-SECONDS.
+ * Creates UnitSets of three units, waits until all are Ready, leaves them alone for a while, and
+ * upgrades one; says what that took. Called by {@code run}: Fleet KUBECONFIG AUDIT-LOG RUNTIME-PID
+ * SETS IDLE-SECONDS.
  */
 final class Fleet {
   private static final int UNITS = 3;
@@ -84,22 +85,30 @@ final class Fleet {
   }
 
   private void prepare() {
-    IntStream.range(0, sets).mapToObj(Fleet::namespace).distinct().forEach(namespace -> {
-      client
-          .resource(new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
-          .create();
-      client
-          .resource(
-              new SecretBuilder()
-                  .withNewMetadata()
-                  .withName("bench-secret")
-                  .withNamespace(namespace)
-                  .endMetadata()
-                  .withStringData(
-                      Map.of("root", "a", "replication", "b", "monitor", "c", "provision", "d"))
-                  .build())
-          .create();
-    });
+    IntStream.range(0, sets)
+        .mapToObj(Fleet::namespace)
+        .distinct()
+        .forEach(namespace -> {
+          client
+              .resource(
+                  new NamespaceBuilder()
+                      .withNewMetadata()
+                      .withName(namespace)
+                      .endMetadata()
+                      .build())
+              .create();
+          client
+              .resource(
+                  new SecretBuilder()
+                      .withNewMetadata()
+                      .withName("bench-secret")
+                      .withNamespace(namespace)
+                      .endMetadata()
+                      .withStringData(
+                          Map.of("root", "a", "replication", "b", "monitor", "c", "provision", "d"))
+                      .build())
+              .create();
+        });
   }
 
   private void apply(int set, String version) {
@@ -127,11 +136,14 @@ final class Fleet {
     double applied = seconds(began);
     await("all %d sets are Ready".formatted(sets), () -> ready.size() == sets);
     double took = seconds(began);
-    say("all Ready: %.1f s after the first was applied (all were applied after %.1f s); load before %s, after %s",
+    say(
+        "all Ready: %.1f s after the first was applied (all were applied after %.1f s); load before %s, after %s",
         took, applied, load, Usage.load());
     settle();
     var requests = audit.since();
-    say("requests of the runtime for each unit: %.1f, of them writes %.1f", requests.all() / units(), requests.writes() / units());
+    say(
+        "requests of the runtime for each unit: %.1f, of them writes %.1f",
+        requests.all() / units(), requests.writes() / units());
     say("  %s", requests.list(units()));
     say("runtime: CPU %.1f s, memory %s", runtime.cpuSeconds() - cpu, runtime.memory());
   }
@@ -151,9 +163,15 @@ final class Fleet {
     TimeUnit.SECONDS.sleep(period.toSeconds());
     double spent = runtime.cpuSeconds() - cpu;
     var requests = audit.since();
-    say("idle for %d s: writes but the lease %d, requests %s, CPU %.2f s a minute, memory %s; load before %s, after %s",
-        period.toSeconds(), requests.writes(), requests.list(1), spent * 60 / period.toSeconds(), runtime.memory(),
-        load, Usage.load());
+    say(
+        "idle for %d s: writes but the lease %d, requests %s, CPU %.2f s a minute, memory %s; load before %s, after %s",
+        period.toSeconds(),
+        requests.writes(),
+        requests.list(1),
+        spent * 60 / period.toSeconds(),
+        runtime.memory(),
+        load,
+        Usage.load());
   }
 
   private void upgrade() throws Exception {
@@ -162,14 +180,19 @@ final class Fleet {
     long began = System.nanoTime();
     Instant since = Instant.now();
     apply(0, "8.0.34");
-    await("the set is upgraded", () -> pods().stream().noneMatch(pod -> before.contains(pod.getMetadata().getUid()))
-        && pods().size() == UNITS && ready.containsKey(namespace(0) + "/" + name(0)));
+    await(
+        "the set is upgraded",
+        () ->
+            pods().stream().noneMatch(pod -> before.contains(pod.getMetadata().getUid()))
+                && pods().size() == UNITS
+                && ready.containsKey(namespace(0) + "/" + name(0)));
     double took = seconds(began);
     Duration pods =
         pods().stream()
             .map(pod -> Duration.between(created(pod), readySince(pod)))
             .reduce(Duration.ZERO, Duration::plus);
-    say("upgrade of one set: %.1f s, in which its Pods needed about %d s to become Ready (began %s)",
+    say(
+        "upgrade of one set: %.1f s, in which its Pods needed about %d s to become Ready (began %s)",
         took, pods.toSeconds(), since);
   }
 
@@ -211,10 +234,12 @@ final class Fleet {
     long told = System.nanoTime();
     while (!condition.getAsBoolean()) {
       if (!runtime.isAlive()) {
-        throw new IllegalStateException("the runtime ended while waiting until " + what + ": Ready are " + ready.size());
+        throw new IllegalStateException(
+            "the runtime ended while waiting until " + what + ": Ready are " + ready.size());
       }
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("given up waiting until " + what + ": Ready are " + ready.size());
+        throw new IllegalStateException(
+            "given up waiting until " + what + ": Ready are " + ready.size());
       }
       if (seconds(told) > 10) {
         told = System.nanoTime();
@@ -266,9 +291,11 @@ record Usage(long pid) {
 
   String memory() throws IOException {
     var lines = Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"));
-    // The rest are pages of files, such as Java itself: the kernel takes them back when it needs the room.
+    // The rest are pages of files, such as Java itself: the kernel takes them back when it needs
+    // the room.
     return "%s MiB, of which %s of its own (most %s MiB)"
-        .formatted(mebibytes(lines, "VmRSS:"), mebibytes(lines, "RssAnon:"), mebibytes(lines, "VmHWM:"));
+        .formatted(
+            mebibytes(lines, "VmRSS:"), mebibytes(lines, "RssAnon:"), mebibytes(lines, "VmHWM:"));
   }
 
   private static long mebibytes(List<String> lines, String name) {

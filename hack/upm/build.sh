@@ -5,7 +5,7 @@ JAVA_STAMP=$REPO/target/upm-built
 # The same of the tests, and where they find each module: a repository of this checkout's own, which shares all but UPM with the user's.
 TESTS_STAMP=$REPO/target/upm-tests-built
 REPOSITORY=$REPO/target/repository
-CLI_JAR=$REPO/upm-runtime/target/upm-runtime.jar
+CLI_JAR=$REPO/upm-cli/target/upm-cli.jar
 # All plugins in one folder, for "upm plan".
 PLUGIN_ZIPS=$REPO/target/plugins
 # What building and testing takes beside what hack/cluster needs.

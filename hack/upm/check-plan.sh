@@ -153,6 +153,8 @@ check "a change in MySQL Router's plugin runs its test on nodes" chooses plugins
 check "a change in a module that a plugin uses runs that plugin's tests" chooses plugins/kit/pom.xml redis/ServerIT
 check "… also through another module" chooses upm-spi/pom.xml redis/ServerIT
 check "… but a change in that module's tests doesn't" chooses_not upm-testkit/src/test/java/io/upm/testkit/DataSafetyTest.java redis/ServerIT
+check "a change in the runtime's test fixtures runs the tool's tests" \
+  chooses upm-runtime/src/test/java/io/upm/runtime/testing/TestCluster.java cli/PluginCommandsIT
 check "a change in an engine's image runs its tests" chooses images/redis/build.sh redis/ServerIT
 check "… and not another engine's" chooses_not images/redis/build.sh nodes/MysqlSmokeIT
 check "a change in the node's scripts runs the tests on nodes" chooses hack/cluster/versions.env nodes/RedisSmokeIT

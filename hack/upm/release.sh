@@ -99,7 +99,7 @@ release_command_line() {
   home=$OUT/.work/$name
   echo "> $name"
   mkdir -p "$home/lib" "$home/bin"
-  cp "$CLI_JAR" "$REPO"/upm-runtime/target/lib/*.jar "$home/lib/"
+  cp "$CLI_JAR" "$REPO"/upm-cli/target/lib/*.jar "$home/lib/"
   cp -r "$PLUGIN_ZIPS" "$home/plugins"
   cp -r "$OUT/maven" "$home/maven"
   find "$home/maven" -name '*-javadoc.jar*' -delete

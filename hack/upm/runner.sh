@@ -26,6 +26,8 @@ declare_tests() {
   suite testkit java "test kit"
   suite scenarios java "scenario suite"
   suite kit java "plugins' kit"
+  suite api java "API types and CRDs"
+  suite view java "status and operations"
   suite acceptance java "architecture and docs"
   suite authors "java programs" "plugin authors' projects"
   if has_only_quick agent; then suite agent "java servers" "agent"; fi
@@ -36,6 +38,7 @@ declare_tests() {
 
   LANE=
   if has_only_quick runtime; then suite runtime "java programs" "runtime"; fi
+  if has_only_quick cli; then suite cli "java programs" "command line tool"; fi
   LANE+=$short_suites
   suite nodes "$INSTALLED servers" "on nodes, side by side"
   local after_nodes=$LANE
@@ -46,6 +49,7 @@ declare_tests() {
   suite release "java programs agent runtime" "release"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
+  if ! has_only_quick cli; then suite cli "java programs servers" "command line tool"; fi
 
   LANE=$after_nodes
   if ! has_only_quick agent; then suite agent "java servers" "agent"; fi
@@ -120,21 +124,21 @@ go_tests() {
   done
 }
 
-# module_tests REPORT-FOLDER TARGET…: as java_tests. The runtime's integration tests get control planes, which run only as long as these
-# tests do, because even idle ones slow down the other suites.
+# module_tests REPORT-FOLDER TARGET…: as java_tests. The integration tests of the runtime and the tool get control planes, which run
+# only as long as these tests do, because even idle ones slow down the other suites.
 module_tests() {
   local reports=$1 CONTROL_PLANES=$CONTROL_PLANES
   shift
-  if [[ $SUITE != runtime ]]; then
+  if ! needs_control_planes "$SUITE"; then
     java_tests "$reports" "$@"
     return
   fi
-  if [[ $1 == runtime ]]; then
-    java_tests "$reports" runtime
+  if [[ $1 == "$SUITE" ]]; then
+    java_tests "$reports" "$SUITE"
     shift
   fi
   (($#)) || return 0
-  if (($# <= 2)); then CONTROL_PLANES=1; fi
+  if (($# <= 2)) || [[ $SUITE == cli ]]; then CONTROL_PLANES=1; fi
   all_control_planes up --nodes 0
   java_tests "$reports" "$@"
   all_control_planes down
@@ -165,7 +169,7 @@ java_tests() {
 
 test_maven() {
   local long=() planes kubeconfig=$KUBECONFIG
-  if [[ $SUITE == runtime && $* == *failsafe* ]]; then
+  if needs_control_planes "$SUITE" && [[ $* == *failsafe* ]]; then
     planes=$(all_control_planes kubeconfig 2>/dev/null | paste -sd :) || true
     # An API server is enough for these tests, and no other test cuts off nodes there.
     kubeconfig=${planes%%:*}

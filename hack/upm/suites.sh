@@ -12,7 +12,7 @@
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
 SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch pgbouncer proxysql runtime acceptance authors release nodes alone demo)
+  elasticsearch pgbouncer proxysql api view runtime cli acceptance authors release nodes alone demo)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(cluster release demo)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
@@ -20,7 +20,8 @@ ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbou
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
   [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [elasticsearch]=plugins/elasticsearch
-  [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [runtime]=upm-runtime [acceptance]=acceptance)
+  [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [api]=upm-api [view]=upm-view [runtime]=upm-runtime [cli]=upm-cli
+  [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/java-arm64")
@@ -43,7 +44,9 @@ INSTALLED_INPUTS="$IMAGE_INPUTS $CLUSTER_INPUTS agent/instance-manager/jvm.flags
 ACCEPTANCE_SOURCES=acceptance/src/test/java/io/upm/acceptance
 NODE_TEST_INPUTS="acceptance/pom.xml acceptance/src/test/resources $ACCEPTANCE_SOURCES/node $ACCEPTANCE_SOURCES/author/Local*.java
   $ACCEPTANCE_SOURCES/docs/Pages.java $ACCEPTANCE_SOURCES/docs/PageCommands.java $ACCEPTANCE_SOURCES/docs/NamedMetrics.java"
-INSTALLED_MODULES="upm-runtime agent/instance-manager plugins/kit"
+INSTALLED_MODULES="upm-runtime upm-cli agent/instance-manager plugins/kit"
+# The test fixtures that the command line tool's tests borrow from other modules.
+CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
 
 # What a suite's checks or unit tests read, besides their module and the modules that it depends on.
 declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check-pages hack/upm/release.sh"
@@ -53,14 +56,16 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
   [pgbouncer]=docs/reference/pgbouncer.md [proxysql]=docs/reference/proxysql.md
-  [runtime]="crds docs/reference/cli.md" [acceptance]=.
+  [api]=crds [view]="upm-api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=upm-api/src/test
+  [cli]="$CLI_FIXTURES docs/reference/cli.md" [acceptance]=.
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main
     hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
 # The same for a suite's integration tests, and for single ones.
-declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [runtime]="crds $CLUSTER_INPUTS" [mysql]=agent/mover [postgresql]=agent/mover
+declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover
+  [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin)
 
@@ -118,6 +123,8 @@ is_quick() {
 # of the agent that start an S3 server.
 is_shortened() { ((DEFAULT_TIER)) && [[ " agent ${ENGINES[*]} " == *" $1 "* ]]; }
 
+needs_control_planes() { [[ $1 == runtime || $1 == cli ]]; }
+
 runs_on_nodes() { [[ $1 == nodes/* || $1 == alone/* ]]; }
 
 runs_in_containers() { [[ $1 == */* && $1 != *PackageIT && -n ${SERVER_IMAGES[${1%/*}]:-} ]]; }
@@ -167,7 +174,7 @@ collect_inputs() {
         if has_tag "$class" "$tag"; then add_engine_inputs "$tag"; fi
       done
       ;;
-    authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-runtime upm-scenarios plugins/kit" ;;
+    authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-cli upm-scenarios plugins/kit" ;;
     release) add_module_sources "$INSTALLED_MODULES" ;;
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;

@@ -140,5 +140,5 @@ run_runtime_training() {
     -- "${trained[@]}" -XX:AOTCacheOutput=/tmp/runtime.aot io.upm.runtime.Main &&
     [[ -s $root/tmp/runtime.aot ]] &&
     # A cache that can't be used is an error in this mode only.
-    in_root --offline "$root" "${trained[@]}" -XX:AOTCache=/tmp/runtime.aot -XX:AOTMode=on "$LOG_MACHINE_CODE" io.upm.runtime.cli.UpmCli --help
+    in_root --offline "$root" "${trained[@]}" -XX:AOTCache=/tmp/runtime.aot -XX:AOTMode=on "$LOG_MACHINE_CODE" --dry-run io.upm.runtime.Main
 }

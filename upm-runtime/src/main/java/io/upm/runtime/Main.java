@@ -25,8 +25,10 @@ import io.upm.runtime.engine.ServedEngines;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanClient;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.lease.Election;
 import io.upm.runtime.lease.Term;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.pki.AuthoritySecret;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.plugin.InstalledPlugins;
@@ -36,8 +38,8 @@ import io.upm.runtime.plugin.PluginTrust;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
-import io.upm.runtime.provision.ProvisionParts;
 import io.upm.runtime.topology.TopologyLoops;
+import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
 import java.time.Clock;
@@ -103,9 +105,12 @@ public final class Main {
           var topologies =
               new TopologyLoops(client, plugins, agents, clock, config.instance(), term);
           var webhook = webhook(client, plugins, installed, topologies, authority)) {
-        var units = units(client, plugins, agents, authority);
-        var sets = unitSets(client, plugins, topologies);
-        var schedules = schedules(client, plugins);
+        TopologyObjects objects = topologies.objects();
+        var units =
+            new UnitReconciler(
+                environment(client, "unit"), plugins, agents, authority, config.agentImage());
+        var sets = new UnitSetReconciler(environment(client, "unitset"), plugins, objects);
+        var schedules = new ScheduleReconciler(environment(client, "backupschedule"), plugins);
         plugins.labelsOfSets(sets::labels);
         topologies.measure(registry);
         measure(authority, webhook.certificate());
@@ -118,14 +123,16 @@ public final class Main {
                     new Controllers.Reconcilers(
                         sets,
                         units,
-                        projects(client),
-                        calls(client, agents, units, topologies),
-                        backups(client, plugins, units, topologies),
+                        new ProjectReconciler(environment(client, "project")),
+                        new GrpcCallReconciler(
+                            environment(client, "grpccall"), agents, units.index(), objects),
+                        new BackupReconciler(
+                            environment(client, "backup"), plugins, units.index(), objects),
                         schedules,
                         new DatabaseReconciler(
-                            provision(client, plugins, units, topologies, "database")),
+                            environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(
-                            provision(client, plugins, units, topologies, "databaseuser")),
+                            environment(client, "databaseuser"), plugins, units.index(), objects),
                         Optional.of(plugins(client, installed, sets))));
             var health =
                 new HealthServer(
@@ -150,108 +157,28 @@ public final class Main {
     LOG.info("{} ended", NAME);
   }
 
-  private UnitReconciler units(
-      KubernetesClient client,
-      PluginDirectory plugins,
-      GrpcAgents agents,
-      CertificateAuthority authority) {
-    return new UnitReconciler(
-        new UnitReconciler.Parts(
-            client,
-            plugins,
-            agents,
-            authority,
-            new Events(client, "unit", config.instance()),
-            metrics,
-            config.agentImage(),
-            clock));
-  }
-
-  private GrpcCallReconciler calls(
-      KubernetesClient client, GrpcAgents agents, UnitReconciler units, TopologyLoops topologies) {
-    var events = new Events(client, "grpccall", config.instance());
-    return new GrpcCallReconciler(
-        new GrpcCallReconciler.Parts(
-            client, agents, units, topologies.objects(), events, metrics, clock));
-  }
-
-  private BackupReconciler backups(
-      KubernetesClient client,
-      PluginDirectory plugins,
-      UnitReconciler units,
-      TopologyLoops topologies) {
-    return new BackupReconciler(
-        new BackupReconciler.Parts(
-            client,
-            plugins,
-            units,
-            topologies.objects(),
-            new Events(client, "backup", config.instance()),
-            metrics,
-            clock));
-  }
-
-  private ProvisionParts provision(
-      KubernetesClient client,
-      PluginDirectory plugins,
-      UnitReconciler units,
-      TopologyLoops topologies,
-      String controller) {
-    return new ProvisionParts(
-        client,
-        plugins,
-        units,
-        topologies.objects(),
-        new Events(client, controller, config.instance()),
-        metrics,
-        clock);
-  }
-
-  private ScheduleReconciler schedules(KubernetesClient client, PluginDirectory plugins) {
-    return new ScheduleReconciler(
-        new ScheduleReconciler.Parts(
-            client,
-            plugins,
-            new Events(client, "backupschedule", config.instance()),
-            metrics,
-            clock));
-  }
-
-  private UnitSetReconciler unitSets(
-      KubernetesClient client, PluginDirectory plugins, TopologyLoops topologies) {
-    return new UnitSetReconciler(
-        new UnitSetReconciler.Parts(
-            client,
-            plugins,
-            topologies.objects(),
-            new Events(client, "unitset", config.instance()),
-            metrics,
-            clock));
+  private ReconcilerEnvironment environment(KubernetesClient client, String controller) {
+    return new ReconcilerEnvironment(
+        client, new Events(client, controller, config.instance()), metrics, clock);
   }
 
   private InstalledPlugins installed(KubernetesClient client, PluginDirectory plugins) {
     return new InstalledPlugins(
-        new InstalledPlugins.Parts(
-            client,
-            plugins,
-            new PluginSettings(
-                config.namespace(),
-                config.pluginCache(),
-                config.workDirectory().resolveSibling("upm-trial"),
-                PluginTrust.read(config.pluginSettings())),
-            metrics,
-            clock,
-            registry));
+        client,
+        plugins,
+        new PluginSettings(
+            config.namespace(),
+            config.pluginCache(),
+            config.workDirectory().resolveSibling("upm-trial"),
+            PluginTrust.read(config.pluginSettings())),
+        metrics,
+        clock,
+        registry);
   }
 
   private PluginReconciler plugins(
       KubernetesClient client, InstalledPlugins installed, UnitSetReconciler sets) {
     return installed.reconciler(new Events(client, "plugin", config.instance()), sets::uses);
-  }
-
-  private ProjectReconciler projects(KubernetesClient client) {
-    return new ProjectReconciler(
-        client, new Events(client, "project", config.instance()), metrics, clock);
   }
 
   private void follow(
@@ -367,7 +294,7 @@ public final class Main {
       ScheduleReconciler schedules) {
     metrics.backups(schedules.ages());
     metrics.unitSets(sets.readiness());
-    metrics.units(units.phases());
+    metrics.units(units.index().phases());
     metrics.agents(agents.states());
     return registry.scrape();
   }

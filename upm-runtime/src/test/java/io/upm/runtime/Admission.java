@@ -7,12 +7,12 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperatio
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.TestManifests;
 import io.upm.runtime.admission.Review;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.WebhookServer;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.testing.TestCluster;
-import io.upm.runtime.testing.TestManifests;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Base64;

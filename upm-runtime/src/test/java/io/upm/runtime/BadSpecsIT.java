@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.runtime.testing.BadObjects;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.validation.BadSets;
 import java.io.IOException;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Unit;
 import io.upm.runtime.testing.ControlPlane;
 import io.upm.runtime.testing.Mortality;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.UnitSet;
 import io.upm.runtime.definition.Definitions;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.toy.ToyManager;

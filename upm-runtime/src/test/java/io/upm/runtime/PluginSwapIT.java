@@ -4,7 +4,7 @@ import static io.upm.runtime.ControllerScene.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.runtime.api.PluginPackageStatus.Phase;
+import io.upm.api.PluginPackageStatus.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageStatus.Phase;
+import io.upm.api.PluginPackageStatus.RolloutPhase;
+import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.PluginPackageStatus.Phase;
-import io.upm.runtime.api.PluginPackageStatus.RolloutPhase;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
 import io.upm.runtime.engine.ToyZip;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.upm.runtime;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.TestManifests;
 import java.util.List;
 import java.util.Random;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -4,12 +4,12 @@ import static io.upm.runtime.ControllerScene.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.api.Conditions;
+import io.upm.api.PluginPackageStatus.VersionStatus;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
 import io.upm.host.plugin.PluginOutput;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetStatus;
 import io.upm.runtime.engine.ToyZip;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.toy.RoguePlugin;
 import java.io.IOException;
 import java.io.PrintStream;

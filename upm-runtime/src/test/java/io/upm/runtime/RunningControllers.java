@@ -9,13 +9,14 @@ import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanClient;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.lease.Election;
 import io.upm.runtime.lease.Term;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
-import io.upm.runtime.provision.ProvisionParts;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.testing.PretendedAgents;
 import io.upm.runtime.testing.TestCluster;
@@ -72,20 +73,15 @@ final class RunningControllers implements AutoCloseable {
         settings
             .apply(LeanClient.builder().withConfig(cluster.client().getConfiguration()))
             .build();
-    Clock clock = Clock.systemUTC();
     CertificateAuthority authority = cluster.authority();
     var metrics = new RuntimeMetrics(new SimpleMeterRegistry());
     var units =
         new UnitReconciler(
-            new UnitReconciler.Parts(
-                client,
-                engine,
-                agents,
-                authority,
-                new Events(client, "unit", "test"),
-                metrics,
-                new AgentImage("upm.local/nothing:1", true),
-                clock));
+            environment(client, "unit", metrics),
+            engine,
+            agents,
+            authority,
+            new AgentImage("upm.local/nothing:1", true));
     var scope =
         new Controllers.Scope(
             cluster.namespace(), UUID.randomUUID().toString(), Set.of(cluster.namespace()));
@@ -95,61 +91,38 @@ final class RunningControllers implements AutoCloseable {
             scope,
             new Controllers.Reconcilers(
                 new UnitSetReconciler(
-                    new UnitSetReconciler.Parts(
-                        client,
-                        engine,
-                        new NoTopologies(),
-                        new Events(client, "unitset", "test"),
-                        metrics,
-                        clock)),
+                    environment(client, "unitset", metrics), engine, new NoTopologies()),
                 units,
-                new ProjectReconciler(
-                    client, new Events(client, "project", "test"), metrics, clock),
+                new ProjectReconciler(environment(client, "project", metrics)),
                 new GrpcCallReconciler(
-                    new GrpcCallReconciler.Parts(
-                        client,
-                        agents,
-                        units,
-                        new NoTopologies(),
-                        new Events(client, "grpccall", "test"),
-                        metrics,
-                        clock)),
+                    environment(client, "grpccall", metrics),
+                    agents,
+                    units.index(),
+                    new NoTopologies()),
                 new BackupReconciler(
-                    new BackupReconciler.Parts(
-                        client,
-                        engine,
-                        units,
-                        new NoTopologies(),
-                        new Events(client, "backup", "test"),
-                        metrics,
-                        clock)),
-                new ScheduleReconciler(
-                    new ScheduleReconciler.Parts(
-                        client,
-                        engine,
-                        new Events(client, "backupschedule", "test"),
-                        metrics,
-                        clock)),
+                    environment(client, "backup", metrics),
+                    engine,
+                    units.index(),
+                    new NoTopologies()),
+                new ScheduleReconciler(environment(client, "backupschedule", metrics), engine),
                 new DatabaseReconciler(
-                    new ProvisionParts(
-                        client,
-                        engine,
-                        units,
-                        new NoTopologies(),
-                        new Events(client, "database", "test"),
-                        metrics,
-                        clock)),
+                    environment(client, "database", metrics),
+                    engine,
+                    units.index(),
+                    new NoTopologies()),
                 new DatabaseUserReconciler(
-                    new ProvisionParts(
-                        client,
-                        engine,
-                        units,
-                        new NoTopologies(),
-                        new Events(client, "databaseuser", "test"),
-                        metrics,
-                        clock)),
+                    environment(client, "databaseuser", metrics),
+                    engine,
+                    units.index(),
+                    new NoTopologies()),
                 Optional.empty()));
     election = elect(client, scope, controllers, lost);
+  }
+
+  static ReconcilerEnvironment environment(
+      KubernetesClient client, String controller, RuntimeMetrics metrics) {
+    return new ReconcilerEnvironment(
+        client, new Events(client, controller, "test"), metrics, Clock.systemUTC());
   }
 
   /** Has controllers watch, and reconcile once they have the lease. */

@@ -10,12 +10,12 @@ import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.lease.Election;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginSettings;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
-import io.upm.runtime.provision.ProvisionParts;
 import io.upm.runtime.testing.PretendedAgents;
 import io.upm.runtime.testing.TestCluster;
 import io.upm.runtime.unit.AgentImage;
@@ -56,30 +56,20 @@ final class RunningPlugins implements AutoCloseable {
             root.resolve("built-in"),
             root.resolve("work-" + UUID.randomUUID()),
             ImageOverrides.NONE);
-    installed =
-        new InstalledPlugins(
-            new InstalledPlugins.Parts(client, plugins, settings, metrics, clock, registry));
+    installed = new InstalledPlugins(client, plugins, settings, metrics, clock, registry);
     installed.start();
     var sets =
         new UnitSetReconciler(
-            new UnitSetReconciler.Parts(
-                client,
-                plugins,
-                new RunningControllers.NoTopologies(),
-                new Events(client, "unitset", "test"),
-                metrics,
-                clock));
+            RunningControllers.environment(client, "unitset", metrics),
+            plugins,
+            new RunningControllers.NoTopologies());
     var units =
         new UnitReconciler(
-            new UnitReconciler.Parts(
-                client,
-                plugins,
-                agents,
-                cluster.authority(),
-                new Events(client, "unit", "test"),
-                metrics,
-                new AgentImage("upm.local/nothing:1", true),
-                clock));
+            RunningControllers.environment(client, "unit", metrics),
+            plugins,
+            agents,
+            cluster.authority(),
+            new AgentImage("upm.local/nothing:1", true));
     plugins.labelsOfSets(sets::labels);
     var scope =
         new Controllers.Scope(settings.namespace(), UUID.randomUUID().toString(), namespaces);
@@ -90,51 +80,29 @@ final class RunningPlugins implements AutoCloseable {
             new Controllers.Reconcilers(
                 sets,
                 units,
-                new ProjectReconciler(
-                    client, new Events(client, "project", "test"), metrics, clock),
+                new ProjectReconciler(RunningControllers.environment(client, "project", metrics)),
                 new GrpcCallReconciler(
-                    new GrpcCallReconciler.Parts(
-                        client,
-                        agents,
-                        units,
-                        new RunningControllers.NoTopologies(),
-                        new Events(client, "grpccall", "test"),
-                        metrics,
-                        clock)),
+                    RunningControllers.environment(client, "grpccall", metrics),
+                    agents,
+                    units.index(),
+                    new RunningControllers.NoTopologies()),
                 new BackupReconciler(
-                    new BackupReconciler.Parts(
-                        client,
-                        plugins,
-                        units,
-                        new RunningControllers.NoTopologies(),
-                        new Events(client, "backup", "test"),
-                        metrics,
-                        clock)),
+                    RunningControllers.environment(client, "backup", metrics),
+                    plugins,
+                    units.index(),
+                    new RunningControllers.NoTopologies()),
                 new ScheduleReconciler(
-                    new ScheduleReconciler.Parts(
-                        client,
-                        plugins,
-                        new Events(client, "backupschedule", "test"),
-                        metrics,
-                        clock)),
+                    RunningControllers.environment(client, "backupschedule", metrics), plugins),
                 new DatabaseReconciler(
-                    new ProvisionParts(
-                        client,
-                        plugins,
-                        units,
-                        new RunningControllers.NoTopologies(),
-                        new Events(client, "database", "test"),
-                        metrics,
-                        clock)),
+                    RunningControllers.environment(client, "database", metrics),
+                    plugins,
+                    units.index(),
+                    new RunningControllers.NoTopologies()),
                 new DatabaseUserReconciler(
-                    new ProvisionParts(
-                        client,
-                        plugins,
-                        units,
-                        new RunningControllers.NoTopologies(),
-                        new Events(client, "databaseuser", "test"),
-                        metrics,
-                        clock)),
+                    RunningControllers.environment(client, "databaseuser", metrics),
+                    plugins,
+                    units.index(),
+                    new RunningControllers.NoTopologies()),
                 Optional.of(
                     installed.reconciler(new Events(client, "plugin", "test"), sets::uses))));
     election = RunningControllers.elect(client, scope, controllers, () -> {});

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.upm.api.TestManifests;
 import io.upm.runtime.admission.Review;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginTrust;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.spi.Problem;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -65,13 +66,12 @@ class SecondReplicaIT {
   private static InstalledPlugins replica(PluginScene scene, PluginDirectory plugins, Path folder) {
     var registry = new SimpleMeterRegistry();
     return new InstalledPlugins(
-        new InstalledPlugins.Parts(
-            scene.cluster().client(),
-            plugins,
-            scene.settings(folder, PluginTrust.DEFAULT),
-            new RuntimeMetrics(registry),
-            Clock.systemUTC(),
-            registry));
+        scene.cluster().client(),
+        plugins,
+        scene.settings(folder, PluginTrust.DEFAULT),
+        new RuntimeMetrics(registry),
+        Clock.systemUTC(),
+        registry);
   }
 
   private static ObjectNode request() {

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Unit;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
-import io.upm.runtime.api.PluginPackageStatus;
+import io.upm.api.Conditions;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
+import io.upm.api.PluginPackageStatus;
 import io.upm.runtime.engine.ToyZip;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.plugin.PluginTrust;
 import io.upm.runtime.plugin.TckPolicy;
 import io.upm.runtime.testing.TestRegistry;

@@ -7,6 +7,8 @@ import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.spi.EnginePlugin;
+import io.upm.testkit.leak.HeapRetention;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
@@ -20,7 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * A leak test that repeatedly loads a packaged plugin as the runtime does, uses it and unloads it.
- * It runs 40 rounds, or as many as the system property {@value #ROUNDS} says.
+ * It runs 40 rounds, or as many as the system property {@value #ROUNDS} says. If the plugin stays
+ * in memory, the failure names the thread or static field that refers to it.
  */
 public final class Reloads {
   /** The system property with the number of rounds. A certification needs 1,000. */
@@ -75,7 +78,7 @@ public final class Reloads {
         inVirtualThread(() -> use.accept(plugin));
         assertThat(plugin.drain(TIMEOUT)).as("calls have ended").isTrue();
         plugin.unload();
-        assertThat(plugin.reclaimed(TIMEOUT)).as("loader of round %d", round).isTrue();
+        assertReclaimed(plugin, TIMEOUT, work, round);
         if (round % step == 0) {
           footprints.add(Footprint.now());
         }
@@ -85,6 +88,21 @@ public final class Reloads {
         "%s after each %d of %d rounds: %s%n", archive.key(), step, rounds, footprints);
     Footprint first = footprints.get(Math.ceilDiv(WARM_UP_ROUNDS, step) - 1);
     check(first, footprints.getLast(), rounds);
+  }
+
+  /** Fails with what refers to the plugin's class loader, as found in a heap dump of this JVM. */
+  static void assertReclaimed(LoadedPlugin plugin, Duration timeout, Path work, int round)
+      throws InterruptedException {
+    if (plugin.reclaimed(timeout)) {
+      return;
+    }
+    String leak = "Plugin %s is still in memory after round %d.".formatted(plugin.key(), round);
+    try {
+      String holder = HeapRetention.explain(plugin.remains(), work).orElse("(not found)");
+      throw new AssertionError(leak + " It is held by: " + holder);
+    } catch (IOException e) {
+      throw new AssertionError(leak + " The heap could not be dumped to find the cause.", e);
+    }
   }
 
   private static void check(Footprint first, Footprint last, int rounds) {

@@ -1,5 +1,8 @@
 package io.upm.acceptance.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,8 +14,13 @@ import java.time.Clock;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The arrows of docs/internals/architecture.md: plugins → SPI ← host ← runtime, agent. */
+/**
+ * The dependencies between modules: plugins → SPI ← host ← runtime, agent; and API ← view ← runtime
+ * ← tool.
+ */
 class ArrowsTest {
   private static JavaClasses upm;
 
@@ -54,6 +62,9 @@ class ArrowsTest {
             "io.grpc..",
             "org.pf4j..",
             "io.upm.host..",
+            "io.upm.api..",
+            "io.upm.view..",
+            "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.agent..",
             "io.upm.testkit..")
@@ -71,6 +82,9 @@ class ArrowsTest {
             "io.fabric8..",
             "io.javaoperatorsdk..",
             "io.grpc..",
+            "io.upm.api..",
+            "io.upm.view..",
+            "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.agent..",
             "io.upm.plugin..")
@@ -84,7 +98,7 @@ class ArrowsTest {
         .resideInAPackage("io.upm.runtime..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("io.upm.plugin..", "io.upm.testkit..")
+        .resideInAnyPackage("io.upm.plugin..", "io.upm.testkit..", "io.upm.cli..", "picocli..")
         .check(upm);
     noClasses()
         .that()
@@ -108,6 +122,9 @@ class ArrowsTest {
         .dependOnClassesThat()
         .resideInAnyPackage(
             "io.upm.plugin..",
+            "io.upm.api..",
+            "io.upm.view..",
+            "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.testkit..",
             "io.fabric8..",
@@ -122,7 +139,71 @@ class ArrowsTest {
         .resideInAPackage("io.upm.testkit..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("io.upm.runtime..", "io.upm.agent..", "io.upm.plugin..")
+        .resideInAnyPackage(
+            "io.upm.api..",
+            "io.upm.view..",
+            "io.upm.cli..",
+            "io.upm.runtime..",
+            "io.upm.agent..",
+            "io.upm.plugin..")
+        .check(upm);
+  }
+
+  @Test
+  void apiNeedsOnlyTheKubernetesModel() {
+    classes()
+        .that()
+        .resideInAPackage("io.upm.api..")
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(
+            "io.upm.api..", "java..", "io.fabric8..", "com.fasterxml.jackson..", "org.jspecify..")
+        .check(upm);
+  }
+
+  /** So any client can use it, and no plugin code runs there. */
+  @Test
+  void viewNeedsOnlyTheApiAndTheKubernetesClient() {
+    classes()
+        .that()
+        .resideInAPackage("io.upm.view..")
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(
+            "io.upm.view..",
+            "io.upm.api..",
+            "java..",
+            "io.fabric8..",
+            "com.fasterxml.jackson..",
+            "org.jspecify..")
+        .check(upm);
+  }
+
+  /**
+   * The tool plans, explains and packages plugins with the runtime's code. It runs no controller.
+   */
+  @Test
+  void toolUsesOnlyTheListedPackagesOfTheRuntime() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.upm.cli..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.upm.runtime..")
+                .and(
+                    not(
+                        resideInAnyPackage(
+                            "io.upm.runtime.plan..",
+                            "io.upm.runtime.engine..",
+                            "io.upm.runtime.plugin.."))))
+        .orShould()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.upm.plugin..",
+            "io.upm.agent..",
+            "io.upm.testkit..",
+            "io.javaoperatorsdk..",
+            "io.grpc..")
         .check(upm);
   }
 
@@ -146,9 +227,15 @@ class ArrowsTest {
         .check(upm);
   }
 
-  @Test
-  void packagesOfTheRuntimeAreFreeOfCycles() {
-    slices().matching("io.upm.runtime.(*)..").should().beFreeOfCycles().check(upm);
+  /** Every package counts on its own: a module's root package and nested packages, too. */
+  @ParameterizedTest
+  @ValueSource(strings = {"io.upm.view..", "io.upm.runtime..", "io.upm.cli.."})
+  void packagesAreFreeOfCycles(String module) {
+    slices()
+        .matching("io.upm.(**)")
+        .should()
+        .beFreeOfCycles()
+        .check(upm.that(resideInAPackage(module)));
   }
 
   @Test

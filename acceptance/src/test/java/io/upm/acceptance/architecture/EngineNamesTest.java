@@ -24,7 +24,10 @@ class EngineNamesTest {
       strings = {
         "upm-spi/src/main",
         "upm-host/src/main",
+        "upm-api/src/main",
+        "upm-view/src/main",
         "upm-runtime/src/main",
+        "upm-cli/src/main",
         "upm-testkit/src/main",
         "upm-scenarios/src/main",
         "agent/protocol/src/main",

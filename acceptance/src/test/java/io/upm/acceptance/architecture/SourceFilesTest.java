@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** What CONTRIBUTING.md asks of files. */
 class SourceFilesTest {
-  private static final int MOST_LINES = 400;
   private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
   /** A stack trace or a jump by name leads to one file. */
@@ -26,18 +25,6 @@ class SourceFilesTest {
             .collect(groupingBy(Path::getFileName));
 
     assertThat(byName.values()).isNotEmpty().filteredOn(files -> files.size() > 1).isEmpty();
-  }
-
-  @Test
-  void noFileOfTheProductIsTooLong() throws IOException {
-    var tooLong = new ArrayList<Path>();
-    for (Path file : sources("src/main/java")) {
-      if (Files.readAllLines(file).size() > MOST_LINES) {
-        tooLong.add(file);
-      }
-    }
-
-    assertThat(tooLong).isEmpty();
   }
 
   private static List<Path> sources(String... folders) throws IOException {

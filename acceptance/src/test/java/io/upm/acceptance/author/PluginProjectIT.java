@@ -3,9 +3,9 @@ package io.upm.acceptance.author;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.upm.cli.UpmCli;
 import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.TckReport.Capability;
-import io.upm.runtime.cli.UpmCli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

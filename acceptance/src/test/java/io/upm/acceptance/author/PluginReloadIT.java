@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.upm.cli.UpmCli;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginObject;
-import io.upm.runtime.cli.UpmCli;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;

@@ -3,7 +3,7 @@ package io.upm.acceptance.author;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.upm.runtime.cli.UpmCli;
+import io.upm.cli.UpmCli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

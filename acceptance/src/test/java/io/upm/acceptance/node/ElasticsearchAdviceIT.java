@@ -3,7 +3,7 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;

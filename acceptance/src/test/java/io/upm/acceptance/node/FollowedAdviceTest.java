@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -16,7 +17,13 @@ import org.junit.jupiter.api.Test;
  */
 class FollowedAdviceTest {
   private static final Path TESTS = Path.of("src/test/java/io/upm/acceptance/node");
-  private static final Path TOOL = Path.of("../upm-runtime/src/main/java/io/upm/runtime/cli");
+  private static final List<Path> CHOOSERS =
+      List.of(
+          Path.of("../upm-view/src/main/java/io/upm/view/advice/Advice.java"),
+          Path.of("../upm-view/src/main/java/io/upm/view/advice/Trouble.java"),
+          Path.of("../upm-view/src/main/java/io/upm/view/advice/Causes.java"),
+          Path.of("../upm-view/src/main/java/io/upm/view/status/StatusAssembly.java"),
+          Path.of("../upm-cli/src/main/java/io/upm/cli/text/StatusText.java"));
   private static final Pattern FOLLOWED = Pattern.compile("\\bremedy\\(\\s*\"(\\w+)\"");
 
   /** The scenario suite finds advice by its command. Scenario 2 follows this one. */
@@ -48,9 +55,9 @@ class FollowedAdviceTest {
 
   @Test
   void whatChoosesAdviceHasNoneOfItsOwn() throws IOException {
-    for (String name : Set.of("Advice", "Trouble", "Causes", "StatusAssembly", "StatusText")) {
-      assertThat(Files.readString(TOOL.resolve(name + ".java")))
-          .as(name)
+    for (Path source : CHOOSERS) {
+      assertThat(Files.readString(source))
+          .as("%s", source)
           .doesNotContainPattern("\"[^\"\\n]*\\b(kubectl|upm) [a-z-]");
     }
   }

@@ -3,7 +3,7 @@ package io.upm.acceptance.node;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.cli.UpmCli;
+import io.upm.cli.UpmCli;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Collections;

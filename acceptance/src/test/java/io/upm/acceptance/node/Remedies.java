@@ -25,7 +25,7 @@ final class Remedies {
 
   private static Map<String, Pattern> read() {
     try {
-      Class<?> type = Class.forName("io.upm.runtime.cli.Remedy");
+      Class<?> type = Class.forName("io.upm.view.advice.Remedy");
       var advice = type.getDeclaredField("advice");
       advice.setAccessible(true);
       var all = new LinkedHashMap<String, Pattern>();

@@ -1,7 +1,7 @@
 package io.upm.acceptance.node;
 
 import io.upm.acceptance.author.LocalPrograms;
-import io.upm.runtime.cli.UpmCli;
+import io.upm.cli.UpmCli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

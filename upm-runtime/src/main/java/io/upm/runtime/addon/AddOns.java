@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.Owners;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.upm.runtime.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.unitset.UnitHoldings;
 import io.upm.runtime.validation.SetSubject.Surroundings;

@@ -1,6 +1,6 @@
 package io.upm.runtime.agent;
 
-import io.upm.runtime.api.FailureCause;
+import io.upm.api.FailureCause;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;

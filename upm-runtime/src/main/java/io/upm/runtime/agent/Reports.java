@@ -6,7 +6,7 @@ import io.upm.agent.protocol.v1.FullVolume;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.ProcessState;
-import io.upm.runtime.api.FailureCause;
+import io.upm.api.FailureCause;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;

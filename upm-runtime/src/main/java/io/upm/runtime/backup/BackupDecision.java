@@ -1,6 +1,6 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.BackupStatus.Phase;
+import io.upm.api.BackupStatus.Phase;
 import io.upm.runtime.backup.BackupView.Candidate;
 import java.time.Duration;
 import java.util.Optional;

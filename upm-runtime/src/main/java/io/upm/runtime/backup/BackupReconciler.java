@@ -14,29 +14,29 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.RuntimeMetrics;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
-import io.upm.runtime.kube.Owners;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.EngineContainer;
-import io.upm.runtime.unit.UnitLabels;
-import io.upm.runtime.unit.UnitReconciler;
+import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -62,7 +62,12 @@ public final class BackupReconciler implements Reconciler<Backup> {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
-  private final Parts parts;
+  private final KubernetesClient client;
+  private final RuntimeMetrics metrics;
+  private final InstantSource clock;
+  private final EngineRegistry engines;
+  private final UnitIndex units;
+  private final TopologyObjects topologies;
   private final Applier applier;
   private final StatusWriter<BackupStatus, Backup> statuses;
   private final Trials trials;
@@ -70,33 +75,31 @@ public final class BackupReconciler implements Reconciler<Backup> {
   private volatile boolean stopping;
 
   /**
-   * What the reconciler works with.
-   *
    * @param units who knows Units
    * @param topologies who knows which of them take writes
    */
-  public record Parts(
-      KubernetesClient client,
+  public BackupReconciler(
+      ReconcilerEnvironment environment,
       EngineRegistry engines,
-      UnitReconciler units,
-      TopologyObjects topologies,
-      Events events,
-      RuntimeMetrics metrics,
-      InstantSource clock) {}
-
-  public BackupReconciler(Parts parts) {
-    this.parts = parts;
-    this.applier = new Applier(parts.client(), FIELD_MANAGER);
+      UnitIndex units,
+      TopologyObjects topologies) {
+    this.client = environment.client();
+    this.metrics = environment.metrics();
+    this.clock = environment.clock();
+    this.engines = engines;
+    this.units = units;
+    this.topologies = topologies;
+    this.applier = new Applier(environment.client(), FIELD_MANAGER);
     this.statuses =
         new StatusWriter<>(
-                parts.events(),
-                parts.clock(),
+                environment.events(),
+                environment.clock(),
                 Backup::new,
                 BackupStatus::conditions,
                 BackupReport.told(),
                 BackupStatus::over)
             .exact();
-    this.trials = new Trials(parts, applier, this::in);
+    this.trials = new Trials(environment, engines, applier, this::in);
   }
 
   private Stream<Backup> in(String namespace) {
@@ -122,9 +125,8 @@ public final class BackupReconciler implements Reconciler<Backup> {
 
   @Override
   public UpdateControl<Backup> reconcile(Backup backup, Context<Backup> context) {
-    return parts
-        .metrics()
-        .reconciliation("Backup", () -> Guard.contain(backup, () -> look(backup, context)));
+    return metrics.reconciliation(
+        "Backup", () -> Guard.contain(backup, () -> look(backup, context)));
   }
 
   /** To be called before the informers stop: nothing is seen in them then, though it is there. */
@@ -177,8 +179,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     String[] names =
         members.stream().map(unit -> unit.getMetadata().getName()).toArray(String[]::new);
     var claims =
-        parts
-            .client()
+        client
             .persistentVolumeClaims()
             .inNamespace(backup.getMetadata().getNamespace())
             .withLabelIn(Names.LABEL_UNIT, names)
@@ -223,7 +224,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     if (over && !spec.discarded()) {
       return settled(backup);
     }
-    Optional<Engine> engine = parts.engines().find(spec.type());
+    Optional<Engine> engine = engines.find(spec.type());
     return new BackupView(
         backup,
         over ? List.of() : problems(backup, engine),
@@ -232,7 +233,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         candidates(backup),
         over ? Optional.empty() : call(backup, BackupCalls.makerName(backup), context),
         over ? call(backup, BackupCalls.removerName(backup), context) : Optional.empty(),
-        parts.clock().instant());
+        clock.instant());
   }
 
   /** Of one that nothing is to be done about, nothing is asked. */
@@ -245,7 +246,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        parts.clock().instant());
+        clock.instant());
   }
 
   private List<Problem> problems(Backup backup, Optional<Engine> engine) {
@@ -274,15 +275,14 @@ public final class BackupReconciler implements Reconciler<Backup> {
   }
 
   private Stream<Unit> units(Backup backup) {
-    return parts.units().in(backup.getMetadata().getNamespace());
+    return units.in(backup.getMetadata().getNamespace());
   }
 
   private List<Candidate> candidates(Backup backup) {
     String type = backup.getSpec().type();
     Set<String> failed =
         PickUnit.failedLast(backup.getSpec(), in(backup.getMetadata().getNamespace()));
-    Map<String, NodeFitness> fitness =
-        parts.topologies().fitness(backup.getMetadata().getNamespace());
+    Map<String, NodeFitness> fitness = topologies.fitness(backup.getMetadata().getNamespace());
     return units(backup)
         .filter(unit -> !isForTrial(unit))
         .flatMap(unit ->
@@ -304,7 +304,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     String name = unit.getMetadata().getName();
     String set = UnitLabels.set(unit).orElse("");
     Optional<TopologyState> topology =
-        parts.topologies().state(container.type(), unit.getMetadata().getNamespace(), set);
+        topologies.state(container.type(), unit.getMetadata().getNamespace(), set);
     NodeFitness unreported =
         topology.isPresent() || expectsTopology(unit) ? NodeFitness.UNFIT : NodeFitness.CURRENT;
     NodeFitness fit = fitness.getOrDefault(name, unreported);
@@ -324,7 +324,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   /** Its topology object may be missing for a moment, as just after the runtime has started. */
   private boolean expectsTopology(Unit unit) {
     return UnitLabels.topologyMode(unit)
-        .flatMap(mode -> parts.units().engine(unit).flatMap(one -> one.descriptor().mode(mode)))
+        .flatMap(mode -> units.engine(unit).flatMap(one -> one.descriptor().mode(mode)))
         .filter(mode -> !mode.topologyKind().isEmpty())
         .isPresent();
   }
@@ -346,8 +346,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
 
   private Optional<GrpcCall> find(Backup backup, String name) {
     return Optional.ofNullable(
-        parts
-            .client()
+        client
             .resources(GrpcCall.class)
             .inNamespace(backup.getMetadata().getNamespace())
             .withName(name)
@@ -364,10 +363,10 @@ public final class BackupReconciler implements Reconciler<Backup> {
                   unit -> applier.create(BackupCalls.maker(backup, unit.name(), view.now())));
       case CANCEL -> view.maker().ifPresent(this::cancel);
       case REMOVE -> decision.unit().ifPresent(unit -> remove(view, unit.name()));
-      case REMOVE_AGAIN -> view.remover().ifPresent(call -> parts.client().resource(call).delete());
+      case REMOVE_AGAIN -> view.remover().ifPresent(call -> client.resource(call).delete());
       case DELETE -> {
         LOG.info("deleting {}: {}", backup.getMetadata().getName(), decision.message());
-        parts.client().resource(backup).delete();
+        client.resource(backup).delete();
       }
       case NONE -> {
         // It goes on, waits, or is over.
@@ -376,8 +375,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   }
 
   private void cancel(GrpcCall call) {
-    parts
-        .client()
+    client
         .resource(call)
         .patch(
             new PatchContext.Builder()

@@ -1,15 +1,16 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.BackupStatus.Phase;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.UnitStatus.WaitingFor;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStatus.Phase;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.UnitStatus.WaitingFor;
 import io.upm.runtime.backup.BackupDecision.Lacking;
 import io.upm.runtime.backup.BackupView.Candidate;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.spi.action.BackupDescriptor;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class BackupReport {
   static final String COMPLETE = "Complete";
   static final String FAILED = "Failed";
-  static final String VERIFIED = "Verified";
+  static final String VERIFIED = ConditionTypes.VERIFIED;
 
   /** Values with a field of their own. */
   private static final Set<String> FIELDS =

@@ -1,7 +1,7 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.GrpcCallSpec;
+import io.upm.api.BackupSpec;
+import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.call.CallRules;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;

@@ -1,9 +1,9 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.GrpcCall;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCall;
 import io.upm.runtime.engine.BackupRemoval;
 import io.upm.spi.Problem;
 import java.time.Instant;

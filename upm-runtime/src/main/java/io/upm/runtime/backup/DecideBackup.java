@@ -1,10 +1,10 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.BackupStatus.Phase;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStatus.Phase;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
 import io.upm.runtime.backup.BackupDecision.Lacking;
 import io.upm.runtime.backup.BackupDecision.Step;
 import io.upm.runtime.backup.BackupView.Candidate;

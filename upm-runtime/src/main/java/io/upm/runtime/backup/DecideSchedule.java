@@ -1,9 +1,9 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupScheduleSpec;
-import io.upm.runtime.api.BackupScheduleStatus;
-import io.upm.runtime.api.BackupStatus;
+import io.upm.api.Backup;
+import io.upm.api.BackupScheduleSpec;
+import io.upm.api.BackupScheduleStatus;
+import io.upm.api.BackupStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

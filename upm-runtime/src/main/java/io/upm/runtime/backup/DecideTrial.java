@@ -1,19 +1,20 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.TrialStatus;
-import io.upm.runtime.api.TrialStatus.Phase;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.api.VerifySpec;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Owners;
+import io.upm.api.TrialStatus;
+import io.upm.api.TrialStatus.Phase;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
+import io.upm.api.VerifySpec;
 import io.upm.runtime.backup.TrialDecision.Step;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Owners;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -151,7 +152,7 @@ final class DecideTrial {
   private TrialDecision restore(TrialStatus trial, UnitSet set) {
     Optional<Condition> invalid =
         Optional.ofNullable(set.getStatus())
-            .flatMap(status -> Conditions.find(status.conditions(), "Valid"))
+            .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.VALID))
             .filter(valid -> Conditions.FALSE.equals(valid.getStatus()));
     if (invalid.isPresent()) {
       return failed(trial, "no UnitSet can be made for it: " + invalid.get().getMessage());

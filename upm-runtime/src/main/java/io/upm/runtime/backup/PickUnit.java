@@ -1,8 +1,8 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus.Phase;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus.Phase;
 import io.upm.runtime.backup.BackupView.Candidate;
 import java.util.Comparator;
 import java.util.HashMap;

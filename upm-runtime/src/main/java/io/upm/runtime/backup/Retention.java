@@ -1,11 +1,11 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupScheduleSpec;
-import io.upm.runtime.api.BackupScheduleSpec.RetentionSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.BackupStatus.Phase;
-import io.upm.runtime.api.TrialStatus;
+import io.upm.api.Backup;
+import io.upm.api.BackupScheduleSpec;
+import io.upm.api.BackupScheduleSpec.RetentionSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStatus.Phase;
+import io.upm.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
+import io.upm.api.Backup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

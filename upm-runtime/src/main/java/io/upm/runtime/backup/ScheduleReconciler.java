@@ -14,20 +14,20 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.RuntimeMetrics;
-import io.upm.runtime.RuntimeMetrics.BackupAge;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSchedule;
-import io.upm.runtime.api.BackupScheduleSpec;
-import io.upm.runtime.api.BackupScheduleStatus;
-import io.upm.runtime.api.Names;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupScheduleSpec;
+import io.upm.api.BackupScheduleStatus;
+import io.upm.api.Names;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -48,7 +48,10 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
 
   private static final Logger LOG = LoggerFactory.getLogger(ScheduleReconciler.class);
 
-  private final Parts parts;
+  private final KubernetesClient client;
+  private final RuntimeMetrics metrics;
+  private final InstantSource clock;
+  private final EngineRegistry engines;
   private final Applier applier;
   private final StatusWriter<BackupScheduleStatus, BackupSchedule> statuses;
   private final Nudges<BackupSchedule> nudges = new Nudges<>("backupschedule-nudges");
@@ -56,21 +59,16 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   private volatile @Nullable InformerEventSource<Backup, BackupSchedule> scheduled;
   private volatile boolean stopping;
 
-  /** What the reconciler works with. */
-  public record Parts(
-      KubernetesClient client,
-      EngineRegistry engines,
-      Events events,
-      RuntimeMetrics metrics,
-      InstantSource clock) {}
-
-  public ScheduleReconciler(Parts parts) {
-    this.parts = parts;
-    this.applier = new Applier(parts.client(), FIELD_MANAGER);
+  public ScheduleReconciler(ReconcilerEnvironment environment, EngineRegistry engines) {
+    this.client = environment.client();
+    this.metrics = environment.metrics();
+    this.clock = environment.clock();
+    this.engines = engines;
+    this.applier = new Applier(environment.client(), FIELD_MANAGER);
     this.statuses =
         new StatusWriter<>(
-                parts.events(),
-                parts.clock(),
+                environment.events(),
+                environment.clock(),
                 BackupSchedule::new,
                 BackupScheduleStatus::conditions,
                 ScheduleReport.told())
@@ -83,7 +81,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
     IndexerResourceCache<BackupSchedule> cache = context.getPrimaryCache();
     schedules = cache;
     // A plugin that comes or goes decides whether a spec is sound.
-    parts.engines().onChange(type -> cache.list(one -> isOf(one, type)).forEach(nudges::nudge));
+    engines.onChange(type -> cache.list(one -> isOf(one, type)).forEach(nudges::nudge));
     var backups =
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(Backup.class, BackupSchedule.class)
@@ -102,10 +100,8 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   @Override
   public UpdateControl<BackupSchedule> reconcile(
       BackupSchedule schedule, Context<BackupSchedule> context) {
-    return parts
-        .metrics()
-        .reconciliation(
-            "BackupSchedule", () -> Guard.contain(schedule, () -> look(schedule, context)));
+    return metrics.reconciliation(
+        "BackupSchedule", () -> Guard.contain(schedule, () -> look(schedule, context)));
   }
 
   /** To be called before the informers stop: nothing is seen in them then, though it is there. */
@@ -116,7 +112,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   /** How old the last good backup of each schedule is, and since when there should be another. */
   public List<BackupAge> ages() {
     IndexerResourceCache<BackupSchedule> cache = schedules;
-    Instant now = parts.clock().instant();
+    Instant now = clock.instant();
     return cache == null
         ? List.of()
         : cache
@@ -148,10 +144,10 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
 
   private ScheduleView observe(BackupSchedule schedule, Stream<Backup> backups) {
     BackupScheduleSpec spec = schedule.getSpec();
-    Instant now = parts.clock().instant();
+    Instant now = clock.instant();
     return new ScheduleView(
         schedule,
-        ScheduleRules.check(spec, parts.engines(), now),
+        ScheduleRules.check(spec, engines, now),
         ScheduleRules.times(spec, now),
         backups
             .filter(backup -> backup.getSpec() != null)
@@ -173,12 +169,11 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
       LOG.info("{} is kept no longer", backup.getMetadata().getName());
       discard(backup);
     }
-    decision.forgotten().forEach(backup -> parts.client().resource(backup).delete());
+    decision.forgotten().forEach(backup -> client.resource(backup).delete());
   }
 
   private void discard(Backup backup) {
-    parts
-        .client()
+    client
         .resource(backup)
         .patch(
             new PatchContext.Builder()

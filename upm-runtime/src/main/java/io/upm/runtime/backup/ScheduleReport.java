@@ -1,11 +1,12 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupScheduleStatus;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.Backup;
+import io.upm.api.BackupScheduleStatus;
+import io.upm.api.BackupStatus;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The status of a schedule. Pure. */
 final class ScheduleReport {
-  static final String READY = "Ready";
-  static final String LAST_SUCCEEDED = "LastBackupSucceeded";
+  static final String READY = ConditionTypes.READY;
+  static final String LAST_SUCCEEDED = ConditionTypes.LAST_BACKUP_SUCCEEDED;
 
   private ScheduleReport() {}
 

@@ -1,6 +1,6 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.BackupScheduleSpec;
+import io.upm.api.BackupScheduleSpec;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.spi.Problem;
 import java.time.DateTimeException;

@@ -1,9 +1,9 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSchedule;
-import io.upm.runtime.api.Names;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.Names;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,6 +1,6 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.TrialStatus;
+import io.upm.api.TrialStatus;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.TrialStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.TrialStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

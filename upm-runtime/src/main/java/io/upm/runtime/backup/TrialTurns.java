@@ -1,6 +1,6 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
+import io.upm.api.Backup;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.upm.runtime.backup;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.TrialStatus;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Backup;
+import io.upm.api.GrpcCall;
+import io.upm.api.TrialStatus;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.runtime.engine.DataCheck;
 import java.time.Instant;
 import java.util.List;

@@ -4,20 +4,21 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.TrialStatus;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.TrialStatus;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UnitSet;
 import io.upm.runtime.engine.DataCheck;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Owners;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -47,10 +48,14 @@ final class Trials {
   /**
    * @param backups those of a namespace, as they were seen last
    */
-  Trials(BackupReconciler.Parts parts, Applier applier, Function<String, Stream<Backup>> backups) {
-    this.client = parts.client();
-    this.engines = parts.engines();
-    this.clock = parts.clock();
+  Trials(
+      ReconcilerEnvironment environment,
+      EngineRegistry engines,
+      Applier applier,
+      Function<String, Stream<Backup>> backups) {
+    this.client = environment.client();
+    this.engines = engines;
+    this.clock = environment.clock();
     this.applier = applier;
     this.turns =
         new TrialTurns(

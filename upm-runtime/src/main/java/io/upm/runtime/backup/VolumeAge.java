@@ -2,8 +2,8 @@ package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Names;
+import io.upm.api.Unit;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.upm.runtime.call;
 
+import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.runtime.agent.Following.Report;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
 import java.time.Duration;
 import java.util.Optional;
 

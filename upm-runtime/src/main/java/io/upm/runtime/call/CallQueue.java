@@ -1,10 +1,10 @@
 package io.upm.runtime.call;
 
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.Names;
 import io.upm.runtime.kube.FormerOperator;
 import java.util.Comparator;
 import java.util.List;

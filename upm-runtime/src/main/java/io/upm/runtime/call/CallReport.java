@@ -1,14 +1,14 @@
 package io.upm.runtime.call;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.GrpcCallStatus.ProgressStatus;
+import io.upm.api.GrpcCallStatus.Result;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.Following.Report;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.GrpcCallStatus.ProgressStatus;
-import io.upm.runtime.api.GrpcCallStatus.Result;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.upm.runtime.call;
 
-import io.upm.runtime.api.GrpcCallSpec;
+import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.validation.ActionRules;

@@ -1,8 +1,8 @@
 package io.upm.runtime.call;
 
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
 import io.upm.runtime.agent.Following.Heard;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
 import io.upm.spi.Problem;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.upm.runtime.call;
 
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.runtime.agent.Following;
 import io.upm.runtime.agent.Following.End;
 import io.upm.runtime.agent.Following.Report;
-import io.upm.runtime.api.GrpcCallSpec;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
 import io.upm.runtime.call.CallDecision.Step;
 import io.upm.runtime.call.CallView.Lacking;
 import io.upm.spi.Problem;

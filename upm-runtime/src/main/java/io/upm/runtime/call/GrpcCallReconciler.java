@@ -11,29 +11,29 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.upm.runtime.RuntimeMetrics;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.Following;
 import io.upm.runtime.agent.OperationOrder;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallSpec;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.call.CallView.Lacking;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.FormerOperator;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
-import io.upm.runtime.unit.EngineContainer;
-import io.upm.runtime.unit.UnitReconciler;
+import io.upm.runtime.unit.UnitIndex;
 import io.upm.runtime.validation.ActionRules;
 import io.upm.spi.Problem;
 import java.time.InstantSource;
@@ -55,7 +55,12 @@ import org.slf4j.LoggerFactory;
 public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcCallReconciler.class);
 
-  private final Parts parts;
+  private final KubernetesClient client;
+  private final RuntimeMetrics metrics;
+  private final InstantSource clock;
+  private final Agents agents;
+  private final UnitIndex units;
+  private final TopologyObjects topologies;
   private final Followings followings;
   private final SecretKeys secrets;
   private final StatusWriter<GrpcCallStatus, GrpcCall> statuses;
@@ -64,28 +69,26 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private volatile boolean stopping;
 
   /**
-   * What the reconciler works with.
-   *
    * @param units who knows Units and what serves them
    * @param topologies who knows which of them have current data
    */
-  public record Parts(
-      KubernetesClient client,
+  public GrpcCallReconciler(
+      ReconcilerEnvironment environment,
       Agents agents,
-      UnitReconciler units,
-      TopologyObjects topologies,
-      Events events,
-      RuntimeMetrics metrics,
-      InstantSource clock) {}
-
-  public GrpcCallReconciler(Parts parts) {
-    this.parts = parts;
-    this.followings = new Followings(parts.agents(), parts.clock());
-    this.secrets = new SecretKeys(parts.client());
+      UnitIndex units,
+      TopologyObjects topologies) {
+    this.client = environment.client();
+    this.metrics = environment.metrics();
+    this.clock = environment.clock();
+    this.agents = agents;
+    this.units = units;
+    this.topologies = topologies;
+    this.followings = new Followings(agents, environment.clock());
+    this.secrets = new SecretKeys(environment.client());
     this.statuses =
         new StatusWriter<>(
-                parts.events(),
-                parts.clock(),
+                environment.events(),
+                environment.clock(),
                 GrpcCall::new,
                 GrpcCallStatus::conditions,
                 CallReport.told(),
@@ -96,15 +99,13 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   @Override
   public List<EventSource<?, GrpcCall>> prepareEventSources(EventSourceContext<GrpcCall> context) {
     queue = new CallQueue(context.getPrimaryCache(), this::cannotBegin);
-    parts.agents().onChange(unit -> open(unit).forEach(nudges::nudge));
+    agents.onChange(unit -> open(unit).forEach(nudges::nudge));
     return List.of(nudges.source());
   }
 
   @Override
   public UpdateControl<GrpcCall> reconcile(GrpcCall call, Context<GrpcCall> context) {
-    return parts
-        .metrics()
-        .reconciliation("GrpcCall", () -> Guard.contain(call, () -> look(call, context)));
+    return metrics.reconciliation("GrpcCall", () -> Guard.contain(call, () -> look(call, context)));
   }
 
   /** To be called before the informers stop. */
@@ -129,7 +130,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
       return UpdateControl.noUpdate();
     }
     if (FormerOperator.hasBegun(call)
-        || parts.units().find(CallQueue.unitOf(call)).filter(FormerOperator::runs).isPresent()) {
+        || units.find(CallQueue.unitOf(call)).filter(FormerOperator::runs).isPresent()) {
       return UpdateControl.noUpdate();
     }
     CallView view = observe(call);
@@ -154,9 +155,9 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
 
   private CallView observe(GrpcCall call) {
     UnitKey key = CallQueue.unitOf(call);
-    Optional<Unit> unit = parts.units().find(key);
-    Optional<Engine> engine = unit.flatMap(parts.units()::engine);
-    boolean connected = parts.agents().view(key).filter(AgentView::connected).isPresent();
+    Optional<Unit> unit = units.find(key);
+    Optional<Engine> engine = unit.flatMap(units::engine);
+    boolean connected = agents.view(key).filter(AgentView::connected).isPresent();
     boolean pending = call.getStatus() == null || !call.getStatus().ended();
     return new CallView(
         call,
@@ -164,7 +165,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         pending ? lacking(call, unit, engine, connected) : Optional.empty(),
         connected,
         followings.heard(operation(call)),
-        parts.clock().instant());
+        clock.instant());
   }
 
   private List<Problem> problems(GrpcCallSpec spec, Optional<Unit> unit, Optional<Engine> engine) {
@@ -216,7 +217,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     UnitKey unit = CallQueue.unitOf(call);
     return CallQueue.needsCurrentData(call)
         && !CallQueue.isRunning(call)
-        && parts.topologies().fitness(unit.namespace()).get(unit.name()) == NodeFitness.UNFIT;
+        && topologies.fitness(unit.namespace()).get(unit.name()) == NodeFitness.UNFIT;
   }
 
   /** One that was there is read once more when the call begins. */
@@ -243,12 +244,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
 
   private Optional<Secret> secret(GrpcCall call, String name) {
     return Optional.ofNullable(
-        parts
-            .client()
-            .secrets()
-            .inNamespace(call.getMetadata().getNamespace())
-            .withName(name)
-            .get());
+        client.secrets().inNamespace(call.getMetadata().getNamespace()).withName(name).get());
   }
 
   private void act(CallView view, CallDecision decision) {
@@ -266,7 +262,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
       }
       case DELETE -> {
         LOG.info("deleting {}: its time is over", call.getMetadata().getName());
-        parts.client().resource(call).delete();
+        client.resource(call).delete();
       }
       case NONE -> {
         // It goes on, or waits.
@@ -299,10 +295,9 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
 
   private JsonNode parameters(GrpcCall call) {
     JsonNode given = call.getSpec().parameterTree();
-    return parts
-        .units()
+    return units
         .find(CallQueue.unitOf(call))
-        .flatMap(parts.units()::engine)
+        .flatMap(units::engine)
         .map(engine -> engine.exactParameters(call.getSpec().action(), given))
         .orElse(given);
   }

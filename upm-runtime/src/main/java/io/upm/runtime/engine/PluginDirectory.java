@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginDirectory.class);
-  private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
   /** Garbage is collected several times in it. */
   private static final Duration RECLAIM = Duration.ofSeconds(60);
@@ -67,7 +66,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     this.directory = directory;
     this.images = images;
     this.host = new PluginHost(work, EnginePlugin.SPI_VERSION, Optional.of(Containment.SHARED));
-    this.retired = new RetiredPlugins(host, TEMPORARY, RECLAIM);
+    this.retired = new RetiredPlugins(host, RECLAIM);
     rescan();
   }
 
@@ -232,11 +231,6 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
         .filter(plugin -> plugin.phase() == PluginPhase.ACTIVE)
         .findFirst()
         .or(() -> retired.last(key));
-  }
-
-  /** What holds a retired build in memory that should be gone; empty while that isn't known. */
-  public Optional<String> holder(PluginKey key) {
-    return retired.holder(key);
   }
 
   /** Unloads every plugin; waits a little for calls that are inside. */

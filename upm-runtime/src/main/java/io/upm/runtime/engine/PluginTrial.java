@@ -1,6 +1,7 @@
 package io.upm.runtime.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Names;
 import io.upm.host.plugin.Containment;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginArchive;
@@ -10,7 +11,6 @@ import io.upm.host.plugin.PluginFault;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginLoadException;
 import io.upm.host.plugin.TckReport.Capability;
-import io.upm.runtime.api.Names;
 import io.upm.runtime.definition.Definitions;
 import io.upm.runtime.definition.Narrowing;
 import io.upm.spi.EnginePlugin;

@@ -3,9 +3,6 @@ package io.upm.runtime.engine;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.leak.HeapRetention;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,30 +23,21 @@ final class RetiredPlugins implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final PluginHost host;
-  private final Path room;
   private final Duration patience;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("retired-plugin-", 0).factory());
 
   private final Map<PluginKey, LoadedPlugin> last = new ConcurrentHashMap<>();
-  private final Map<PluginKey, String> holders = new ConcurrentHashMap<>();
   private final List<Consumer<PluginKey>> listeners = new CopyOnWriteArrayList<>();
 
   /**
    * Sees off what a host loaded.
    *
-   * @param room where a dump of the heap can be, should a plugin stay in memory
    * @param patience how long its memory may take to be free
    */
-  RetiredPlugins(PluginHost host, Path room, Duration patience) {
+  RetiredPlugins(PluginHost host, Duration patience) {
     this.host = host;
-    this.room = room;
     this.patience = patience;
-  }
-
-  /** What holds a build in memory that should be gone; empty while that isn't known. */
-  Optional<String> holder(PluginKey key) {
-    return Optional.ofNullable(holders.get(key));
   }
 
   /** Calls the listener when a plugin came further on its way. */
@@ -64,7 +52,6 @@ final class RetiredPlugins implements AutoCloseable {
 
   void add(LoadedPlugin plugin) {
     last.put(plugin.key(), plugin);
-    holders.remove(plugin.key());
     threads.execute(() -> seeOff(plugin));
   }
 
@@ -88,30 +75,15 @@ final class RetiredPlugins implements AutoCloseable {
       if (plugin.reclaimed(patience)) {
         LOG.info("plugin {} is gone", plugin.key());
       } else {
-        look(plugin);
+        LOG.warn(
+            "Plugin {} is unloaded, but is still in memory. Its Plugin status says how to find the cause.",
+            plugin.key());
       }
       tell(plugin);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IllegalStateException e) {
       LOG.warn("retired plugin {} stays loaded: {}", plugin.key(), e.getMessage());
-    }
-  }
-
-  /** Once for each leak: it stops the process for a moment, and costs as much room as the heap. */
-  private void look(LoadedPlugin plugin) {
-    try {
-      Optional<String> holder = HeapRetention.explain(plugin.remains(), room);
-      holder.ifPresent(one -> holders.put(plugin.key(), one));
-      LOG.warn(
-          "plugin {} is unloaded, but still in memory; held by: {}",
-          plugin.key(),
-          holder.orElse("nothing that was found"));
-    } catch (IOException e) {
-      LOG.warn(
-          "plugin {} is unloaded, but still in memory; what holds it can't be found: {}",
-          plugin.key(),
-          e.getMessage());
     }
   }
 

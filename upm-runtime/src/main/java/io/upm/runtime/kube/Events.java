@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
@@ -31,10 +33,10 @@ public final class Events {
   private static final DateTimeFormatter MICROSECONDS =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-  private static final String READY = "Ready";
+  private static final String READY = ConditionTypes.READY;
 
   /** Conditions whose good value is "False". */
-  private static final Set<String> NEGATIVE = Set.of("Degraded", "Failed");
+  private static final Set<String> NEGATIVE = Set.of(ConditionTypes.DEGRADED, "Failed");
 
   /** Reasons that everything new goes through: trouble only to what was good before. */
   private static final Set<String> ON_THE_WAY =

@@ -1,7 +1,7 @@
 package io.upm.runtime.kube;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;

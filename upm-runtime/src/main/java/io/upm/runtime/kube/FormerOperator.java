@@ -2,9 +2,11 @@ package io.upm.runtime.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.GrpcCall;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.runtime.kube.Events.Note;
 import java.util.Collection;
 import java.util.Optional;
@@ -48,7 +50,7 @@ public final class FormerOperator {
   /** Whether UPM has looked after it: only UPM tells whether a spec is valid. */
   private static boolean isKnown(UnitSet set) {
     return set.getStatus() != null
-        && Conditions.find(set.getStatus().conditions(), "Valid").isPresent();
+        && Conditions.find(set.getStatus().conditions(), ConditionTypes.VALID).isPresent();
   }
 
   /** Whether its webhook saw an object. */

@@ -5,12 +5,12 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.config.Cloner;
-import io.upm.runtime.api.Database;
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.Project;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.Plugin;
+import io.upm.api.Project;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import java.util.function.Supplier;
 
 /**

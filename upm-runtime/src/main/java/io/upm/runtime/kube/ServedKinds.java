@@ -2,7 +2,7 @@ package io.upm.runtime.kube;
 
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 
 /** Which of our kinds the API server knows: Helm upgrades no CRDs. */
 public final class ServedKinds {

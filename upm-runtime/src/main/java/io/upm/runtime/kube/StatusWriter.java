@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,7 +23,7 @@ import java.util.function.Supplier;
  * Ready is written at once; the many small steps on the way there are not each worth a write.
  */
 public final class StatusWriter<S, R extends CustomResource<?, S>> {
-  private static final String READY = "Ready";
+  private static final String READY = ConditionTypes.READY;
 
   /** Shortest time between two writes about an object that isn't Ready. */
   private static final Duration ON_THE_WAY = Duration.ofSeconds(3);

@@ -1,6 +1,6 @@
 package io.upm.runtime.pki;
 
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import io.upm.spi.engine.SetGroup;
 import java.security.SecureRandom;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.PluginPackageStatus.Rollout;
-import io.upm.runtime.api.PluginPackageStatus.RolloutPhase;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
-import io.upm.runtime.api.RolloutSpec;
+import io.upm.api.Conditions;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageStatus.Rollout;
+import io.upm.api.PluginPackageStatus.RolloutPhase;
+import io.upm.api.PluginPackageStatus.VersionStatus;
+import io.upm.api.RolloutSpec;
 import io.upm.runtime.engine.Breaker;
 import io.upm.runtime.engine.CanaryRule;
 import io.upm.runtime.engine.SetRef;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.plugin.DecideRollback.Retreat;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.upm.runtime.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Conditions;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageStatus;
 import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.PluginPackageStatus;
 import io.upm.runtime.definition.Narrowing;
 import io.upm.runtime.engine.PluginTrial.Findings;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.plugin.DecideRollback.Retreat;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;

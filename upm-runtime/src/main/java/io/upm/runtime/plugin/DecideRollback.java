@@ -1,12 +1,12 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageStatus;
-import io.upm.runtime.api.PluginPackageStatus.Rollout;
-import io.upm.runtime.api.PluginPackageStatus.RolloutPhase;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
+import io.upm.api.Conditions;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageStatus;
+import io.upm.api.PluginPackageStatus.Rollout;
+import io.upm.api.PluginPackageStatus.RolloutPhase;
+import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.runtime.engine.Breaker;
-import io.upm.runtime.kube.Conditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,12 +2,13 @@ package io.upm.runtime.plugin;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.upm.runtime.RuntimeMetrics;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.PluginTrial;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.ServedKinds;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -15,29 +16,30 @@ import java.util.function.Supplier;
 
 /** Everything about Plugin objects, put together. */
 public final class InstalledPlugins implements AutoCloseable {
-  private final Parts parts;
+  private final KubernetesClient client;
+  private final RuntimeMetrics metrics;
+  private final InstantSource clock;
+  private final PluginDirectory plugins;
   private final Wishes wishes;
   private final Stages stages;
   private final PluginFollower follower;
 
   /**
-   * What it works with.
-   *
    * @param plugins what serves is told to it
    * @param settings of this installation
    */
-  public record Parts(
+  public InstalledPlugins(
       KubernetesClient client,
       PluginDirectory plugins,
       PluginSettings settings,
       RuntimeMetrics metrics,
       InstantSource clock,
-      MeterRegistry registry) {}
-
-  public InstalledPlugins(Parts parts) {
-    this.parts = parts;
-    PluginSettings settings = parts.settings();
-    var cache = new PluginCache(settings.cache(), parts.clock());
+      MeterRegistry registry) {
+    this.client = client;
+    this.metrics = metrics;
+    this.clock = clock;
+    this.plugins = plugins;
+    var cache = new PluginCache(settings.cache(), clock);
     var signatures = new Signatures(settings.trust().keys());
     this.wishes = new Wishes(settings.trust().signaturePolicy());
     this.stages =
@@ -45,17 +47,13 @@ public final class InstalledPlugins implements AutoCloseable {
             new Staging(
                 cache,
                 new SourceFetcher(
-                    settings.trust(),
-                    new PullSecrets(parts.client(), settings.namespace())::ofWish),
+                    settings.trust(), new PullSecrets(client, settings.namespace())::ofWish),
                 signatures,
                 new PluginTrial(settings.work()),
                 new TckRule(settings.trust().tckPolicy(), signatures)),
-            new FetchMeters(parts.registry()),
-            parts.clock());
-    this.follower =
-        new PluginFollower(
-            new PluginFollower.Parts(
-                parts.client(), parts.plugins(), stages, cache, wishes, parts.metrics()::noPlugin));
+            new FetchMeters(registry),
+            clock);
+    this.follower = new PluginFollower(client, plugins, stages, cache, wishes, metrics::noPlugin);
   }
 
   /** Whether the API server knows the kind; Helm upgrades no CRDs. */
@@ -80,15 +78,7 @@ public final class InstalledPlugins implements AutoCloseable {
   /** Decides, in the process that leads. */
   public PluginReconciler reconciler(Events events, Supplier<List<UnitSetUse>> uses) {
     return new PluginReconciler(
-        new PluginReconciler.Parts(
-            parts.client(),
-            parts.plugins(),
-            stages,
-            wishes,
-            uses,
-            events,
-            parts.metrics(),
-            parts.clock()));
+        new ReconcilerEnvironment(client, events, metrics, clock), plugins, stages, wishes, uses);
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.upm.runtime.plugin;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.host.plugin.PluginArchive;
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.runtime.engine.PluginTrial;
 import java.io.IOException;
 import java.time.InstantSource;

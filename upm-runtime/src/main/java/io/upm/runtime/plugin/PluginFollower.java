@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageStatus;
 import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageStatus;
 import io.upm.runtime.engine.Canary;
 import io.upm.runtime.engine.Installation;
 import io.upm.runtime.engine.PluginDirectory;
@@ -44,7 +44,12 @@ final class PluginFollower implements AutoCloseable {
   /** How long it may take to serve what another replica serves; a webhook waits 5 s. */
   private static final Duration CATCHING_UP = Duration.ofSeconds(3);
 
-  private final Parts parts;
+  private final KubernetesClient client;
+  private final PluginDirectory plugins;
+  private final Stages stages;
+  private final Wishes wishes;
+  private final PluginCache cache;
+  private final Consumer<String> gone;
   private final ExecutorService mailbox =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("plugin-follower").factory());
 
@@ -66,19 +71,6 @@ final class PluginFollower implements AutoCloseable {
   private volatile @Nullable SharedIndexInformer<Plugin> informer;
 
   /**
-   * What it works with.
-   *
-   * @param gone told the id of an object that was deleted
-   */
-  record Parts(
-      KubernetesClient client,
-      PluginDirectory plugins,
-      Stages stages,
-      PluginCache cache,
-      Wishes wishes,
-      Consumer<String> gone) {}
-
-  /**
    * Builds that somebody waits for.
    *
    * @param digests of those that don't serve yet, by their object's name; safe for concurrent use
@@ -90,9 +82,23 @@ final class PluginFollower implements AutoCloseable {
     }
   }
 
-  PluginFollower(Parts parts) {
-    this.parts = parts;
-    parts.stages().onChange(id -> post(() -> again(id)));
+  /**
+   * @param gone told the id of an object that was deleted
+   */
+  PluginFollower(
+      KubernetesClient client,
+      PluginDirectory plugins,
+      Stages stages,
+      PluginCache cache,
+      Wishes wishes,
+      Consumer<String> gone) {
+    this.client = client;
+    this.plugins = plugins;
+    this.stages = stages;
+    this.wishes = wishes;
+    this.cache = cache;
+    this.gone = gone;
+    stages.onChange(id -> post(() -> again(id)));
   }
 
   /**
@@ -100,23 +106,23 @@ final class PluginFollower implements AutoCloseable {
    * a little for the rest.
    */
   void start() throws InterruptedException {
-    if (!InstalledPlugins.isServed(parts.client())) {
+    if (!InstalledPlugins.isServed(client)) {
       LOG.warn("there is no kind Plugin: install its CRD and restart the runtime to have it");
       return;
     }
-    List<Plugin> there = parts.client().resources(Plugin.class).list().getItems();
+    List<Plugin> there = client.resources(Plugin.class).list().getItems();
     there.forEach(plugin -> post(() -> seen(plugin)));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (Plugin plugin : there) {
-      for (Wish wish : parts.wishes().serving(plugin).stream().toList()) {
-        parts.stages().of(wish);
-        parts.stages().await(wish, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+      for (Wish wish : wishes.serving(plugin).stream().toList()) {
+        stages.of(wish);
+        stages.await(wish, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
       }
     }
     // What arrived meanwhile is installed by now: the mailbox is served in order.
     post(() -> started = true);
     awaitMailbox();
-    informer = parts.client().resources(Plugin.class).inform(new Handler());
+    informer = client.resources(Plugin.class).inform(new Handler());
   }
 
   /**
@@ -128,9 +134,8 @@ final class PluginFollower implements AutoCloseable {
   Set<String> catchUp() {
     try {
       var digests = new ConcurrentHashMap<String, String>();
-      for (Plugin plugin : parts.client().resources(Plugin.class).list().getItems()) {
-        parts
-            .wishes()
+      for (Plugin plugin : client.resources(Plugin.class).list().getItems()) {
+        wishes
             .serving(plugin)
             .flatMap(Wish::digest)
             .ifPresent(digest -> digests.put(Wishes.id(plugin), digest));
@@ -179,7 +184,7 @@ final class PluginFollower implements AutoCloseable {
       current.close();
     }
     mailbox.shutdownNow();
-    parts.stages().close();
+    stages.close();
   }
 
   private final class Handler implements ResourceEventHandler<Plugin> {
@@ -224,9 +229,9 @@ final class PluginFollower implements AutoCloseable {
   private void gone(Plugin plugin) {
     String id = Wishes.id(plugin);
     objects.remove(id);
-    parts.stages().keepOnly(id, Set.of());
+    stages.keepOnly(id, Set.of());
     leave(id);
-    parts.gone().accept(id);
+    gone.accept(id);
     LOG.info("Plugin {} is gone", id);
   }
 
@@ -238,7 +243,7 @@ final class PluginFollower implements AutoCloseable {
     }
     var wanted = new HashSet<Wish>();
     wanted(plugin).ifPresent(wanted::add);
-    Optional<Wish> serving = parts.wishes().serving(plugin);
+    Optional<Wish> serving = wishes.serving(plugin);
     if (serving.isPresent()) {
       wanted.add(serving.get());
       var archives = new ArrayList<PluginArchive>();
@@ -250,20 +255,18 @@ final class PluginFollower implements AutoCloseable {
       }
       if (first.isPresent() || decides(id)) {
         decided.add(id);
-        parts
-            .plugins()
-            .install(
-                id,
-                new Installation(
-                    first.map(PluginArchive::key),
-                    archives,
-                    plugin.getSpec().images(),
-                    canary(plugin)));
+        plugins.install(
+            id,
+            new Installation(
+                first.map(PluginArchive::key),
+                archives,
+                plugin.getSpec().images(),
+                canary(plugin)));
       }
     } else {
       leave(id);
     }
-    parts.stages().keepOnly(id, wanted);
+    stages.keepOnly(id, wanted);
     clean();
   }
 
@@ -271,7 +274,7 @@ final class PluginFollower implements AutoCloseable {
   private void leave(String id) {
     served.remove(id);
     decided.remove(id);
-    parts.plugins().uninstall(id);
+    plugins.uninstall(id);
   }
 
   /**
@@ -311,33 +314,32 @@ final class PluginFollower implements AutoCloseable {
     Wishes.entries(plugin).stream()
         .filter(entry -> entry.unitSets() > 0)
         .forEach(entry -> used.add(Wishes.bare(entry.digest())));
-    return parts.wishes().others(plugin).stream()
+    return wishes.others(plugin).stream()
         .filter(wish ->
-            used.contains(wish.digest().orElseThrow())
-                || parts.cache().has(wish.digest().orElseThrow()))
+            used.contains(wish.digest().orElseThrow()) || cache.has(wish.digest().orElseThrow()))
         .toList();
   }
 
   /** What the leader's reconciler is at; it isn't to be given up here. */
   private Optional<Wish> wanted(Plugin plugin) {
     try {
-      return Optional.of(parts.wishes().wanted(plugin));
+      return Optional.of(wishes.wanted(plugin));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
 
   private Optional<PluginArchive> arrived(Wish wish) {
-    return parts.stages().of(wish) instanceof Stages.State.Ready ready
+    return stages.of(wish) instanceof Stages.State.Ready ready
         ? Optional.of(ready.staged().archive())
         : Optional.empty();
   }
 
   private void clean() {
-    var digests = new HashSet<String>(parts.stages().digests());
+    var digests = new HashSet<String>(stages.digests());
     objects.values().stream()
         .flatMap(plugin -> Wishes.entries(plugin).stream())
         .forEach(entry -> digests.add(Wishes.bare(entry.digest())));
-    parts.cache().keepOnly(digests);
+    cache.keepOnly(digests);
   }
 }

@@ -10,12 +10,11 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageStatus;
+import io.upm.api.PluginPackageStatus.Phase;
+import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.RuntimeMetrics;
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageStatus;
-import io.upm.runtime.api.PluginPackageStatus.Phase;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
 import io.upm.runtime.definition.Definitions;
 import io.upm.runtime.definition.Narrowing;
 import io.upm.runtime.engine.Breaker;
@@ -25,7 +24,9 @@ import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -55,49 +56,58 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   /** As above, while a UnitSet stands in the way. */
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
 
-  private final Parts parts;
+  private final KubernetesClient client;
+  private final Events events;
+  private final RuntimeMetrics metrics;
+  private final InstantSource clock;
+  private final PluginDirectory plugins;
+  private final Stages stages;
+  private final Wishes wishes;
+  private final Supplier<List<UnitSetUse>> uses;
   private final StatusWriter<PluginPackageStatus, Plugin> statuses;
   private final Nudges<Plugin> nudges = new Nudges<>("plugin-nudges");
   private volatile boolean stopping;
 
   /**
-   * What the reconciler works with.
-   *
    * @param uses the UnitSets that there are
    */
-  record Parts(
-      KubernetesClient client,
+  PluginReconciler(
+      ReconcilerEnvironment environment,
       PluginDirectory plugins,
       Stages stages,
       Wishes wishes,
-      Supplier<List<UnitSetUse>> uses,
-      Events events,
-      RuntimeMetrics metrics,
-      InstantSource clock) {}
-
-  PluginReconciler(Parts parts) {
-    this.parts = parts;
+      Supplier<List<UnitSetUse>> uses) {
+    this.client = environment.client();
+    this.events = environment.events();
+    this.metrics = environment.metrics();
+    this.clock = environment.clock();
+    this.plugins = plugins;
+    this.stages = stages;
+    this.wishes = wishes;
+    this.uses = uses;
     // Events are made of what happens to builds, not of conditions alone.
     this.statuses =
         new StatusWriter<>(
-            parts.events(), parts.clock(), Plugin::new, PluginPackageStatus::conditions, Set.of());
+            environment.events(),
+            environment.clock(),
+            Plugin::new,
+            PluginPackageStatus::conditions,
+            Set.of());
   }
 
   @Override
   public List<EventSource<?, Plugin>> prepareEventSources(EventSourceContext<Plugin> context) {
-    parts.stages().onChange(id -> nudges.nudge(new ResourceID(id)));
-    parts.plugins().onRetirement(key -> nudges.nudge(new ResourceID(key.id())));
-    parts.plugins().onTrouble(key -> nudges.nudge(new ResourceID(key.id())));
-    parts.plugins().onTrip(key -> nudges.nudge(new ResourceID(key.id())));
-    parts.plugins().onChange(engine -> context.getPrimaryCache().list().forEach(nudges::nudge));
+    stages.onChange(id -> nudges.nudge(new ResourceID(id)));
+    plugins.onRetirement(key -> nudges.nudge(new ResourceID(key.id())));
+    plugins.onTrouble(key -> nudges.nudge(new ResourceID(key.id())));
+    plugins.onTrip(key -> nudges.nudge(new ResourceID(key.id())));
+    plugins.onChange(engine -> context.getPrimaryCache().list().forEach(nudges::nudge));
     return List.of(nudges.source());
   }
 
   @Override
   public UpdateControl<Plugin> reconcile(Plugin plugin, Context<Plugin> context) {
-    return parts
-        .metrics()
-        .reconciliation("Plugin", () -> Guard.contain(plugin, () -> look(plugin)));
+    return metrics.reconciliation("Plugin", () -> Guard.contain(plugin, () -> look(plugin)));
   }
 
   /** To be called before the informers stop. */
@@ -121,10 +131,10 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     PluginPackageStatus status = PluginReport.status(view, decision);
     UpdateControl<Plugin> control = write(plugin, status, decision, again(view, decision));
     if (control.isPatchStatus()) {
-      parts.events().publish(plugin, PluginReport.notes(plugin.getStatus(), status), view.now());
+      events.publish(plugin, PluginReport.notes(plugin.getStatus(), status), view.now());
       count(Wishes.id(plugin), status);
       if (decision.retreat().isPresent()) {
-        parts.metrics().rolledBack(Wishes.id(plugin));
+        metrics.rolledBack(Wishes.id(plugin));
       }
     }
     return control;
@@ -160,11 +170,10 @@ public final class PluginReconciler implements Reconciler<Plugin> {
         status.versions().stream()
             .map(VersionStatus::phase)
             .collect(Collectors.groupingBy(Phase::name, Collectors.counting()));
-    parts.metrics().pluginVersions(id, phases);
+    metrics.pluginVersions(id, phases);
   }
 
   private PluginView observe(Plugin plugin) {
-    Wishes wishes = parts.wishes();
     Optional<Problem> problem = PluginRules.check(plugin);
     boolean fulfilled = wishes.fulfilled(plugin);
     Optional<Wish> wanted =
@@ -174,20 +183,20 @@ public final class PluginReconciler implements Reconciler<Plugin> {
                 || DecideRollback.tookBack(plugin)
             ? Optional.empty()
             : Optional.of(wishes.wanted(plugin));
-    Optional<Stages.State> arrived = wanted.map(parts.stages()::of);
+    Optional<Stages.State> arrived = wanted.map(stages::of);
     return new PluginView(
         plugin,
         problem.stream().toList(),
         fulfilled,
         arrived,
-        wishes.serving(plugin).map(parts.stages()::of),
+        wishes.serving(plugin).map(stages::of),
         engines(),
         builds(plugin),
         arrived.map(state -> definitions(plugin, state)).orElse(List.of()),
         calls(plugin),
-        parts.plugins().builtIn(Wishes.id(plugin)).map(PluginKey::version),
-        parts.uses().get(),
-        parts.clock().instant());
+        plugins.builtIn(Wishes.id(plugin)).map(PluginKey::version),
+        uses.get(),
+        clock.instant());
   }
 
   /** Read for a build that may serve next, which is seldom. */
@@ -199,11 +208,11 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     ready.staged().findings().stream()
         .flatMap(findings -> findings.definitions().stream())
         .forEach(definition -> names.add(Narrowing.name(definition)));
-    parts.plugins().engines().stream()
+    plugins.engines().stream()
         .filter(engine -> engine.plugin().id().equals(Wishes.id(plugin)))
         .flatMap(engine -> engine.crds().stream())
         .forEach(yaml -> names.add(Definitions.read(yaml).getMetadata().getName()));
-    var definitions = parts.client().apiextensions().v1().customResourceDefinitions();
+    var definitions = client.apiextensions().v1().customResourceDefinitions();
     return names.stream()
         .flatMap(name -> Optional.ofNullable(definitions.withName(name).get()).stream())
         .map(Definitions::tree)
@@ -211,7 +220,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   }
 
   private Map<String, PluginKey> engines() {
-    return parts.plugins().all().stream()
+    return plugins.all().stream()
         .collect(
             Collectors.toMap(engine -> engine.descriptor().engine(), Engine::plugin, (a, b) -> a));
   }
@@ -220,8 +229,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     var calls = new HashMap<String, PluginView.Calls>();
     for (VersionStatus entry : Wishes.entries(plugin)) {
       String digest = Wishes.bare(entry.digest());
-      Breaker breaker =
-          parts.plugins().breaker(new PluginKey(Wishes.id(plugin), entry.version(), digest));
+      Breaker breaker = plugins.breaker(new PluginKey(Wishes.id(plugin), entry.version(), digest));
       calls.put(digest, new PluginView.Calls(breaker.trip(), breaker.tally()));
     }
     return calls;
@@ -232,17 +240,12 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     for (VersionStatus entry : Wishes.entries(plugin)) {
       String digest = Wishes.bare(entry.digest());
       var key = new PluginKey(Wishes.id(plugin), entry.version(), digest);
-      parts
-          .plugins()
+      plugins
           .inMemory(key)
           .ifPresent(loaded ->
               builds.put(
                   digest,
-                  new PluginView.Build(
-                      loaded.phase(),
-                      loaded.inFlight(),
-                      parts.plugins().holder(key),
-                      loaded.trouble())));
+                  new PluginView.Build(loaded.phase(), loaded.inFlight(), loaded.trouble())));
     }
     return builds;
   }

@@ -1,14 +1,15 @@
 package io.upm.runtime.plugin;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.PluginPackageStatus;
+import io.upm.api.PluginPackageStatus.Awaited;
+import io.upm.api.PluginPackageStatus.Phase;
+import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.host.plugin.PluginPhase;
-import io.upm.runtime.api.PluginPackageStatus;
-import io.upm.runtime.api.PluginPackageStatus.Awaited;
-import io.upm.runtime.api.PluginPackageStatus.Phase;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
 import io.upm.runtime.engine.Breaker;
 import io.upm.runtime.engine.PluginTrial.Findings;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.spi.engine.EngineSeries;
 import java.util.ArrayList;
@@ -19,9 +20,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The status of a Plugin. Pure. */
 final class PluginReport {
-  static final String READY = "Ready";
+  static final String READY = ConditionTypes.READY;
   static final String SERVING = "Serving";
   static final String HEALTHY = "Healthy";
+
+  /**
+   * The runtime doesn't look for the cause itself. That takes a heap dump, which would write
+   * passwords to disk and pause failovers.
+   */
+  private static final String HOW_TO_FIND_A_LEAK =
+      "To find out what keeps it in memory, test the plugin with Reloads.leaveNothing from upm-testkit.";
 
   /** Versions that nobody uses and that are kept to go back to. */
   static final int KEPT = 3;
@@ -128,7 +136,7 @@ final class PluginReport {
         entry.tck(),
         unitSets(entry, serves, all),
         phase == Phase.DRAINING ? build.map(PluginView.Build::inFlight).orElse(null) : null,
-        phase == Phase.LEAKED ? build.flatMap(PluginView.Build::holder).orElse(null) : null,
+        phase == Phase.LEAKED ? HOW_TO_FIND_A_LEAK : null,
         build.flatMap(PluginView.Build::trouble).orElse(null));
   }
 
@@ -283,9 +291,7 @@ final class PluginReport {
               new Note(
                   true,
                   "Leaked",
-                  "unloaded %s is still in memory, held by %s"
-                      .formatted(
-                          build, entry.heldBy() == null ? "something unknown" : entry.heldBy())));
+                  "Unloaded %s is still in memory. %s".formatted(build, HOW_TO_FIND_A_LEAK)));
     };
   }
 }

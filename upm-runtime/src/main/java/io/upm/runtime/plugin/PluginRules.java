@@ -1,6 +1,6 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.api.Plugin;
+import io.upm.api.Plugin;
 import io.upm.spi.Problem;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.upm.runtime.plugin;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

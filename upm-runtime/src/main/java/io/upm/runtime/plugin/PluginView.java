@@ -1,9 +1,9 @@
 package io.upm.runtime.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Plugin;
 import io.upm.host.plugin.PluginKey;
 import io.upm.host.plugin.PluginPhase;
-import io.upm.runtime.api.Plugin;
 import io.upm.runtime.engine.Breaker;
 import io.upm.spi.Problem;
 import java.time.Instant;
@@ -44,11 +44,9 @@ record PluginView(
   /**
    * A build in memory.
    *
-   * @param holder what holds it there though it should be gone; empty while that isn't known
    * @param trouble what it does that it should not
    */
-  record Build(
-      PluginPhase phase, int inFlight, Optional<String> holder, Optional<String> trouble) {}
+  record Build(PluginPhase phase, int inFlight, Optional<String> trouble) {}
 
   /**
    * How calls of a build end.

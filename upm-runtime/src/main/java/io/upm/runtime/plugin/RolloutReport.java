@@ -1,9 +1,9 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageStatus.Rollout;
-import io.upm.runtime.api.PluginPackageStatus.RolloutPhase;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageStatus.Rollout;
+import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.runtime.kube.Events.Note;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.upm.runtime.plugin;
 
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.host.plugin.TckEvidence;
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.runtime.plugin.Refusal.Reason;
 import java.io.IOException;
 import java.io.InputStream;

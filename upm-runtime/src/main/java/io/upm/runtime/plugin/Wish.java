@@ -1,6 +1,6 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import java.util.Optional;
 
 /**

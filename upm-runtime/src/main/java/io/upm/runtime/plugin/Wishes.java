@@ -1,10 +1,10 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.api.Plugin;
-import io.upm.runtime.api.PluginPackageSpec;
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
-import io.upm.runtime.api.PluginPackageStatus;
-import io.upm.runtime.api.PluginPackageStatus.VersionStatus;
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
+import io.upm.api.PluginPackageStatus;
+import io.upm.api.PluginPackageStatus.VersionStatus;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.upm.runtime.project;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.ProjectSpec.AuthoritySpec;
+import io.upm.api.ProjectStatus;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.api.ProjectSpec.AuthoritySpec;
-import io.upm.runtime.api.ProjectStatus;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.upm.runtime.project;
 
-import io.upm.runtime.api.SecretSpec.CipherSpec;
+import io.upm.api.SecretSpec.CipherSpec;
 
 /** Names and labels of what is made for a Project. */
 final class ProjectNames {

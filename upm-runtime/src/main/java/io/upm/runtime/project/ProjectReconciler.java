@@ -16,15 +16,15 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.RuntimeMetrics;
+import io.upm.api.Project;
+import io.upm.api.ProjectStatus;
 import io.upm.runtime.addon.AddOns;
-import io.upm.runtime.api.Project;
-import io.upm.runtime.api.ProjectStatus;
-import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -56,16 +56,19 @@ public final class ProjectReconciler implements Reconciler<Project> {
   private final Nudges<Project> nudges = new Nudges<>("project-nudges");
   private volatile boolean stopping;
 
-  public ProjectReconciler(
-      KubernetesClient client, Events events, RuntimeMetrics metrics, InstantSource clock) {
-    this.client = client;
-    this.clock = clock;
-    this.metrics = metrics;
-    this.addOns = new AddOns(client);
-    this.actor = new ProjectActor(client, addOns);
+  public ProjectReconciler(ReconcilerEnvironment environment) {
+    this.client = environment.client();
+    this.clock = environment.clock();
+    this.metrics = environment.metrics();
+    this.addOns = new AddOns(environment.client());
+    this.actor = new ProjectActor(environment.client(), addOns);
     this.statuses =
         new StatusWriter<>(
-            events, clock, Project::new, ProjectStatus::conditions, ProjectReport.told());
+            environment.events(),
+            environment.clock(),
+            Project::new,
+            ProjectStatus::conditions,
+            ProjectReport.told());
   }
 
   @Override

@@ -1,11 +1,12 @@
 package io.upm.runtime.project;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.ProjectStatus;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.api.ProjectStatus;
 import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The status of a Project. Pure. */
 final class ProjectReport {
-  static final String READY = "Ready";
+  static final String READY = ConditionTypes.READY;
 
   private final ProjectView view;
   private final ProjectDecision decision;

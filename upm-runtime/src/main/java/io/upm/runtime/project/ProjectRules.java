@@ -1,10 +1,10 @@
 package io.upm.runtime.project;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.ProjectSpec;
-import io.upm.runtime.api.ProjectSpec.Algorithm;
-import io.upm.runtime.api.ProjectSpec.AuthoritySpec;
-import io.upm.runtime.api.ProjectSpec.KeySpec;
+import io.upm.api.Names;
+import io.upm.api.ProjectSpec;
+import io.upm.api.ProjectSpec.Algorithm;
+import io.upm.api.ProjectSpec.AuthoritySpec;
+import io.upm.api.ProjectSpec.KeySpec;
 import io.upm.spi.Problem;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -7,8 +7,12 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.upm.runtime.api.Database;
-import io.upm.runtime.api.Names;
+import io.upm.api.Database;
+import io.upm.api.Names;
+import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.topology.TopologyObjects;
+import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
 
 /** Keeps databases inside engines as they are declared. */
@@ -22,10 +26,17 @@ public final class DatabaseReconciler implements Reconciler<Database> {
 
   private final Provisioning<Database> provisioning;
 
-  public DatabaseReconciler(ProvisionParts parts) {
+  public DatabaseReconciler(
+      ReconcilerEnvironment environment,
+      EngineRegistry engines,
+      UnitIndex units,
+      TopologyObjects topologies) {
     this.provisioning =
         new Provisioning<>(
-            parts,
+            environment,
+            engines,
+            units,
+            topologies,
             new ProvisionKind<>(
                 Database.class, Names.LABEL_DATABASE, FIELD_MANAGER, Database::new, Declared::of));
   }

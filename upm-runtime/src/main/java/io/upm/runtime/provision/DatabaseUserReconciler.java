@@ -7,8 +7,12 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.Names;
+import io.upm.api.DatabaseUser;
+import io.upm.api.Names;
+import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.topology.TopologyObjects;
+import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
 
 /** Keeps users inside engines as they are declared. */
@@ -22,10 +26,17 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
 
   private final Provisioning<DatabaseUser> provisioning;
 
-  public DatabaseUserReconciler(ProvisionParts parts) {
+  public DatabaseUserReconciler(
+      ReconcilerEnvironment environment,
+      EngineRegistry engines,
+      UnitIndex units,
+      TopologyObjects topologies) {
     this.provisioning =
         new Provisioning<>(
-            parts,
+            environment,
+            engines,
+            units,
+            topologies,
             new ProvisionKind<>(
                 DatabaseUser.class,
                 Names.LABEL_DATABASE_USER,

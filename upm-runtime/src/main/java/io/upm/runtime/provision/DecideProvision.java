@@ -1,12 +1,12 @@
 package io.upm.runtime.provision;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.api.ProvisionStatus.AppliedStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.Conditions;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Owners;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus.AppliedStatus;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.provision.ProvisionDecision.Hold;
 import io.upm.runtime.provision.ProvisionDecision.Known;

@@ -1,6 +1,6 @@
 package io.upm.runtime.provision;
 
-import io.upm.runtime.api.ProvisionStatus.AppliedStatus;
+import io.upm.api.ProvisionStatus.AppliedStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

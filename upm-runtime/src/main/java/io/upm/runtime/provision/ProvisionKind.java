@@ -1,7 +1,7 @@
 package io.upm.runtime.provision;
 
 import io.fabric8.kubernetes.client.CustomResource;
-import io.upm.runtime.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

@@ -2,26 +2,31 @@ package io.upm.runtime.provision;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.upm.runtime.api.DatabaseUserSpec.PasswordReference;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.DatabaseUserSpec.PasswordReference;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.Provision;
-import io.upm.runtime.kube.Conditions;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.SecretKeys.Keys;
 import io.upm.runtime.provision.ProvisionView.Server;
 import io.upm.runtime.provision.ProvisionView.Timing;
 import io.upm.runtime.provision.Writer.Candidate;
+import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.EngineContainer;
-import io.upm.runtime.unit.UnitConditions;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,13 +37,20 @@ final class ProvisionObserver {
   private static final Comparator<ObjectMeta> OLDEST_FIRST =
       Comparator.comparing(ObjectMeta::getCreationTimestamp).thenComparing(ObjectMeta::getName);
 
-  private final ProvisionParts parts;
+  private final KubernetesClient client;
+  private final InstantSource clock;
+  private final UnitIndex index;
+  private final TopologyObjects topologies;
   private final SecretKeys secrets;
   private final CheckTurns turns = new CheckTurns();
 
-  ProvisionObserver(ProvisionParts parts) {
-    this.parts = parts;
-    this.secrets = new SecretKeys(parts.client());
+  ProvisionObserver(
+      ReconcilerEnvironment environment, UnitIndex index, TopologyObjects topologies) {
+    this.client = environment.client();
+    this.clock = environment.clock();
+    this.index = index;
+    this.topologies = topologies;
+    this.secrets = new SecretKeys(environment.client());
   }
 
   /**
@@ -51,7 +63,7 @@ final class ProvisionObserver {
     List<Unit> units = units(namespace, set);
     Optional<Unit> any = units.stream().findFirst();
     Optional<String> type = any.flatMap(EngineContainer::of).map(EngineContainer::type);
-    Optional<Engine> engine = any.flatMap(parts.units()::engine);
+    Optional<Engine> engine = any.flatMap(index::engine);
     Optional<Provision> provision =
         engine.map(Engine::provisions).map(all -> all.get(declared.subject()));
     List<Declared> rivals = declared.alike(others, provision.map(Provision::anywhere).orElse(""));
@@ -59,8 +71,7 @@ final class ProvisionObserver {
         Writer.pick(
             set,
             units.stream().map(ProvisionObserver::candidate).toList(),
-            type.flatMap(one -> parts.topologies().state(one, namespace, set))
-                .map(TopologyState::source));
+            type.flatMap(one -> topologies.state(one, namespace, set)).map(TopologyState::source));
     return new ProvisionView(
         declared,
         declared.leaving() ? List.of() : problems(declared, rivals, engine),
@@ -75,7 +86,7 @@ final class ProvisionObserver {
         provision.filter(Provision::everywhere).isPresent()
             ? units.stream().map(ProvisionObserver::server).toList()
             : List.of(),
-        parts.clock().instant(),
+        clock.instant(),
         rivals.stream().anyMatch(other -> !other.leaving()),
         timing(declared, units, writer));
   }
@@ -86,8 +97,7 @@ final class ProvisionObserver {
   }
 
   private List<Unit> units(String namespace, String set) {
-    return parts
-        .units()
+    return index
         .in(namespace)
         .filter(unit -> UnitLabels.set(unit).filter(set::equals).isPresent())
         .filter(unit -> EngineContainer.of(unit).isPresent())
@@ -107,7 +117,7 @@ final class ProvisionObserver {
         Optional.ofNullable(declared.status())
             .map(ProvisionStatus::applied)
             .map(applied -> Instant.parse(applied.time()))
-            .map(time -> turns.next(declared.meta().getUid(), time, parts.clock().instant())));
+            .map(time -> turns.next(declared.meta().getUid(), time, clock.instant())));
   }
 
   private static Candidate candidate(Unit unit) {
@@ -127,7 +137,7 @@ final class ProvisionObserver {
     return new Server(
         unit.getMetadata().getName(),
         stays
-            ? Conditions.find(unit.getStatus().conditions(), UnitConditions.ENGINE_RUNNING)
+            ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.ENGINE_RUNNING)
                 .filter(running -> Conditions.TRUE.equals(running.getStatus()))
                 .map(Condition::getLastTransitionTime)
             : Optional.empty());
@@ -139,8 +149,7 @@ final class ProvisionObserver {
    */
   Optional<UnitSet> set(Declared declared) {
     return Optional.ofNullable(
-            parts
-                .client()
+            client
                 .resources(UnitSet.class)
                 .inNamespace(declared.meta().getNamespace())
                 .withName(declared.spec().unitSet())

@@ -1,10 +1,11 @@
 package io.upm.runtime.provision;
 
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.api.ProvisionStatus.UnitProvision;
-import io.upm.runtime.api.UnitStatus.WaitingFor;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus.UnitProvision;
+import io.upm.api.UnitStatus.WaitingFor;
 import io.upm.runtime.provision.ProvisionDecision.Lacking;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The status of a declared database or user. Pure. */
 final class ProvisionReport {
-  static final String READY = "Ready";
+  static final String READY = ConditionTypes.READY;
 
   private ProvisionReport() {}
 

@@ -1,8 +1,8 @@
 package io.upm.runtime.provision;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.api.Database;
-import io.upm.runtime.api.DatabaseUser;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.Provision;
 import io.upm.spi.Problem;

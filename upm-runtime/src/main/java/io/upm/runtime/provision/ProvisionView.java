@@ -1,8 +1,8 @@
 package io.upm.runtime.provision;
 
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.api.ProvisionStatus.AppliedStatus;
+import io.upm.api.GrpcCall;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus.AppliedStatus;
 import io.upm.runtime.engine.Provision;
 import io.upm.spi.Problem;
 import java.time.Instant;

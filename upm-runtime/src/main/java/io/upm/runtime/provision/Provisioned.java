@@ -1,11 +1,11 @@
 package io.upm.runtime.provision;
 
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.api.ProvisionStatus.AppliedStatus;
-import io.upm.runtime.api.ProvisionStatus.UnitProvision;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.GrpcCall;
+import io.upm.api.Owners;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus.AppliedStatus;
+import io.upm.api.ProvisionStatus.UnitProvision;
+import io.upm.api.UnitSet;
 import io.upm.runtime.provision.ProvisionDecision.Hold;
 import io.upm.runtime.provision.ProvisionDecision.Known;
 import io.upm.runtime.provision.ProvisionDecision.Step;

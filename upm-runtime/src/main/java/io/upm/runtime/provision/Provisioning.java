@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -15,16 +16,21 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.ProvisionStatus;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.UnitLabels;
+import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.provision.ProvisionDecision.Hold;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.runtime.topology.TopologyObjects;
+import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +56,11 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   /** Objects by namespace and UnitSet. */
   private static final String OF_SET = "unitset";
 
-  private final ProvisionParts parts;
+  private final KubernetesClient client;
+  private final RuntimeMetrics metrics;
+  private final EngineRegistry engines;
+  private final UnitIndex units;
+  private final TopologyObjects topologies;
   private final ProvisionKind<R> kind;
   private final ProvisionObserver observer;
   private final Applier applier;
@@ -59,16 +69,25 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   private volatile @Nullable IndexerResourceCache<R> objects;
   private volatile boolean stopping;
 
-  Provisioning(ProvisionParts parts, ProvisionKind<R> kind) {
-    this.parts = parts;
+  Provisioning(
+      ReconcilerEnvironment environment,
+      EngineRegistry engines,
+      UnitIndex units,
+      TopologyObjects topologies,
+      ProvisionKind<R> kind) {
+    this.client = environment.client();
+    this.metrics = environment.metrics();
+    this.engines = engines;
+    this.units = units;
+    this.topologies = topologies;
     this.kind = kind;
-    this.observer = new ProvisionObserver(parts);
-    this.applier = new Applier(parts.client(), kind.fieldManager());
+    this.observer = new ProvisionObserver(environment, units, topologies);
+    this.applier = new Applier(environment.client(), kind.fieldManager());
     this.nudges = new Nudges<>(kind.fieldManager() + "-nudges");
     this.statuses =
         new StatusWriter<>(
-                parts.events(),
-                parts.clock(),
+                environment.events(),
+                environment.clock(),
                 kind.maker(),
                 ProvisionStatus::conditions,
                 ProvisionReport.told())
@@ -80,20 +99,15 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     cache.addIndexer(OF_SET, this::setOf);
     objects = cache;
     // Another unit may take the writes now.
-    parts.topologies().onChange((namespace, set) -> ofSet(namespace, set).forEach(nudges::nudge));
+    topologies.onChange((namespace, set) -> ofSet(namespace, set).forEach(nudges::nudge));
     // One whose engine was started anew may lack what it had.
-    parts
-        .units()
-        .onEngineChange(unit ->
-            UnitLabels.set(unit)
-                .ifPresent(set ->
-                    SOON.forEach(time ->
-                        time.execute(() ->
-                            ofSet(unit.getMetadata().getNamespace(), set)
-                                .forEach(nudges::nudge)))));
-    parts
-        .engines()
-        .onChange(type -> cache.list(one -> one.getSpec() != null).forEach(nudges::nudge));
+    units.onEngineChange(unit ->
+        UnitLabels.set(unit)
+            .ifPresent(set ->
+                SOON.forEach(time ->
+                    time.execute(() ->
+                        ofSet(unit.getMetadata().getNamespace(), set).forEach(nudges::nudge)))));
+    engines.onChange(type -> cache.list(one -> one.getSpec() != null).forEach(nudges::nudge));
     return List.of(
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(GrpcCall.class, kind.type())
@@ -109,9 +123,8 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   }
 
   UpdateControl<R> reconcile(R object, Context<R> context) {
-    return parts
-        .metrics()
-        .reconciliation(object.getKind(), () -> Guard.contain(object, () -> look(object, context)));
+    return metrics.reconciliation(
+        object.getKind(), () -> Guard.contain(object, () -> look(object, context)));
   }
 
   void stop() {
@@ -188,8 +201,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
    * asked, because the cache may not have a call yet that was just created.
    */
   private void withdrawDrops(Declared declared) {
-    parts
-        .client()
+    client
         .resources(GrpcCall.class)
         .inNamespace(declared.meta().getNamespace())
         .withLabel(kind.label(), declared.meta().getName())
@@ -197,7 +209,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
         .getItems()
         .stream()
         .filter(ProvisionOrder::isOpenDrop)
-        .forEach(call -> parts.client().resource(call).delete());
+        .forEach(call -> client.resource(call).delete());
   }
 
   private void act(ProvisionView view, Provisioned outcome) {
@@ -215,7 +227,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     if (outcome.decision().hold() != Hold.AS_IT_IS) {
       hold(view.declared(), outcome.decision());
     }
-    outcome.over(view).forEach(call -> parts.client().resource(call).delete());
+    outcome.over(view).forEach(call -> client.resource(call).delete());
     outcome.shares().forEach(one -> act(one.view(), one.decision()));
   }
 
@@ -226,7 +238,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
           decision
               .order()
               .flatMap(order -> view.call(order.name()))
-              .ifPresent(call -> parts.client().resource(call).delete());
+              .ifPresent(call -> client.resource(call).delete());
       case NONE -> {
         // It goes on, waits, or is as it should be.
       }
@@ -248,8 +260,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
       LOG.info(
           "{} {} may go: {}", kind.type().getSimpleName(), declared.name(), decision.message());
     }
-    parts
-        .client()
+    client
         .resource(declared.object())
         .patch(
             new PatchContext.Builder()

@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.Names;
+import io.upm.api.Owners;
 import io.upm.runtime.topology.ExternalNodes.Member;
 import io.upm.spi.engine.Port;
 import io.upm.spi.topology.NodeReport.Route;
@@ -35,7 +35,7 @@ record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
   /** Labels by which a child leads back to its topology object. */
   static final String LABEL_KIND = Names.LABEL_TOPOLOGY_KIND;
 
-  static final String LABEL_NAME = "upm.syntropycloud.io/topology";
+  static final String LABEL_NAME = Names.LABEL_TOPOLOGY;
 
   /** Which node has which addresses in an EndpointSlice. */
   static final String ANNOTATION_NODES = "upm.syntropycloud.io/nodes";

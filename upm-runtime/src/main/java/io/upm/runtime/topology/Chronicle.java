@@ -1,10 +1,10 @@
 package io.upm.runtime.topology;
 
-import io.upm.runtime.api.FailoverRecordSpec;
-import io.upm.runtime.api.FailoverRecordSpec.Deed;
-import io.upm.runtime.api.FailoverRecordSpec.Phase;
-import io.upm.runtime.api.FailoverRecordSpec.Result;
-import io.upm.runtime.api.FailoverRecordSpec.SeenNode;
+import io.upm.api.FailoverRecordSpec;
+import io.upm.api.FailoverRecordSpec.Deed;
+import io.upm.api.FailoverRecordSpec.Phase;
+import io.upm.api.FailoverRecordSpec.Result;
+import io.upm.api.FailoverRecordSpec.SeenNode;
 import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
@@ -84,25 +84,21 @@ final class Chronicle {
    * @param lastSeen when the former node was last seen to take writes
    */
   static Chronicle begin(
-      ObjectLoop.Turn turn,
-      Finding finding,
-      Remember remembered,
-      Optional<Instant> lastSeen,
-      Instant now) {
+      FailoverObservation observed, Remember remembered, Optional<Instant> lastSeen, Instant now) {
     Memory next = remembered.memory();
     Intent intent = next.intent().orElseThrow();
     var chronicle =
         new Chronicle(
             new Beginning(
-                turn.topology().kind().name(),
-                turn.object().name(),
+                observed.kind(),
+                observed.owner().getMetadata().getName(),
                 next.epoch(),
                 intent.kind(),
                 remembered.reason(),
-                turn.memory().source().orElseThrow(),
+                observed.memory().source().orElseThrow(),
                 lastSeen,
                 now,
-                seen(finding)));
+                seen(observed)));
     chronicle.learn(intent);
     return chronicle;
   }
@@ -287,14 +283,14 @@ final class Chronicle {
     return Math.max(0, Duration.between(beginning.at(), now).toMillis());
   }
 
-  private static Map<String, SeenNode> seen(Finding finding) {
+  private static Map<String, SeenNode> seen(FailoverObservation observed) {
     var nodes = new TreeMap<String, SeenNode>();
-    for (NodeReport node : finding.report().nodes()) {
+    for (NodeReport node : observed.report().nodes()) {
       String position = node.position();
       nodes.put(
           node.name(),
           new SeenNode(
-              !finding.unread().contains(node.name()),
+              !observed.unreachable().contains(node.name()),
               node.role(),
               node.problem(),
               position.length() > LONGEST_POSITION

@@ -9,22 +9,20 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.kube.FormerOperator;
 import io.upm.runtime.kube.Indexes;
-import io.upm.runtime.kube.Owners;
+import io.upm.runtime.kube.ReducedItemStore;
 import io.upm.runtime.topology.RoutePlan.LabelledPod;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the topology loops know of Units, Pods, Services, EndpointSlices and their own GrpcCalls
@@ -46,12 +44,12 @@ final class ClusterCaches implements AutoCloseable {
 
   ClusterCaches(KubernetesClient client, Listener listener) {
     units = client.resources(Unit.class).inAnyNamespace().runnableInformer(0);
-    units.itemStore(new Reduced<>(ClusterCaches::reduced));
+    units.itemStore(new ReducedItemStore<>(ClusterCaches::reduced));
     units.addEventHandler(
         new TopologyTelling<>(
             unit -> listener.unitOrPod().accept(key(unit)), (before, after) -> false));
     pods = client.pods().inAnyNamespace().withLabel(Names.LABEL_UNIT).runnableInformer(0);
-    pods.itemStore(new Reduced<>(ClusterCaches::reduced));
+    pods.itemStore(new ReducedItemStore<>(ClusterCaches::reduced));
     pods.addEventHandler(
         new TopologyTelling<>(
             pod -> listener.unitOrPod().accept(key(pod)), ClusterCaches::relabelled));
@@ -182,20 +180,5 @@ final class ClusterCaches implements AutoCloseable {
         && (!"Pending".equals(status.getPhase())
             || status.getContainerStatuses().stream()
                 .anyMatch(one -> one.getState() != null && one.getState().getRunning() != null));
-  }
-
-  /** Keeps little of each item. */
-  static final class Reduced<T extends HasMetadata> extends BasicItemStore<T> {
-    private final UnaryOperator<T> reduction;
-
-    Reduced(UnaryOperator<T> reduction) {
-      super(Cache::metaNamespaceKeyFunc);
-      this.reduction = reduction;
-    }
-
-    @Override
-    public @Nullable T put(String key, T item) {
-      return super.put(key, reduction.apply(item));
-    }
   }
 }

@@ -1,6 +1,6 @@
 package io.upm.runtime.topology;
 
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.DatabaseUserSpec;
+import io.upm.api.DatabaseUser;
+import io.upm.api.DatabaseUserSpec;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.CredentialRef;

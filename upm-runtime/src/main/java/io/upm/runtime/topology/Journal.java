@@ -1,7 +1,8 @@
 package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.FailoverRecord;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.upm.api.FailoverRecord;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
@@ -35,11 +36,11 @@ final class Journal {
   }
 
   /** After each look, and before anything is done about it. */
-  void looked(ObjectLoop.Turn turn, Finding finding) {
-    resume(turn);
-    Memory memory = turn.memory();
+  void looked(FailoverObservation observed, Decision decision) {
+    resume(observed);
+    Memory memory = observed.memory();
     Optional<String> writer =
-        finding.report().nodes().stream()
+        observed.report().nodes().stream()
             .filter(node -> node.route().equals(Optional.of(Route.READWRITE)))
             .map(NodeReport::name)
             .filter(name -> memory.source().equals(Optional.of(name)))
@@ -53,16 +54,16 @@ final class Journal {
     }
     if (writer.isPresent() && memory.intent().isEmpty()) {
       chronicle.over(writer.get(), clock.instant());
-      write(turn, chronicle);
+      write(observed, chronicle);
       current = null;
-    } else if (finding.decision() instanceof Decision.WaitFor awaited
+    } else if (decision instanceof Decision.WaitFor awaited
         && chronicle.awaits(awaited, clock.instant())) {
-      write(turn, chronicle);
+      write(observed, chronicle);
     }
   }
 
   /** After something was written to the object's memory. */
-  void remembered(ObjectLoop.Turn before, Finding finding, Decision.Remember remembered) {
+  void remembered(FailoverObservation before, Decision.Remember remembered) {
     Memory next = remembered.memory();
     Chronicle chronicle = current;
     if (Chronicle.begins(before.memory(), next)) {
@@ -70,9 +71,9 @@ final class Journal {
         chronicle.replacedBy(next.intent().orElseThrow(), clock.instant());
         write(before, chronicle);
       }
-      chronicle = Chronicle.begin(before, finding, remembered, lastSeen, clock.instant());
+      chronicle = Chronicle.begin(before, remembered, lastSeen, clock.instant());
       current = chronicle;
-      shelf.makeRoom(before.object().raw());
+      shelf.makeRoom(before.owner());
     } else if (chronicle != null) {
       chronicle.remembered(next, remembered.reason(), clock.instant());
     }
@@ -82,33 +83,36 @@ final class Journal {
   }
 
   /** After a step was tried. */
-  void tried(ObjectLoop.Turn turn, Step step, Duration took, Optional<String> failure) {
+  void tried(FailoverObservation observed, Step step, Duration took, Optional<String> failure) {
     Chronicle chronicle = current;
     if (chronicle != null && chronicle.did(step, took, failure, clock.instant())) {
-      write(turn, chronicle);
+      write(observed, chronicle);
     }
   }
 
   /** Goes on with what another process had begun, as soon as it is known whether there is any. */
-  private void resume(ObjectLoop.Turn turn) {
+  private void resume(FailoverObservation observed) {
     if (resumed || !shelf.isKnown()) {
       return;
     }
     try {
       Optional<Chronicle> begun =
           shelf
-              .underWay(turn.object().raw())
+              .underWay(observed.owner())
               .map(FailoverRecord::getSpec)
               .filter(spec -> !spec.over())
               .map(Chronicle::resume);
       current = current == null ? begun.orElse(null) : current;
       resumed = true;
     } catch (KubernetesClientException e) {
-      LOG.debug("what was begun for {} can't be read yet", turn.object().key(), e);
+      LOG.debug(
+          "what was begun for {} can't be read yet",
+          Cache.metaNamespaceKeyFunc(observed.owner()),
+          e);
     }
   }
 
-  private void write(ObjectLoop.Turn turn, Chronicle chronicle) {
-    shelf.put(turn.object().raw(), chronicle.spec());
+  private void write(FailoverObservation observed, Chronicle chronicle) {
+    shelf.put(observed.owner(), chronicle.spec());
   }
 }

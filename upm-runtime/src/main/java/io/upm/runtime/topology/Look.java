@@ -1,6 +1,6 @@
 package io.upm.runtime.topology;
 
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.Conditions.Wanted;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Memory;

@@ -1,7 +1,8 @@
 package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions.Wanted;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.topology.Look.Observation;
@@ -21,8 +22,8 @@ import java.util.Set;
 final class Looks {
   static final String TOPOLOGY_READY = "TopologyReady";
   static final String RESOURCE_READY = "ResourceReady";
-  static final String DEGRADED = "Degraded";
-  static final String PAUSED = "Paused";
+  static final String DEGRADED = ConditionTypes.DEGRADED;
+  static final String PAUSED = ConditionTypes.PAUSED;
 
   /** Conditions whose transitions are worth an Event. */
   private static final Set<String> TOLD = Set.of(TOPOLOGY_READY, RESOURCE_READY, DEGRADED);
@@ -53,10 +54,7 @@ final class Looks {
    * @param trouble what came of the step when it was tried last
    */
   static Look observed(
-      ObjectLoop.Turn turn,
-      Finding finding,
-      List<String> unpublished,
-      Optional<TopologyTrouble> trouble) {
+      Turn turn, Finding finding, List<String> unpublished, Optional<TopologyTrouble> trouble) {
     TopologyResource object = turn.object();
     TopologyReport report = finding.report();
     boolean ready = report.ready() && unpublished.isEmpty() && trouble.isEmpty();

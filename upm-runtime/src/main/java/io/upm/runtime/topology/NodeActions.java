@@ -2,7 +2,7 @@ package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.upm.runtime.api.GrpcCall;
+import io.upm.api.GrpcCall;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.spi.topology.Decision;
@@ -30,7 +30,7 @@ final class NodeActions {
    * @return the finding; its decision says what is awaited of a call where there is nothing else to
    *     do, and is never one for a call
    */
-  Finding follow(ObjectLoop.Turn turn, Finding finding) {
+  Finding follow(Turn turn, Finding finding) {
     var calls = new NodeCalls(turn.object().raw(), turn.memory().epoch());
     List<GrpcCall> known = tools.caches().calls(turn.object().raw());
     calls.outdated(known).forEach(this::cancel);
@@ -47,7 +47,7 @@ final class NodeActions {
     };
   }
 
-  private WaitFor have(ObjectLoop.Turn turn, Finding finding, GrpcCall call, Decision.Call wanted) {
+  private WaitFor have(Turn turn, Finding finding, GrpcCall call, Decision.Call wanted) {
     if (!finding.managed().contains(wanted.node())) {
       return new WaitFor(
           "%s is looked after by hand: %s".formatted(wanted.node(), wanted.reason()),
@@ -80,7 +80,7 @@ final class NodeActions {
         .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
   }
 
-  private static String engine(ObjectLoop.Turn turn) {
+  private static String engine(Turn turn) {
     return turn.topology().engine().descriptor().engine();
   }
 

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallSpec;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
+import io.upm.api.Owners;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.WaitFor;
 import java.time.Duration;
@@ -26,8 +27,6 @@ import java.util.Optional;
  * @param epoch that its memory is at
  */
 record NodeCalls(HasMetadata owner, long epoch) {
-  /** Epoch that a call was made at. */
-  static final String LABEL_EPOCH = "upm.syntropycloud.io/epoch";
 
   private static final int UID_DIGITS = 8;
 
@@ -66,7 +65,7 @@ record NodeCalls(HasMetadata owner, long epoch) {
                     owner.getKind(),
                     Children.LABEL_NAME,
                     owner.getMetadata().getName(),
-                    LABEL_EPOCH,
+                    Names.LABEL_EPOCH,
                     String.valueOf(epoch)))
             .withOwnerReferences(Owners.controller(owner))
             .build());
@@ -144,7 +143,7 @@ record NodeCalls(HasMetadata owner, long epoch) {
   }
 
   private static String epoch(GrpcCall call) {
-    return Objects.requireNonNullElse(call.getMetadata().getLabels().get(LABEL_EPOCH), "");
+    return Objects.requireNonNullElse(call.getMetadata().getLabels().get(Names.LABEL_EPOCH), "");
   }
 
   /** What is awaited of the calls that go on; empty when none does. */

@@ -56,9 +56,6 @@ final class ObjectLoop implements AutoCloseable {
     void sawEngines(ObjectKey key);
   }
 
-  /** What one look is about. */
-  record Turn(TopologyResource object, ManagedTopology topology, Memory memory) {}
-
   private static final Logger LOG = LoggerFactory.getLogger(ObjectLoop.class);
 
   /** After a longer wait for proxies, a step is decided again. */
@@ -203,7 +200,7 @@ final class ObjectLoop implements AutoCloseable {
       Finding finding = look(turn);
       nodes = finding.names();
       seat.post(finding.forFollowers(turn.topology().kind().name(), turn.memory()));
-      journal.looked(turn, finding);
+      journal.looked(observation(turn, finding), finding.decision());
       Duration pause = proceed(turn, finding, publish(turn, finding));
       saw(finding.nodes().engines());
       return pause;
@@ -277,7 +274,7 @@ final class ObjectLoop implements AutoCloseable {
         after,
         Looks.observed(after, finding, unpublished, Optional.empty()),
         List.of(Looks.note(remember)));
-    journal.remembered(turn, finding, new Decision.Remember(next, remember.reason()));
+    journal.remembered(observation(turn, finding), new Decision.Remember(next, remember.reason()));
     return next.equals(turn.memory()) ? rest(finding, Optional.empty()) : pace.afterProgress();
   }
 
@@ -301,7 +298,7 @@ final class ObjectLoop implements AutoCloseable {
     } catch (PluginException | PluginFault e) {
       TopologyTrouble now =
           TopologyTrouble.of(e, turn.topology().plugin(), Optional.of(step.kind()));
-      journal.tried(turn, step, since(began), Optional.of(now.message()));
+      journal.tried(observation(turn, finding), step, since(began), Optional.of(now.message()));
       log(now, e);
       trouble = now;
       tools.meters().step(kind, step.kind(), false);
@@ -312,7 +309,7 @@ final class ObjectLoop implements AutoCloseable {
       return pause(now);
     }
     trouble = null;
-    journal.tried(turn, step, since(began), Optional.empty());
+    journal.tried(observation(turn, finding), step, since(began), Optional.empty());
     tools.meters().step(kind, step.kind(), true);
     publishEvents(turn.object(), List.of(Looks.note(step, Optional.empty())));
     return pace.afterStep(step);
@@ -389,5 +386,14 @@ final class ObjectLoop implements AutoCloseable {
 
   private Instant now() {
     return tools.clock().instant();
+  }
+
+  private static FailoverObservation observation(Turn turn, Finding finding) {
+    return new FailoverObservation(
+        turn.object().raw(),
+        turn.topology().kind().name(),
+        turn.memory(),
+        finding.report(),
+        finding.unread());
   }
 }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 
 /** Turns the result of a reconcile into what the {@link Publisher} is asked for. Pure. */
-record Publication(ObjectLoop.Turn turn, Finding finding) {
+record Publication(Turn turn, Finding finding) {
 
   /**
    * Returns the request.

@@ -7,10 +7,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.upm.runtime.api.FailoverRecord;
-import io.upm.runtime.api.FailoverRecordSpec;
+import io.upm.api.FailoverRecord;
+import io.upm.api.FailoverRecordSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
 import io.upm.runtime.kube.Indexes;
-import io.upm.runtime.kube.Owners;
+import io.upm.runtime.kube.ReducedItemStore;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +40,9 @@ final class RecordShelf implements AutoCloseable {
   private static final int UID_DIGITS = 8;
   private static final int ATTEMPTS = 8;
 
+  /** The delay doubles with each further failure. */
+  private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(500);
+
   private final KubernetesClient client;
   private final SharedIndexInformer<FailoverRecord> known;
   private final ReentrantLock lock = new ReentrantLock();
@@ -47,7 +53,7 @@ final class RecordShelf implements AutoCloseable {
   RecordShelf(KubernetesClient client) {
     this.client = client;
     known = client.resources(FailoverRecord.class).inAnyNamespace().runnableInformer(0);
-    known.itemStore(new ClusterCaches.Reduced<>(RecordShelf::reduced));
+    known.itemStore(new ReducedItemStore<>(RecordShelf::reduced));
   }
 
   /**
@@ -123,7 +129,6 @@ final class RecordShelf implements AutoCloseable {
   }
 
   private void write() {
-    var pace = new Pace();
     int failures = 0;
     for (Optional<FailoverRecord> next = next(); next.isPresent(); next = next()) {
       try {
@@ -136,7 +141,7 @@ final class RecordShelf implements AutoCloseable {
           again(next.get());
         }
         try {
-          Thread.sleep(pace.afterFailure());
+          Thread.sleep(FIRST_RETRY_DELAY.multipliedBy(1L << (failures - 1)));
         } catch (InterruptedException interrupted) {
           Thread.currentThread().interrupt();
         }
@@ -183,11 +188,11 @@ final class RecordShelf implements AutoCloseable {
             Map.of(
                 "app.kubernetes.io/managed-by",
                 "upm-runtime",
-                Children.LABEL_KIND,
+                Names.LABEL_TOPOLOGY_KIND,
                 owner.getKind(),
-                Children.LABEL_NAME,
+                Names.LABEL_TOPOLOGY,
                 owner.getMetadata().getName(),
-                NodeCalls.LABEL_EPOCH,
+                Names.LABEL_EPOCH,
                 String.valueOf(spec.epoch())));
     if (!spec.over()) {
       labels.put(LABEL_UNDER_WAY, "true");
@@ -214,8 +219,7 @@ final class RecordShelf implements AutoCloseable {
   }
 
   private static long epoch(FailoverRecord record) {
-    return Long.parseLong(
-        record.getMetadata().getLabels().getOrDefault(NodeCalls.LABEL_EPOCH, "0"));
+    return Long.parseLong(record.getMetadata().getLabels().getOrDefault(Names.LABEL_EPOCH, "0"));
   }
 
   private static FailoverRecord reduced(FailoverRecord record) {

@@ -1,6 +1,6 @@
 package io.upm.runtime.topology;
 
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import io.upm.spi.topology.NodeReport.Route;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.NodeReport;

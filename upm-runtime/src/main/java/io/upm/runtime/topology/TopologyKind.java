@@ -1,7 +1,7 @@
 package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 
 /** How objects of a topology's kind are addressed. */
 final class TopologyKind {

@@ -1,7 +1,7 @@
 package io.upm.runtime.unit;
 
+import io.upm.api.Conditions.Wanted;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.kube.Conditions.Wanted;
 import java.util.Optional;
 
 /**

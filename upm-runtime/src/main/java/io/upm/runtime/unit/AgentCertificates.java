@@ -3,11 +3,11 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Owners;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.IssuedCertificate;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +117,7 @@ final class AgentCertificates {
         .withNewMetadata()
         .withName(Names.agentSecret(unit.getMetadata().getName()))
         .withNamespace(unit.getMetadata().getNamespace())
-        .withLabels(UnitLabels.inherited(unit))
+        .withLabels(InheritedMetadata.inherited(unit))
         .withOwnerReferences(Owners.controller(unit))
         .endMetadata()
         .withType("kubernetes.io/tls")

@@ -6,10 +6,10 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.VolumeClaimTemplate;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
+import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.validation.Sizes;
 import java.math.BigDecimal;
 import java.util.List;
@@ -108,7 +108,7 @@ final class ClaimObjects {
       @Nullable PersistentVolumeClaim live,
       boolean fixed) {
     var labels = new TreeMap<String, String>(template.metadata().labels());
-    labels.putAll(UnitLabels.inheritedByClaims(unit));
+    labels.putAll(InheritedMetadata.inheritedByClaims(unit));
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName(name(unit, template))

@@ -9,7 +9,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Unit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,9 @@
 package io.upm.runtime.unit;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
 import io.upm.runtime.agent.AgentView.Accounts;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ final class CredentialsApplied {
   static Wanted of(Optional<Accounts> accounts) {
     if (accounts.isEmpty()) {
       return new Wanted(
-          UnitConditions.CREDENTIALS_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "not known");
+          ConditionTypes.CREDENTIALS_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "not known");
     }
     Accounts said = accounts.get();
     if (!said.refused().isEmpty()) {
@@ -29,7 +30,7 @@ final class CredentialsApplied {
     }
     if (!said.unchanged().isEmpty()) {
       return new Wanted(
-          UnitConditions.CREDENTIALS_APPLIED,
+          ConditionTypes.CREDENTIALS_APPLIED,
           Conditions.UNKNOWN,
           "NotByPlugin",
           ("the Secret's password of %s has changed, and the plugin changes none: change it in the"
@@ -46,10 +47,10 @@ final class CredentialsApplied {
   }
 
   private static Wanted is(String reason, String message) {
-    return Wanted.is(UnitConditions.CREDENTIALS_APPLIED, reason, message);
+    return Wanted.is(ConditionTypes.CREDENTIALS_APPLIED, reason, message);
   }
 
   private static Wanted not(String reason, String message) {
-    return Wanted.not(UnitConditions.CREDENTIALS_APPLIED, reason, message);
+    return Wanted.not(ConditionTypes.CREDENTIALS_APPLIED, reason, message);
   }
 }

@@ -4,11 +4,12 @@ import static java.util.function.Predicate.not;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.EngineContainer;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.kube.Owners;
 import io.upm.runtime.kube.PodMetadata;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;

@@ -4,15 +4,16 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.EngineContainer;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
 import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.DesiredAgent;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.Owners;
 import io.upm.runtime.unit.UnitDecision.Attachment;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
@@ -106,17 +107,12 @@ public final class DecideUnit {
                 pod -> new PodStep.Keep(pod, Optional.empty(), DecidePod.isCurrent(unit, pod)))
             .orElseGet(() -> new PodStep.Wait(why));
     Optional<Engine> engine = awaited.isPresent() ? Optional.empty() : view.engine();
-    return new UnitDecision(
+    return UnitDecision.hold(
         problems,
-        Optional.empty(),
-        List.of(),
         step,
         Documents.held(view)
             .flatMap(document -> attachment(document, step, new Extras(engine, false))),
-        Optional.empty(),
-        Optional.empty(),
-        awaited,
-        Optional.empty());
+        awaited);
   }
 
   private UnitDecision goOn(UnitRules.Verdict.Fine fine) {
@@ -132,9 +128,8 @@ public final class DecideUnit {
             atAgent(),
             view.now().getEpochSecond());
     Optional<RestoreStep> restore = RestoreCalls.decide(view, fine.subject().engine(), hadData);
-    return new UnitDecision(
-        List.of(),
-        Optional.of(PodIds.note(view, configMap(document))),
+    return UnitDecision.apply(
+        PodIds.note(view, configMap(document)),
         claims(),
         verdict.step(),
         attachment(document, verdict.step(), new Extras(view.engine(), verdict.restart())),
@@ -221,7 +216,7 @@ public final class DecideUnit {
         .withNewMetadata()
         .withName(Names.instanceConfigMap(unit.getMetadata().getName()))
         .withNamespace(unit.getMetadata().getNamespace())
-        .withLabels(UnitLabels.inherited(unit))
+        .withLabels(InheritedMetadata.inherited(unit))
         .withOwnerReferences(Owners.controller(unit))
         .endMetadata()
         .withData(new TreeMap<>(Map.of(Names.KEY_INSTANCE, InstanceDocuments.write(document))))

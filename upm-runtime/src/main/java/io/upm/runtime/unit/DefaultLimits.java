@@ -2,8 +2,10 @@ package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.EngineContainer;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.spi.engine.Limits;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +24,9 @@ final class DefaultLimits {
   /** The conditions, with their reasons, that quote the agent's refusal. */
   private static final Set<List<String>> QUOTING_REFUSAL =
       Set.of(
-          List.of(UnitConditions.CONFIG_APPLIED, "Refused"),
-          List.of(UnitConditions.ENGINE_RUNNING, "Blocked"),
-          List.of(UnitConditions.READY, "EngineNotReady"));
+          List.of(ConditionTypes.CONFIG_APPLIED, "Refused"),
+          List.of(ConditionTypes.ENGINE_RUNNING, "Blocked"),
+          List.of(ConditionTypes.READY, "EngineNotReady"));
 
   /** A limit that the Pod has and its template doesn't. */
   private record DefaultLimit(String resource, long amount, long minimum, String suffix) {
@@ -71,7 +73,7 @@ final class DefaultLimits {
       return shortage + ". To see the LimitRange: kubectl describe limitrange";
     }
     // A parameter may be too large for a default limit.
-    return condition.type().equals(UnitConditions.CONFIG_APPLIED)
+    return condition.type().equals(ConditionTypes.CONFIG_APPLIED)
         ? limits.stream()
             .map(DefaultLimit::describe)
             .collect(Collectors.joining("; ", condition.message() + " (", ")"))

@@ -1,7 +1,8 @@
 package io.upm.runtime.unit;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions.Wanted;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,7 +10,6 @@ import java.util.stream.Collectors;
 
 /** What a plugin says will harm its engine, which may well be ready. Pure. */
 public final class EngineAdvice {
-  public static final String TYPE = "Healthy";
 
   private EngineAdvice() {}
 
@@ -20,7 +20,7 @@ public final class EngineAdvice {
         .flatMap(AgentView::report)
         .map(report -> sentences(report.health()).replace(Health.NODE_NAME, nodeName(view)))
         .filter(sentences -> !sentences.isEmpty())
-        .map(sentences -> Wanted.not(TYPE, "NeedsAttention", sentences));
+        .map(sentences -> Wanted.not(ConditionTypes.HEALTHY, "NeedsAttention", sentences));
   }
 
   private static String nodeName(UnitView view) {

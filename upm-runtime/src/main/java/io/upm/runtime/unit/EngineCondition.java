@@ -1,10 +1,11 @@
 package io.upm.runtime.unit;
 
-import static io.upm.runtime.unit.UnitConditions.ENGINE_RUNNING;
+import static io.upm.api.ConditionTypes.ENGINE_RUNNING;
 
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.Reasons;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.util.Locale;
@@ -30,7 +31,7 @@ final class EngineCondition {
     if (awaited.isPresent()) {
       String reason =
           switch (restore.orElseThrow()) {
-            case RestoreStep.Ask _ -> UnitConditions.DATA_LOST;
+            case RestoreStep.Ask _ -> Reasons.DATA_LOST;
             case RestoreStep.Failed _ -> "RestoreFailed";
             default -> reason(process);
           };

@@ -1,7 +1,8 @@
 package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
+import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.EvictionDeadline;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class LateEviction {
             new Awaited(
                 "another unit takes the writes, so that the Pod can be evicted",
                 "it is evicted by %s at the latest; what is in the way: upm topology %s"
-                    .formatted(Conditions.time(deadline), UnitLabels.ref(view.unit()).name())));
+                    .formatted(Conditions.time(deadline), SetRef.of(view.unit()).name())));
   }
 
   /** When to look again though nothing happened. */

@@ -2,7 +2,8 @@ package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions.Wanted;
 import io.upm.runtime.unit.DecidePod.Verdict;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
@@ -25,7 +26,7 @@ final class LeavingClaims {
         ? Optional.empty()
         : Optional.of(
             Wanted.not(
-                UnitConditions.VOLUMES_KEPT,
+                ConditionTypes.VOLUMES_KEPT,
                 "BeingDeleted",
                 "%s, and its volume with it when the Pod ends; %s"
                     .formatted(named(leaving), way(leaving))));

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

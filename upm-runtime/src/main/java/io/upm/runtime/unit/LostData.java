@@ -2,9 +2,10 @@ package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.EngineContainer;
+import io.upm.api.Names;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.spi.engine.EngineDescriptor;

@@ -2,7 +2,7 @@ package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -18,11 +18,13 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.PodTemplate;
-import io.upm.runtime.api.Unit;
+import io.upm.api.EngineContainer;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.PodTemplate;
+import io.upm.api.Unit;
+import io.upm.api.VolumeNames;
 import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.kube.Owners;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -96,13 +98,13 @@ public final class PodObjects {
 
   static SortedMap<String, String> labels(Unit unit) {
     var labels = new TreeMap<String, String>(unit.getSpec().template().labels());
-    labels.putAll(UnitLabels.inherited(unit));
+    labels.putAll(InheritedMetadata.inherited(unit));
     return labels;
   }
 
   static SortedMap<String, String> annotations(Unit unit, EngineContainer engine, String hash) {
     var annotations = new TreeMap<String, String>(unit.getSpec().template().annotations());
-    annotations.putAll(UnitLabels.inheritable(unit.getMetadata().getAnnotations()));
+    annotations.putAll(InheritedMetadata.inheritable(unit.getMetadata().getAnnotations()));
     annotations.put(Names.ANNOTATION_ENGINE, engine.type());
     annotations.put(Names.ANNOTATION_TEMPLATE, hash);
     annotations.put(Names.ANNOTATION_BASE, baseHash(unit, engine));

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.upm.runtime.api.ResourceSpec;
+import io.upm.api.ResourceSpec;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.validation.ResourceRules;
 import io.upm.spi.engine.Limits;

@@ -2,9 +2,9 @@ package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.upm.api.Names;
 import io.upm.host.document.InstanceDocument;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.Names;
 import io.upm.runtime.unit.DecidePod.Verdict;
 import io.upm.runtime.unit.PodResources.Progress;
 import io.upm.runtime.unit.UnitDecision.Awaited;

@@ -1,17 +1,18 @@
 package io.upm.runtime.unit;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallSpec;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.RestoreFromSpec;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.kube.Owners;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.runtime.api.VolumeClaimTemplate;
+import io.upm.api.VolumeClaimTemplate;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,11 +1,28 @@
 package io.upm.runtime.unit;
 
+import static io.upm.api.ConditionTypes.AGENT_CONNECTED;
+import static io.upm.api.ConditionTypes.AGENT_CURRENT;
+import static io.upm.api.ConditionTypes.CONFIG_APPLIED;
+import static io.upm.api.ConditionTypes.CREDENTIALS_APPLIED;
+import static io.upm.api.ConditionTypes.ENGINE_RUNNING;
+import static io.upm.api.ConditionTypes.PLUGIN_AVAILABLE;
+import static io.upm.api.ConditionTypes.READY;
+import static io.upm.api.ConditionTypes.UPDATED;
+import static io.upm.api.ConditionTypes.VOLUMES_KEPT;
+import static io.upm.api.ConditionTypes.VOLUMES_SIZED;
+import static io.upm.api.Reasons.APPLIED;
+import static io.upm.api.Reasons.DATA_LOST;
+import static io.upm.api.Reasons.DRIFTED;
+import static io.upm.api.Reasons.HANDING_OVER;
+import static io.upm.api.Reasons.RESTART_NEEDED;
+
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.EngineContainer;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
@@ -19,38 +36,9 @@ import java.util.stream.Collectors;
 
 /** The conditions of a Unit. Pure. */
 public final class UnitConditions {
-  public static final String READY = "Ready";
-  public static final String ENGINE_RUNNING = "EngineRunning";
-  public static final String AGENT_CONNECTED = "AgentConnected";
-  public static final String PLUGIN_AVAILABLE = "PluginAvailable";
-  public static final String CONFIG_APPLIED = "ConfigApplied";
-  public static final String CREDENTIALS_APPLIED = "CredentialsApplied";
-  public static final String UPDATED = "Updated";
-  public static final String VOLUMES_SIZED = "VolumesSized";
-
-  /** There only while it isn't so: a volume claim is being deleted. */
-  public static final String VOLUMES_KEPT = "VolumesKept";
-
-  /** There only while it isn't so, or can't be. */
-  public static final String AGENT_CURRENT = "AgentCurrent";
-
-  /** Reason of {@link #CONFIG_APPLIED}: all of it is in force. */
-  public static final String APPLIED = "Applied";
-
-  /** The same, and somebody has changed something in the engine itself. */
-  public static final String DRIFTED = "Drifted";
-
-  /** The engine takes the rest when it starts next. */
-  public static final String RESTART_NEEDED = "RestartNeeded";
-
-  /** The agent has yet to be given it, or to put it in force. */
-  public static final String HANDING_OVER = "HandingOver";
 
   /** Of what there may be many, those that a message names. */
   private static final int NAMED = 3;
-
-  /** Reason of {@link #READY}: the volume that had the data is gone, and the new one is empty. */
-  public static final String DATA_LOST = "DataLost";
 
   private final UnitView view;
   private final UnitDecision decision;

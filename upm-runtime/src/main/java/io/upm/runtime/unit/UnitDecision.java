@@ -3,9 +3,9 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.GrpcCall;
 import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.DesiredAgent;
-import io.upm.runtime.api.GrpcCall;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +55,46 @@ public record UnitDecision(
 
   /** An agent and what it should have. */
   public record Attachment(AgentTarget target, DesiredAgent desired) {}
+
+  /**
+   * A decision that leaves the instance document, the PVCs and the agent's version as they are, and
+   * starts no restore.
+   */
+  static UnitDecision hold(
+      List<Problem> problems, PodStep pod, Optional<Attachment> agent, Optional<Awaited> awaited) {
+    return new UnitDecision(
+        problems,
+        Optional.empty(),
+        List.of(),
+        pod,
+        agent,
+        Optional.empty(),
+        Optional.empty(),
+        awaited,
+        Optional.empty());
+  }
+
+  /** A decision that applies a valid spec. */
+  static UnitDecision apply(
+      ConfigMap configMap,
+      List<PersistentVolumeClaim> claims,
+      PodStep pod,
+      Optional<Attachment> agent,
+      Optional<AgentStep> agentStep,
+      Optional<RestoreStep> restore,
+      Optional<Awaited> awaited,
+      Optional<Duration> recheck) {
+    return new UnitDecision(
+        List.of(),
+        Optional.of(configMap),
+        claims,
+        pod,
+        agent,
+        agentStep,
+        restore,
+        awaited,
+        recheck);
+  }
 
   /** The same when something was refused, so that no Pod was deleted. */
   UnitDecision withoutDeletion() {

@@ -7,15 +7,19 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.upm.api.Backup;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.RestoreFromSpec;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SharedConfig;
 import io.upm.runtime.validation.ParameterValues;
 import java.time.InstantSource;
@@ -41,13 +45,19 @@ final class UnitObserver {
   /**
    * @param calls whether GrpcCalls are followed
    */
-  UnitObserver(UnitReconciler.Parts parts, Places places, BooleanSupplier calls) {
-    this.client = parts.client();
-    this.engines = parts.engines();
-    this.agents = parts.agents();
+  UnitObserver(
+      ReconcilerEnvironment environment,
+      EngineRegistry engines,
+      Agents agents,
+      AgentImage agentImage,
+      Places places,
+      BooleanSupplier calls) {
+    this.client = environment.client();
+    this.engines = engines;
+    this.agents = agents;
     this.places = places;
-    this.agentImage = parts.agentImage();
-    this.clock = parts.clock();
+    this.agentImage = agentImage;
+    this.clock = environment.clock();
     this.calls = calls;
   }
 
@@ -58,8 +68,7 @@ final class UnitObserver {
     Optional<AgentView> agent = agents.view(key);
     return new UnitView(
         unit,
-        type.flatMap(
-            name -> engines.find(name, UnitLabels.pluginVersion(unit), UnitLabels.ref(unit))),
+        type.flatMap(name -> engines.find(name, UnitLabels.pluginVersion(unit), SetRef.of(unit))),
         sources(unit, type.orElse("")),
         children,
         places.observe(unit, children),

@@ -14,38 +14,34 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
-import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.RuntimeMetrics;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.Agents;
-import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.FormerOperator;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanStore;
 import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.pki.CertificateAuthority;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Brings one Unit to what its spec says. */
@@ -69,96 +65,59 @@ public final class UnitReconciler implements Reconciler<Unit> {
   private final Events events;
   private final InstantSource clock;
   private final FormerOperator former = new FormerOperator();
-  private volatile @Nullable IndexerResourceCache<Unit> units;
+  private final UnitIndex index;
   private volatile boolean stopping;
   private volatile boolean followsCalls;
   private final Nudges<Unit> nudges = new Nudges<>("unit-nudges");
-  private final List<Consumer<Unit>> listeners = new CopyOnWriteArrayList<>();
 
   /**
-   * What the reconciler works with.
-   *
    * @param agentImage where agents come from
    */
-  public record Parts(
-      KubernetesClient client,
+  public UnitReconciler(
+      ReconcilerEnvironment environment,
       EngineRegistry engines,
       Agents agents,
       CertificateAuthority authority,
-      Events events,
-      RuntimeMetrics metrics,
-      AgentImage agentImage,
-      InstantSource clock) {}
-
-  public UnitReconciler(Parts parts) {
-    this.places = new Places(parts.client());
-    this.client = parts.client();
-    this.observer = new UnitObserver(parts, places, () -> followsCalls);
+      AgentImage agentImage) {
+    this.places = new Places(environment.client());
+    this.client = environment.client();
+    this.observer =
+        new UnitObserver(environment, engines, agents, agentImage, places, () -> followsCalls);
     this.actor =
         new UnitActor(
-            parts.client(),
-            parts.agents(),
-            parts.authority(),
+            environment.client(),
+            agents,
+            authority,
             new AgentTurns(key -> nudges.nudge(key.namespace(), key.name())));
-    this.agents = parts.agents();
+    this.agents = agents;
     this.statuses =
         new StatusWriter<UnitStatus, Unit>(
-                parts.events(),
-                parts.clock(),
+                environment.events(),
+                environment.clock(),
                 Unit::new,
                 UnitStatus::conditions,
                 UnitConditions.told())
             .inCrowds(true);
-    this.metrics = parts.metrics();
-    this.engines = parts.engines();
-    this.leaving = new LeavingNamespaces(parts.client());
-    this.events = parts.events();
-    this.clock = parts.clock();
+    this.metrics = environment.metrics();
+    this.engines = engines;
+    this.leaving = new LeavingNamespaces(environment.client());
+    this.events = environment.events();
+    this.clock = environment.clock();
+    this.index = new UnitIndex(engines);
   }
 
-  /** A Unit as this process knows it. */
-  public Optional<Unit> find(UnitKey unit) {
-    IndexerResourceCache<Unit> cache = units;
-    return cache == null
-        ? Optional.empty()
-        : cache.get(new ResourceID(unit.name(), unit.namespace()));
-  }
-
-  /** Those of a namespace. */
-  public Stream<Unit> in(String namespace) {
-    IndexerResourceCache<Unit> cache = units;
-    return cache == null
-        ? Stream.empty()
-        : cache.list(namespace).filter(unit -> unit.getSpec() != null);
-  }
-
-  /** The engine that serves a Unit. */
-  public Optional<Engine> engine(Unit unit) {
-    return EngineContainer.of(unit)
-        .flatMap(container ->
-            engines.find(container.type(), UnitLabels.pluginVersion(unit), UnitLabels.ref(unit)));
-  }
-
-  /** Calls the listener when a Unit's status says that its engine runs now, or doesn't any more. */
-  public void onEngineChange(Consumer<Unit> listener) {
-    listeners.add(listener);
+  /** The Units that this reconciler has cached, for other controllers to look up. */
+  public UnitIndex index() {
+    return index;
   }
 
   private static boolean runs(@Nullable UnitStatus status) {
-    return status != null && Conditions.isTrue(status.conditions(), UnitConditions.ENGINE_RUNNING);
-  }
-
-  /** How many Units there are in each phase. */
-  public Map<String, Long> phases() {
-    IndexerResourceCache<Unit> cache = units;
-    return cache == null
-        ? Map.of()
-        : cache.list().collect(Collectors.groupingBy(UnitReconciler::phase, Collectors.counting()));
+    return status != null && Conditions.isTrue(status.conditions(), ConditionTypes.ENGINE_RUNNING);
   }
 
   @Override
   public List<EventSource<?, Unit>> prepareEventSources(EventSourceContext<Unit> context) {
-    units = context.getPrimaryCache();
+    index.useCache(context.getPrimaryCache());
     var nodes = new ClusterNodes(context);
     var storage = new StorageClasses(context);
     places.watch(nodes, storage);
@@ -238,15 +197,9 @@ public final class UnitReconciler implements Reconciler<Unit> {
             .withAgentRefused(actor.changeAgent(unit, decision));
     UnitStatus status = UnitReport.status(view, done, failures);
     if (runs(status) != runs(unit.getStatus())) {
-      listeners.forEach(one -> one.accept(unit));
+      index.notifyEngineChange(unit);
     }
     return statuses.write(unit, status, failures.isEmpty() ? done.recheck() : Optional.of(RETRY));
-  }
-
-  private static String phase(Unit unit) {
-    return unit.getStatus() == null || unit.getStatus().phase() == null
-        ? UnitStatus.Phase.PENDING.name()
-        : unit.getStatus().phase().name();
   }
 
   private static <T extends HasMetadata> InformerEventSourceConfiguration<T> children(

@@ -4,12 +4,13 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.FailureCause;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
+import io.upm.api.UnitStatus.Phase;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.FailureCause;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.api.UnitStatus.Phase;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -131,7 +132,7 @@ final class UnitReport {
   }
 
   private Phase running(List<Condition> conditions) {
-    if (Conditions.isTrue(conditions, UnitConditions.READY)) {
+    if (Conditions.isTrue(conditions, ConditionTypes.READY)) {
       return Phase.READY;
     }
     boolean heardOnce = view.agent().flatMap(AgentView::report).isPresent();
@@ -162,7 +163,7 @@ final class UnitReport {
   }
 
   private UnitStatus.ConfigSyncStatus configSync(List<Condition> conditions) {
-    Optional<Condition> applied = Conditions.find(conditions, UnitConditions.CONFIG_APPLIED);
+    Optional<Condition> applied = Conditions.find(conditions, ConditionTypes.CONFIG_APPLIED);
     return new UnitStatus.ConfigSyncStatus(
         applied.map(Condition::getStatus).orElse(Conditions.UNKNOWN),
         applied.map(Condition::getLastTransitionTime).orElseGet(() -> time(view.now())));
@@ -180,7 +181,7 @@ final class UnitReport {
       return new UnitStatus.WaitingFor(awaited.predicate(), since, text(awaited.unblock()));
     }
     boolean stopped = !unit.getSpec().running();
-    return Conditions.find(conditions, UnitConditions.READY)
+    return Conditions.find(conditions, ConditionTypes.READY)
         .filter(ready -> !stopped && Conditions.FALSE.equals(ready.getStatus()))
         .map(ready ->
             new UnitStatus.WaitingFor(ready.getMessage(), ready.getLastTransitionTime(), null))

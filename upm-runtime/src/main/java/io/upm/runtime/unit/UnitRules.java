@@ -1,10 +1,13 @@
 package io.upm.runtime.unit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineContainer;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.VolumeNames;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.validation.EngineRules;

@@ -1,7 +1,8 @@
 package io.upm.runtime.unit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.runtime.api.Unit;
+import io.upm.api.EngineContainer;
+import io.upm.api.Unit;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.engine.EngineVersion;
 import java.util.Map;

@@ -1,9 +1,10 @@
 package io.upm.runtime.unit;
 
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView.FullVolume;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.kube.Conditions.Wanted;
-import io.upm.runtime.kube.Owners;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class VolumesSized {
     Optional<Wanted> lacking = fixed(view.place().fixedClaims()).or(() -> growing(view));
     if (full.isEmpty()) {
       return lacking.orElseGet(() ->
-          Wanted.is(UnitConditions.VOLUMES_SIZED, "Sized", "the volumes hold what is asked for"));
+          Wanted.is(ConditionTypes.VOLUMES_SIZED, "Sized", "the volumes hold what is asked for"));
     }
     String sentences =
         full.stream()
@@ -76,6 +77,6 @@ final class VolumesSized {
   }
 
   private static Wanted not(String reason, String message) {
-    return Wanted.not(UnitConditions.VOLUMES_SIZED, reason, message);
+    return Wanted.not(ConditionTypes.VOLUMES_SIZED, reason, message);
   }
 }

@@ -1,10 +1,10 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.SecretSpec;
-import io.upm.runtime.api.SecretSpec.CipherSpec;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.Names;
+import io.upm.api.SecretSpec;
+import io.upm.api.SecretSpec.CipherSpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitSetSpec;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.runtime.validation.SecretRules;
 import io.upm.runtime.validation.SetSubject;

@@ -1,13 +1,13 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Service;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.RestoreFromSpec;
-import io.upm.runtime.api.SecretSpec;
-import io.upm.runtime.api.SetTopologySpec;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UpdateStrategySpec;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.api.Names;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.SecretSpec;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.SetSubject;
 import io.upm.spi.Problem;

@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Reasons;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.UnitConditions;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -150,18 +151,18 @@ public final class Forecast {
     if (live == null || anew) {
       status.put("phase", "Ready").put("processState", "running");
       ArrayNode conditions = status.putArray("conditions");
-      for (String type : List.of(UnitConditions.READY, UnitConditions.UPDATED)) {
+      for (String type : List.of(ConditionTypes.READY, ConditionTypes.UPDATED)) {
         condition(conditions, type, "True", "Forecast");
       }
     }
     if (live != null && !anew && !parameters(live).equals(parameters(wanted))) {
       ArrayNode conditions = status.withArray("conditions");
       for (int at = conditions.size() - 1; at >= 0; at--) {
-        if (conditions.get(at).path("type").asText().equals(UnitConditions.CONFIG_APPLIED)) {
+        if (conditions.get(at).path("type").asText().equals(ConditionTypes.CONFIG_APPLIED)) {
           conditions.remove(at);
         }
       }
-      condition(conditions, UnitConditions.CONFIG_APPLIED, "False", UnitConditions.RESTART_NEEDED);
+      condition(conditions, ConditionTypes.CONFIG_APPLIED, "False", Reasons.RESTART_NEEDED);
     }
     return Serialization.unmarshal(status.toString(), UnitStatus.class);
   }

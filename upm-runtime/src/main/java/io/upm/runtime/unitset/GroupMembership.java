@@ -1,10 +1,10 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.SetTopologySpec;
-import io.upm.runtime.api.SyncState;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetStatus;
+import io.upm.api.Names;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.SyncState;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.unit.Documents;
 import io.upm.runtime.validation.EngineRules;

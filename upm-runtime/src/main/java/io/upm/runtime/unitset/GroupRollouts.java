@@ -1,7 +1,7 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.SetGroup;
 import java.util.HashMap;

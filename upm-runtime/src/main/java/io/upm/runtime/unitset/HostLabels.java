@@ -3,7 +3,7 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

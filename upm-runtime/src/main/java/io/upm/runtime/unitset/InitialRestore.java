@@ -1,7 +1,7 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.RestoreFromSpec;
-import io.upm.runtime.api.Unit;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.Unit;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.util.Optional;
 

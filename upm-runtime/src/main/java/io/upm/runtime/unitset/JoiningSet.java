@@ -1,11 +1,12 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.SecretSpec;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetStatus;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.SecretSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.SetRef;
-import io.upm.runtime.kube.Conditions;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.SetGroup;
@@ -38,7 +39,7 @@ public final class JoiningSet {
     UnitSetStatus status = stored.getStatus();
     if (status == null
         || !Objects.equals(status.observedGeneration(), stored.getMetadata().getGeneration())
-        || !Stream.of("Valid", "Ready")
+        || !Stream.of(ConditionTypes.VALID, ConditionTypes.READY)
             .allMatch(type -> Conditions.isTrue(status.conditions(), type))) {
       return Optional.empty();
     }

@@ -2,12 +2,12 @@ package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.UnitLabels;
 import io.upm.runtime.validation.PlacementRules;
 import java.time.Instant;
 import java.util.Comparator;

@@ -3,8 +3,8 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.api.Unit;
+import io.upm.runtime.unit.InheritedMetadata;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +20,7 @@ final class PodLabels {
   private final Set<String> topology;
 
   PodLabels(SetPlan plan, Unit unit) {
-    own = UnitLabels.inherited(unit);
+    own = InheritedMetadata.inherited(unit);
     topology = plan.spec().topology() == null ? Set.of() : Set.of(plan.name());
   }
 

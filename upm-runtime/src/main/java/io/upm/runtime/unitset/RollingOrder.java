@@ -1,6 +1,6 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.UpdateStrategySpec;
+import io.upm.api.UpdateStrategySpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

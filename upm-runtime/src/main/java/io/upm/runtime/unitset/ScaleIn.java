@@ -1,9 +1,9 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.ClaimRetentionSpec;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSpec;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UnitSpec;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSetStatus;
-import io.upm.runtime.api.UpdateStrategySpec;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.Unit;
+import io.upm.api.UnitSetStatus;
+import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.UnitConditions;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetNotes;
 import io.upm.spi.Problem;
@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 
 /** The conditions of a UnitSet. Pure. */
 final class SetConditions {
-  static final String READY = "Ready";
-  static final String PROGRESSING = "Progressing";
-  static final String DEGRADED = "Degraded";
-  static final String VALID = "Valid";
+  static final String READY = ConditionTypes.READY;
+  static final String PROGRESSING = ConditionTypes.PROGRESSING;
+  static final String DEGRADED = ConditionTypes.DEGRADED;
+  static final String VALID = ConditionTypes.VALID;
 
   private static final String PLUGIN_MISSING = "PluginMissing";
 
@@ -49,7 +49,7 @@ final class SetConditions {
   List<Wanted> wanted(List<String> failures) {
     var wanted = new ArrayList<>(List.of(ready(), progressing(), degraded(failures), valid()));
     independentUnits(view)
-        .map(warning -> Wanted.is(IndependentUnits.CONDITION, "NoTopology", warning))
+        .map(warning -> Wanted.is(ConditionTypes.INDEPENDENT_UNITS, "NoTopology", warning))
         .ifPresent(wanted::add);
     return wanted;
   }
@@ -255,7 +255,7 @@ final class SetConditions {
     if (unit.getStatus() == null || !unit.getSpec().running()) {
       return Optional.empty();
     }
-    return Conditions.find(unit.getStatus().conditions(), UnitConditions.READY)
+    return Conditions.find(unit.getStatus().conditions(), ConditionTypes.READY)
         .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
         .map(Condition::getLastTransitionTime)
         .map(Instant::parse);

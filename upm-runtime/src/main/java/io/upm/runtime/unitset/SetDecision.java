@@ -1,9 +1,9 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Service;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.UnitLabels;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
 import io.upm.host.plugin.PluginFault;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Conditions.Wanted;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

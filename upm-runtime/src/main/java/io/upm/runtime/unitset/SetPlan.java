@@ -1,11 +1,11 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.SecretSpec;
-import io.upm.runtime.api.ServiceSpec;
-import io.upm.runtime.api.SetTopologySpec;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.Names;
+import io.upm.api.SecretSpec;
+import io.upm.api.ServiceSpec;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.validation.PlacementRules;

@@ -1,12 +1,12 @@
 package io.upm.runtime.unitset;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineContainer;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
 import io.upm.host.document.InstanceDocument;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetSpec;
 import io.upm.runtime.unit.Documents;
-import io.upm.runtime.unit.EngineContainer;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unit.UnitSubject;
 import io.upm.runtime.validation.OutsideAccess;

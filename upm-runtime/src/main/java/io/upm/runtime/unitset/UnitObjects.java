@@ -5,22 +5,22 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.upm.runtime.api.CertificateSecretSpec;
-import io.upm.runtime.api.ClaimRetentionSpec;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.PodTemplate;
-import io.upm.runtime.api.RestoreFromSpec;
-import io.upm.runtime.api.SetTopologySpec;
-import io.upm.runtime.api.StorageSpec;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSetSpec;
-import io.upm.runtime.api.UnitSpec;
-import io.upm.runtime.api.UpdateStrategySpec;
-import io.upm.runtime.api.VolumeClaimTemplate;
+import io.upm.api.CertificateSecretSpec;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.PodTemplate;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.StorageSpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitSpec;
+import io.upm.api.UpdateStrategySpec;
+import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.kube.HandedOn;
-import io.upm.runtime.kube.Owners;
-import io.upm.runtime.unit.UnitLabels;
+import io.upm.runtime.unit.InheritedMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -126,7 +126,7 @@ public final class UnitObjects {
   private static SortedMap<String, String> annotations(
       SetPlan plan, @Nullable Unit keeps, String hash) {
     SortedMap<String, String> annotations =
-        UnitLabels.inheritable(plan.set().getMetadata().getAnnotations());
+        InheritedMetadata.inheritable(plan.set().getMetadata().getAnnotations());
     annotations.put(Names.ANNOTATION_ENGINE, plan.spec().type());
     annotations.put(
         Names.ANNOTATION_ENGINE_VERSION,

@@ -2,7 +2,6 @@ package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -14,24 +13,25 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
-import io.upm.runtime.RuntimeMetrics;
+import io.upm.api.Conditions;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitSetStatus;
 import io.upm.runtime.addon.AddOns;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitSetSpec;
-import io.upm.runtime.api.UnitSetStatus;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.FormerOperator;
 import io.upm.runtime.kube.Gone;
 import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanStore;
 import io.upm.runtime.kube.Nudges;
-import io.upm.runtime.kube.Owners;
+import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.UnitSetUse;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.validation.SecretRules;
@@ -77,35 +77,27 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private volatile boolean stopping;
   private final Nudges<UnitSet> nudges = new Nudges<>("unitset-nudges");
 
-  /** What the reconciler works with. */
-  public record Parts(
-      KubernetesClient client,
-      EngineRegistry engines,
-      TopologyObjects topologies,
-      Events events,
-      RuntimeMetrics metrics,
-      InstantSource clock) {}
-
-  public UnitSetReconciler(Parts parts) {
-    this.addOns = new AddOns(parts.client());
+  public UnitSetReconciler(
+      ReconcilerEnvironment environment, EngineRegistry engines, TopologyObjects topologies) {
+    this.addOns = new AddOns(environment.client());
     this.observer =
-        new SetObserver(parts.client(), parts.engines(), parts.topologies(), addOns, parts.clock());
-    this.actor = new SetActor(parts.client(), parts.topologies(), addOns);
-    this.groupSecrets = new GroupSecrets(parts.client(), parts.clock());
-    this.proxies = new ProxySets(parts.client(), parts.engines());
-    this.engines = parts.engines();
-    this.topologies = parts.topologies();
+        new SetObserver(environment.client(), engines, topologies, addOns, environment.clock());
+    this.actor = new SetActor(environment.client(), topologies, addOns);
+    this.groupSecrets = new GroupSecrets(environment.client(), environment.clock());
+    this.proxies = new ProxySets(environment.client(), engines);
+    this.engines = engines;
+    this.topologies = topologies;
     this.statuses =
         new StatusWriter<UnitSetStatus, UnitSet>(
-                parts.events(),
-                parts.clock(),
+                environment.events(),
+                environment.clock(),
                 UnitSet::new,
                 UnitSetStatus::conditions,
                 SetConditions.told())
             .inCrowds(false);
-    this.metrics = parts.metrics();
-    this.clock = parts.clock();
-    this.events = parts.events();
+    this.metrics = environment.metrics();
+    this.clock = environment.clock();
+    this.events = environment.events();
   }
 
   /** How many UnitSets are Ready, and how many are not. */

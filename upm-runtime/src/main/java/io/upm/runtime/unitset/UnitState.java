@@ -1,9 +1,10 @@
 package io.upm.runtime.unitset;
 
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.unit.UnitConditions;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Reasons;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -46,14 +47,14 @@ final class UnitState {
   /** Whether its Pod is as its template says. */
   static boolean isUpdated(Unit unit) {
     return isObserved(unit)
-        && Conditions.isTrue(unit.getStatus().conditions(), UnitConditions.UPDATED);
+        && Conditions.isTrue(unit.getStatus().conditions(), ConditionTypes.UPDATED);
   }
 
   /** Whether a volume claim of its is being deleted, and goes when its Pod does. */
   static boolean losesVolume(Unit unit) {
     return unit.getMetadata().getDeletionTimestamp() == null
         && unit.getStatus() != null
-        && Conditions.find(unit.getStatus().conditions(), UnitConditions.VOLUMES_KEPT).isPresent();
+        && Conditions.find(unit.getStatus().conditions(), ConditionTypes.VOLUMES_KEPT).isPresent();
   }
 
   /** Whether it has become what it should be: ready, or stopped because its spec says so. */
@@ -63,14 +64,13 @@ final class UnitState {
 
   /** Whether its engine has to be started again before all of its parameters are in force. */
   static boolean needsRestart(Unit unit) {
-    return config(unit).filter(UnitConditions.RESTART_NEEDED::equals).isPresent();
+    return config(unit).filter(Reasons.RESTART_NEEDED::equals).isPresent();
   }
 
   /** Whether its engine has its configuration, and what somebody changed in it is all there is. */
   static boolean hasConfig(Unit unit) {
     return config(unit)
-        .filter(reason ->
-            reason.equals(UnitConditions.APPLIED) || reason.equals(UnitConditions.DRIFTED))
+        .filter(reason -> reason.equals(Reasons.APPLIED) || reason.equals(Reasons.DRIFTED))
         .isPresent();
   }
 
@@ -81,8 +81,8 @@ final class UnitState {
 
   /** How its engine is configured otherwise than its spec says; empty when that merely comes. */
   static Optional<String> otherwise(Unit unit) {
-    return config(unit).filter(reason -> !reason.equals(UnitConditions.HANDING_OVER)).isPresent()
-        ? Conditions.find(unit.getStatus().conditions(), UnitConditions.CONFIG_APPLIED)
+    return config(unit).filter(reason -> !reason.equals(Reasons.HANDING_OVER)).isPresent()
+        ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED)
             .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
             .map(condition ->
                 Objects.requireNonNullElse(condition.getMessage(), condition.getReason()))
@@ -92,7 +92,7 @@ final class UnitState {
   /** Reason of the condition about its configuration, when that is about its spec as it stands. */
   private static Optional<String> config(Unit unit) {
     return isObserved(unit)
-        ? Conditions.find(unit.getStatus().conditions(), UnitConditions.CONFIG_APPLIED)
+        ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED)
             .map(condition -> condition.getReason())
         : Optional.empty();
   }
@@ -105,7 +105,7 @@ final class UnitState {
     if (!isReady(unit) || time.isZero()) {
       return Optional.empty();
     }
-    return Stream.of(UnitConditions.READY, UnitConditions.UPDATED)
+    return Stream.of(ConditionTypes.READY, ConditionTypes.UPDATED)
         .flatMap(type -> Conditions.find(unit.getStatus().conditions(), type).stream())
         .filter(condition -> Conditions.TRUE.equals(condition.getStatus()))
         .map(condition -> Instant.parse(condition.getLastTransitionTime()))
@@ -122,7 +122,7 @@ final class UnitState {
   static String trouble(Unit unit) {
     return unit.getStatus() == null
         ? "it is new"
-        : Conditions.find(unit.getStatus().conditions(), UnitConditions.READY)
+        : Conditions.find(unit.getStatus().conditions(), ConditionTypes.READY)
             .map(condition -> condition.getMessage())
             .orElse("it is new");
   }

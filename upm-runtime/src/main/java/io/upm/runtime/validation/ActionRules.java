@@ -1,6 +1,6 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.GrpcCallSpec;
+import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.CertificateProfileSpec;
-import io.upm.runtime.api.CertificateSecretSpec;
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.CertificateProfileSpec;
+import io.upm.api.CertificateSecretSpec;
+import io.upm.api.UnitSetSpec;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.SetTopologySpec;
-import io.upm.runtime.api.UnitSetSpec;
-import io.upm.runtime.api.VersionText;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.VersionText;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ParameterCatalog;

@@ -1,7 +1,7 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.engine.Mode;
 import java.util.List;
@@ -13,8 +13,6 @@ import java.util.Optional;
  * operators expect replicas, and get empty servers behind their application's address.
  */
 public final class IndependentUnits {
-  /** The condition of a UnitSet that carries the warning. It is true, or missing. */
-  public static final String CONDITION = "IndependentUnits";
 
   private IndependentUnits() {}
 

@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.PodMonitorSpec;
-import io.upm.runtime.api.PodMonitorSpec.Endpoint;
-import io.upm.runtime.api.PodMonitorSpec.Relabeling;
+import io.upm.api.PodMonitorSpec;
+import io.upm.api.PodMonitorSpec.Endpoint;
+import io.upm.api.PodMonitorSpec.Relabeling;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Port;
 import java.util.ArrayList;

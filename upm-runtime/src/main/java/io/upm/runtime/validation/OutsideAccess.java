@@ -1,7 +1,7 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.ServiceSpec;
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.ServiceSpec;
+import io.upm.api.UnitSetSpec;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.Mode;

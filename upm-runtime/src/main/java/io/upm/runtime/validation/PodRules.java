@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.ImagePullSecretSpec;
-import io.upm.runtime.api.ResizePolicySpec;
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.ImagePullSecretSpec;
+import io.upm.api.ResizePolicySpec;
+import io.upm.api.UnitSetSpec;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.runtime.api.GrpcCallSpec;
-import io.upm.runtime.api.RestoreFromSpec;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.RestoreFromSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupDescriptor;

@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.CertificateProfileSpec;
-import io.upm.runtime.api.CertificateSecretSpec;
-import io.upm.runtime.api.SecretSpec;
+import io.upm.api.CertificateProfileSpec;
+import io.upm.api.CertificateSecretSpec;
+import io.upm.api.SecretSpec;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Account;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public final class SecretRules {
   private SecretRules() {}
 
   /** Names of all Secrets that a spec refers to. */
-  public static Set<String> names(io.upm.runtime.api.UnitSetSpec spec) {
+  public static Set<String> names(io.upm.api.UnitSetSpec spec) {
     var names = new TreeSet<String>();
     SecretSpec secret = spec.secret();
     if (secret != null) {

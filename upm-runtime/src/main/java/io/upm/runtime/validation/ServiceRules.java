@@ -1,8 +1,8 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.ServiceSpec;
-import io.upm.runtime.api.ServiceSpec.Type;
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.ServiceSpec;
+import io.upm.api.ServiceSpec.Type;
+import io.upm.api.UnitSetSpec;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.UnitSet;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.SetTopologySpec;
+import io.upm.api.Names;
+import io.upm.api.SetTopologySpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import java.util.ArrayList;

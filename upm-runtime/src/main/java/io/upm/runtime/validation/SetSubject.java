@@ -1,6 +1,6 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.UnitSetSpec;
+import io.upm.api.UnitSetSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.engine.EngineVersion;
 import java.util.List;

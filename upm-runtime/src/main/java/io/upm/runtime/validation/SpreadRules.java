@@ -1,7 +1,7 @@
 package io.upm.runtime.validation;
 
-import io.upm.runtime.api.TopologySpreadSpec;
-import io.upm.runtime.api.TopologySpreadSpec.Unsatisfiable;
+import io.upm.api.TopologySpreadSpec;
+import io.upm.api.TopologySpreadSpec.Unsatisfiable;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;

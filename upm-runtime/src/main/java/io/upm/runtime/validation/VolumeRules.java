@@ -1,9 +1,9 @@
 package io.upm.runtime.validation;
 
 import io.fabric8.kubernetes.api.model.Volume;
-import io.upm.runtime.api.EmptyDirSpec;
-import io.upm.runtime.api.ExtraVolumeSpec;
-import io.upm.runtime.api.StorageSpec;
+import io.upm.api.EmptyDirSpec;
+import io.upm.api.ExtraVolumeSpec;
+import io.upm.api.StorageSpec;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.validation.SetSubject.HeldVolume;
 import io.upm.spi.Problem;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.spi.Problem;
 import java.util.List;

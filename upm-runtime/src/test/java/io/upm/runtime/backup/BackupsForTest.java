@@ -1,14 +1,14 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
+import io.upm.api.Backup;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.TestManifests;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.runtime.engine.BackupRemoval;
-import io.upm.runtime.testing.TestManifests;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static io.upm.runtime.backup.Schedules.schedule;
 import static io.upm.runtime.backup.Schedules.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSchedule;
-import io.upm.runtime.api.BackupStatus.Phase;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStatus.Phase;
+import io.upm.api.Conditions;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.spi.Problem;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package io.upm.runtime.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.TrialStatus.Phase;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.Conditions;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Owners;
+import io.upm.api.TrialStatus.Phase;
+import io.upm.api.UnitSet;
 import io.upm.runtime.backup.TrialDecision.Step;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.kube.Owners;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -4,11 +4,11 @@ import static io.upm.runtime.backup.Schedules.made;
 import static io.upm.runtime.backup.Schedules.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSchedule;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.BackupStatus.Phase;
-import io.upm.runtime.api.TrialStatus;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStatus.Phase;
+import io.upm.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
 import java.time.Instant;

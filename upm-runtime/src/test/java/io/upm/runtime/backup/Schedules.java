@@ -1,12 +1,12 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupSchedule;
-import io.upm.runtime.api.BackupScheduleSpec;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.BackupStatus.Phase;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupScheduleSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStatus.Phase;
+import io.upm.api.TestManifests;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

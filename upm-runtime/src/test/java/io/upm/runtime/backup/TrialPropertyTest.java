@@ -2,8 +2,8 @@ package io.upm.runtime.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.TrialStatus;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.TrialStatus;
 import io.upm.runtime.backup.TrialDecision.Step;
 import java.time.Duration;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package io.upm.runtime.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.GrpcCallStatus;
+import io.upm.api.Backup;
+import io.upm.api.GrpcCallStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

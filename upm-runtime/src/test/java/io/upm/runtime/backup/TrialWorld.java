@@ -1,16 +1,16 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.BackupStatus;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.TrialStatus;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitStatus;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.TestManifests;
+import io.upm.api.TrialStatus;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.engine.DataCheck;
-import io.upm.runtime.testing.TestManifests;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

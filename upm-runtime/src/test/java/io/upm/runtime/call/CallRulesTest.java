@@ -3,7 +3,7 @@ package io.upm.runtime.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.upm.runtime.api.GrpcCallSpec;
+import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.spi.Problem;
 import java.util.List;

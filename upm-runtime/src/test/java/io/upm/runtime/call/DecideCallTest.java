@@ -3,13 +3,13 @@ package io.upm.runtime.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
 import io.upm.runtime.agent.Following.End;
 import io.upm.runtime.agent.Following.Heard;
 import io.upm.runtime.agent.Following.Phase;
 import io.upm.runtime.agent.Following.Report;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallSpec;
-import io.upm.runtime.api.GrpcCallStatus;
 import io.upm.runtime.call.CallDecision.Step;
 import io.upm.runtime.call.CallView.Lacking;
 import io.upm.runtime.call.CallView.Word;

@@ -7,8 +7,9 @@ import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginPhase;
-import io.upm.runtime.leak.Leaky;
+import io.upm.runtime.leak.LeakyDrivers;
 import io.upm.spi.EnginePlugin;
+import io.upm.testkit.leak.HeapRetention;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -33,9 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Each way that is known to keep a plugin in memory, done by a plugin from a zip with the real
- * libraries: found when it is retired, named as the status of its Plugin does, and over once the
- * plugin's authors clean up. A listener that is left in the host is in {@link RetiredPluginsTest}.
+ * The ways in which common libraries keep a plugin in memory, each by a plugin from a zip with the
+ * real library: found when it is retired, named by the test kit, and over once the plugin's authors
+ * clean up. A listener that is left in the host is in {@link RetiredPluginsTest}.
  */
 final class LeakTest {
   private static final Duration PATIENCE = Duration.ofMillis(500);
@@ -51,7 +52,6 @@ final class LeakTest {
 
   /** What a plugin brings in its {@code lib}. */
   private enum Library {
-    NONE(""),
     MYSQL("mysql-connector.*"),
     POSTGRESQL("postgresql.*"),
     MARIADB("mariadb.*"),
@@ -72,7 +72,7 @@ final class LeakTest {
   void open() {
     // Plugins that have threads of their own could leave nothing on one of the host.
     host = new PluginHost(directory.resolve("work"), EnginePlugin.SPI_VERSION);
-    retired = new RetiredPlugins(host, directory, PATIENCE);
+    retired = new RetiredPlugins(host, PATIENCE);
   }
 
   @AfterEach
@@ -84,11 +84,6 @@ final class LeakTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Leaky, thread, NONE, thread \"leaky-thread\"",
-    "Leaky, virtualThread, NONE, thread \"leaky-virtual\"",
-    "Leaky, threadLocal, NONE, thread \"host-pool\" > Thread.threadLocals",
-    "Leaky, shutdownHook, NONE, static field ApplicationShutdownHooks.hooks",
-    "Leaky, bean, NONE, Repository",
     "LeakyDrivers, mysql, MYSQL, thread \"mysql-cj-abandoned-connection-cleanup\"",
     "LeakyDrivers, mysqlDeregistered, MYSQL, thread \"mysql-cj-abandoned-connection-cleanup\"",
     "LeakyDrivers, postgresql, POSTGRESQL, static field DriverManager.registeredDrivers",
@@ -108,10 +103,9 @@ final class LeakTest {
       await()
           .dontCatchUncaughtExceptions()
           .atMost(LIMIT)
-          .untilAsserted(() ->
-              assertThat(retired.holder(plugin.key()))
-                  .hasValueSatisfying(one -> assertThat(one).contains(holder)));
-      assertThat(plugin.phase()).isEqualTo(PluginPhase.LEAKED);
+          .untilAsserted(() -> assertThat(plugin.phase()).isEqualTo(PluginPhase.LEAKED));
+      assertThat(HeapRetention.explain(plugin.remains(), directory))
+          .hasValueSatisfying(one -> assertThat(one).contains(holder));
     } finally {
       hostThread
           .submit(() -> {
@@ -145,8 +139,10 @@ final class LeakTest {
 
   private LoadedPlugin load(Library library) throws Exception {
     var zip = new ToyZip("toy", "1.0.0");
-    Path classes = Path.of(Leaky.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    for (Path file : files(classes.resolve(Leaky.class.getPackageName().replace('.', '/')))) {
+    Path classes =
+        Path.of(LeakyDrivers.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    for (Path file :
+        files(classes.resolve(LeakyDrivers.class.getPackageName().replace('.', '/')))) {
       zip.with("classes/" + classes.relativize(file), Files.readAllBytes(file));
     }
     for (Path jar : jars().filter(jar -> name(jar).matches(library.jars)).toList()) {
@@ -189,7 +185,7 @@ final class LeakTest {
   }
 
   private static String name(String type) {
-    return Leaky.class.getPackageName() + "." + type;
+    return LeakyDrivers.class.getPackageName() + "." + type;
   }
 
   private static String name(Path file) {

@@ -28,7 +28,7 @@ final class RetiredPluginsTest {
   @BeforeEach
   void open() {
     host = new PluginHost(directory.resolve("work"), EnginePlugin.SPI_VERSION);
-    retired = new RetiredPlugins(host, directory, Duration.ofSeconds(1));
+    retired = new RetiredPlugins(host, Duration.ofSeconds(1));
   }
 
   @AfterEach
@@ -39,30 +39,22 @@ final class RetiredPluginsTest {
   }
 
   @Test
-  void namesWhatHoldsABuildThatStaysInMemory() throws Exception {
+  void reportsABuildThatStaysInMemory() throws Exception {
     LoadedPlugin plugin = load();
     KEPT.add(plugin.call("config", EnginePlugin::config));
 
     retired.add(plugin);
 
-    // It's found in a dump of the heap, with all that other tests left in it.
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() ->
-            assertThat(retired.holder(plugin.key()))
-                .hasValueSatisfying(holder ->
-                    assertThat(holder).startsWith("static field RetiredPluginsTest.KEPT")));
-    assertThat(plugin.phase()).isEqualTo(PluginPhase.LEAKED);
+    await().untilAsserted(() -> assertThat(plugin.phase()).isEqualTo(PluginPhase.LEAKED));
   }
 
   @Test
-  void saysNothingOfOneThatIsGone() throws Exception {
+  void reportsABuildThatIsGone() throws Exception {
     LoadedPlugin plugin = load();
 
     retired.add(plugin);
 
     await().untilAsserted(() -> assertThat(plugin.phase()).isEqualTo(PluginPhase.RECLAIMED));
-    assertThat(retired.holder(plugin.key())).isEmpty();
   }
 
   private LoadedPlugin load() throws Exception {

@@ -7,6 +7,7 @@ import io.upm.testkit.crd.TopologyCrd;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -29,14 +30,24 @@ public final class ToyZip {
     try {
       Path classes =
           Path.of(ToyPlugin.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      Path directory = classes.resolve(ToyPlugin.class.getPackageName().replace('.', '/'));
-      try (var files = Files.list(directory)) {
-        for (Path file : files.toList()) {
-          entries.put("classes/" + classes.relativize(file), Files.readAllBytes(file));
+      if (Files.isDirectory(classes)) {
+        addToyClasses(classes);
+      } else {
+        // Other modules get these classes in the jar of the runtime's tests.
+        try (var jar = FileSystems.newFileSystem(classes)) {
+          addToyClasses(jar.getPath("/"));
         }
       }
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  private void addToyClasses(Path root) throws IOException {
+    try (var files = Files.list(root.resolve(ToyPlugin.class.getPackageName().replace('.', '/')))) {
+      for (Path file : files.toList()) {
+        entries.put("classes/" + root.relativize(file), Files.readAllBytes(file));
+      }
     }
   }
 

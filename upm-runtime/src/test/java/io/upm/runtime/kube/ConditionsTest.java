@@ -3,7 +3,8 @@ package io.upm.runtime.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.Wanted;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.upm.runtime.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.TestManifests;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

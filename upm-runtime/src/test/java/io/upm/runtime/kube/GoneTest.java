@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitSet;
 import org.junit.jupiter.api.Test;
 
 class GoneTest {

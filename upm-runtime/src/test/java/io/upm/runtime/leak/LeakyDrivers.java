@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What a plugin leaves behind that brings a JDBC driver and doesn't clean up after it: as {@link
- * Leaky}, with the real drivers in its {@code lib}.
+ * What a plugin leaves behind that brings a JDBC driver and doesn't clean up after it, with the
+ * real drivers in its {@code lib}.
  */
 public final class LeakyDrivers {
   private LeakyDrivers() {}

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a plugin leaves behind that brings gRPC and Netty: as {@link Leaky}, with the real libraries
- * in its {@code lib}.
+ * What a plugin leaves behind that brings gRPC and Netty: with the real libraries in its {@code
+ * lib}.
  */
 public final class LeakyNetty {
   private static final FastThreadLocal<LeakyNetty> LOCAL = new FastThreadLocal<>();

@@ -3,7 +3,7 @@ package io.upm.runtime.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.host.plugin.TckEvidence;
 import io.upm.host.plugin.TckReport;
 import io.upm.host.plugin.TckReport.Capability;
-import io.upm.runtime.api.PluginPackageSpec.SignaturePolicy;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

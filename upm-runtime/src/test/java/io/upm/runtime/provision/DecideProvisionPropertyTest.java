@@ -2,8 +2,8 @@ package io.upm.runtime.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
+import io.upm.api.ProvisionStatus;
 import io.upm.runtime.provision.ProvisionWorld.Event;
 import java.util.List;
 import java.util.Objects;

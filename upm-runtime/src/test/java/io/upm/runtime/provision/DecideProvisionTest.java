@@ -13,12 +13,12 @@ import static io.upm.runtime.provision.Declarations.view;
 import static io.upm.runtime.provision.Declarations.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.ProvisionStatus;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.ProvisionStatus;
 import io.upm.runtime.provision.ProvisionDecision.Hold;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.runtime.provision.Writer.Candidate;

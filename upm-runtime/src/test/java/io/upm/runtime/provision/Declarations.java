@@ -1,16 +1,16 @@
 package io.upm.runtime.provision;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.Database;
-import io.upm.runtime.api.DatabaseSpec;
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.DatabaseUserSpec;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.ProvisionStatus;
+import io.upm.api.Database;
+import io.upm.api.DatabaseSpec;
+import io.upm.api.DatabaseUser;
+import io.upm.api.DatabaseUserSpec;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.TestManifests;
 import io.upm.runtime.engine.Provision;
-import io.upm.runtime.testing.TestManifests;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

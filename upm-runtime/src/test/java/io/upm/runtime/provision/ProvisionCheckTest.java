@@ -11,13 +11,13 @@ import static io.upm.runtime.provision.Declarations.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.ProvisionStatus;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.TestManifests;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.runtime.provision.ProvisionView.Timing;
-import io.upm.runtime.testing.TestManifests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

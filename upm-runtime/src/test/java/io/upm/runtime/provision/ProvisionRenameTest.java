@@ -9,9 +9,9 @@ import static io.upm.runtime.provision.Declarations.user;
 import static io.upm.runtime.provision.Declarations.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.runtime.provision.ProvisionDecision.Hold;
 import io.upm.runtime.provision.ProvisionView.Timing;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.upm.runtime.provision;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.api.DatabaseUser;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.Names;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.Names;
 import io.upm.runtime.provision.ProvisionDecision.Hold;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.spi.action.ProvisionDescriptor;

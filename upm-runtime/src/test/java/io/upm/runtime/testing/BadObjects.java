@@ -1,6 +1,7 @@
 package io.upm.runtime.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.TestManifests;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.Owners;
 import io.upm.runtime.topology.ExternalNodes.Member;
 import io.upm.spi.engine.Port;
 import io.upm.spi.topology.NodeReport.Route;

@@ -2,10 +2,10 @@ package io.upm.runtime.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.FailoverRecordSpec;
-import io.upm.runtime.api.FailoverRecordSpec.Deed;
-import io.upm.runtime.api.FailoverRecordSpec.Phase;
-import io.upm.runtime.api.FailoverRecordSpec.Result;
+import io.upm.api.FailoverRecordSpec;
+import io.upm.api.FailoverRecordSpec.Deed;
+import io.upm.api.FailoverRecordSpec.Phase;
+import io.upm.api.FailoverRecordSpec.Result;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;

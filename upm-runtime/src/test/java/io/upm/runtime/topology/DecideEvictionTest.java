@@ -3,7 +3,7 @@ package io.upm.runtime.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.TestManifests;
 import io.upm.runtime.topology.DecideEviction.Verdict;
 import java.time.Duration;
 import java.time.Instant;

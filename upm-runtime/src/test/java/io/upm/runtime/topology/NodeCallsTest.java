@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.GrpcCallStatus.ProgressStatus;
-import io.upm.runtime.api.GrpcCallStatus.Result;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.GrpcCallStatus.ProgressStatus;
+import io.upm.api.GrpcCallStatus.Result;
+import io.upm.api.Owners;
 import io.upm.spi.topology.Decision;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.upm.runtime.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.TestManifests;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

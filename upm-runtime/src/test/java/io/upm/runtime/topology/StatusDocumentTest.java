@@ -3,7 +3,7 @@ package io.upm.runtime.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.runtime.kube.Conditions.Wanted;
+import io.upm.api.Conditions.Wanted;
 import io.upm.runtime.topology.Look.Observation;
 import io.upm.runtime.topology.Look.ServiceNames;
 import io.upm.spi.topology.Decision.WaitFor;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.upm.runtime.kube.Owners;
+import io.upm.api.Owners;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.SetView;
 import java.util.Map;

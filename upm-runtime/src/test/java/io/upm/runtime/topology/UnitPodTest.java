@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.TestManifests;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

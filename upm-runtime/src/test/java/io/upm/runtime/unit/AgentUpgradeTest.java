@@ -9,8 +9,9 @@ import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.kube.Conditions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -173,7 +174,7 @@ class AgentUpgradeTest {
   }
 
   private Optional<String> condition() {
-    return Conditions.find(views.status().conditions(), UnitConditions.AGENT_CURRENT)
+    return Conditions.find(views.status().conditions(), ConditionTypes.AGENT_CURRENT)
         .map(condition -> condition.getReason());
   }
 

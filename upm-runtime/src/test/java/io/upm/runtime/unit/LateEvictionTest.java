@@ -3,8 +3,8 @@ package io.upm.runtime.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.UnitStatus;
+import io.upm.api.Names;
+import io.upm.api.UnitStatus;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.testing.TestManifests;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.TestManifests;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +29,11 @@ class LeavingClaimsTest {
 
   @Test
   void tellsThatAVolumeGoesWithThePodAndHowToKeepIt() {
-    assertThat(Conditions.find(views.status().conditions(), UnitConditions.VOLUMES_KEPT)).isEmpty();
+    assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT)).isEmpty();
 
     views.claims = Map.of("solo-0-data", claim("2026-11-21T11:59:00Z"));
 
-    assertThat(Conditions.find(views.status().conditions(), UnitConditions.VOLUMES_KEPT))
+    assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT))
         .get()
         .satisfies(condition -> {
           assertThat(condition.getStatus()).isEqualTo("False");
@@ -40,7 +41,7 @@ class LeavingClaimsTest {
               .startsWith("volume claim solo-0-data is being deleted")
               .contains("kubectl patch pv pv-7 ");
         });
-    assertThat(UnitConditions.told()).contains(UnitConditions.VOLUMES_KEPT);
+    assertThat(UnitConditions.told()).contains(ConditionTypes.VOLUMES_KEPT);
     assertThat(views.status().persistentVolumeClaim().getFirst().phase()).isEqualTo("Terminating");
   }
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Names;
+import io.upm.api.Reasons;
+import io.upm.api.TestManifests;
 import io.upm.host.document.InstanceDocument;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +42,9 @@ class LostDataTest {
         .isEqualTo(
             "restore a backup by a GrpcCall with action polish, or begin without data: upm start"
                 + " unit/solo-0 --accept-data-loss");
-    assertThat(Conditions.find(views.status().conditions(), UnitConditions.READY))
+    assertThat(Conditions.find(views.status().conditions(), ConditionTypes.READY))
         .get()
-        .satisfies(ready -> assertThat(ready.getReason()).isEqualTo(UnitConditions.DATA_LOST));
+        .satisfies(ready -> assertThat(ready.getReason()).isEqualTo(Reasons.DATA_LOST));
     assertThat(views.status().dataClaim()).isEqualTo("first");
   }
 
@@ -60,9 +62,9 @@ class LostDataTest {
 
     assertThat(views.waitingFor().predicate())
         .isEqualTo("the unit's data: the volume of claim solo-0-data had them, and is empty");
-    assertThat(Conditions.find(views.status().conditions(), UnitConditions.READY))
+    assertThat(Conditions.find(views.status().conditions(), ConditionTypes.READY))
         .get()
-        .satisfies(ready -> assertThat(ready.getReason()).isEqualTo(UnitConditions.DATA_LOST));
+        .satisfies(ready -> assertThat(ready.getReason()).isEqualTo(Reasons.DATA_LOST));
 
     giveUp("first");
     assertThat(awaitsData()).isFalse();

@@ -3,9 +3,9 @@ package io.upm.runtime.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import java.util.List;
 import java.util.Map;

@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ class MaintenanceTest {
     assertThat(decision.agent().orElseThrow().desired().document()).isEqualTo(before);
     assertThat(decision.agent().orElseThrow().desired().engine()).isEmpty();
     assertThat(views.waitingFor().predicate()).contains("end of maintenance");
-    assertThat(views.status().phase()).isEqualTo(io.upm.runtime.api.UnitStatus.Phase.READY);
+    assertThat(views.status().phase()).isEqualTo(io.upm.api.UnitStatus.Phase.READY);
 
     views.pod = Optional.empty();
     assertThat(views.decide().pod())

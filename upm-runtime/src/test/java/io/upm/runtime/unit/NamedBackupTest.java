@@ -2,11 +2,11 @@ package io.upm.runtime.unit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.api.Backup;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.TestManifests;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.time.Duration;
 import java.util.List;
@@ -104,8 +104,7 @@ class NamedBackupTest {
     Backup log = backup(status);
     log.setSpec(
         TestManifests.SERIALIZATION.convertValue(
-            TestManifests.tree("{type: acme, action: log, unit: x}"),
-            io.upm.runtime.api.BackupSpec.class));
+            TestManifests.tree("{type: acme, action: log, unit: x}"), io.upm.api.BackupSpec.class));
     assertLacks(
         log,
         "data: Backup nightly can't be restored by itself, as it goes on from that at s3://x/0/: name that one");
@@ -121,7 +120,7 @@ class NamedBackupTest {
     other.setSpec(
         TestManifests.SERIALIZATION.convertValue(
             TestManifests.tree("{type: other, action: copy, unit: x}"),
-            io.upm.runtime.api.BackupSpec.class));
+            io.upm.api.BackupSpec.class));
     assertLacks(other, "data: Backup nightly is of \"other\", and this Unit is \"acme\"");
 
     Backup going = backup(SUCCEEDED);

@@ -3,9 +3,10 @@ package io.upm.runtime.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.upm.runtime.api.Unit;
+import io.upm.api.EngineContainer;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unitset.SetPlan;
 import io.upm.runtime.unitset.UnitObjects;
 import io.upm.spi.engine.EngineVersion;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.GrpcCallStatus;
-import io.upm.runtime.api.GrpcCallStatus.Phase;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.util.List;
 import java.util.Map;

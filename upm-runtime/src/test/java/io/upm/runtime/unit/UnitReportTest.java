@@ -3,10 +3,10 @@ package io.upm.runtime.unit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.upm.api.Conditions;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.UnitStatus;
-import io.upm.runtime.kube.Conditions;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
-import io.upm.runtime.api.Unit;
+import io.upm.api.EngineContainer;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Map;

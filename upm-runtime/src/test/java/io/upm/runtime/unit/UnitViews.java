@@ -3,12 +3,13 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.upm.api.Backup;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
-import io.upm.runtime.api.Backup;
-import io.upm.runtime.api.GrpcCall;
-import io.upm.runtime.api.Unit;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
 import java.util.List;
@@ -257,12 +258,12 @@ final class UnitViews {
         AgentView.Accounts.TAKEN);
   }
 
-  io.upm.runtime.api.UnitStatus status() {
+  io.upm.api.UnitStatus status() {
     UnitView view = view();
     return UnitReport.status(view, DecideUnit.decide(view), java.util.List.of());
   }
 
-  io.upm.runtime.api.UnitStatus.WaitingFor waitingFor() {
+  io.upm.api.UnitStatus.WaitingFor waitingFor() {
     return java.util.Objects.requireNonNull(status().waitingFor(), "waits for nothing");
   }
 }

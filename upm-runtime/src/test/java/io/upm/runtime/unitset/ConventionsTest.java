@@ -3,8 +3,8 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Volume;
-import io.upm.runtime.api.Names;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Names;
+import io.upm.api.Unit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

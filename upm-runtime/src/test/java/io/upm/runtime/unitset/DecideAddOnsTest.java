@@ -3,9 +3,9 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Conditions;
 import io.upm.runtime.addon.AddOnKind;
 import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.kube.Conditions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

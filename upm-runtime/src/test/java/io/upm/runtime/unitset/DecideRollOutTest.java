@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.SyncState;
-import io.upm.runtime.api.Unit;
+import io.upm.api.Conditions;
+import io.upm.api.SyncState;
+import io.upm.api.Unit;
 import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.kube.Conditions;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.time.Duration;
 import java.util.List;

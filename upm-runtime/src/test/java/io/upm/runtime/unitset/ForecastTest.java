@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.api.Unit;
+import io.upm.api.ConditionTypes;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
 import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.UnitConditions;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +111,7 @@ class ForecastTest {
   private static Unit refusing(Unit unit) {
     ObjectNode tree = (ObjectNode) Canonical.tree(unit).deepCopy();
     for (JsonNode condition : tree.path("status").path("conditions")) {
-      if (condition.path("type").asText().equals(UnitConditions.CONFIG_APPLIED)) {
+      if (condition.path("type").asText().equals(ConditionTypes.CONFIG_APPLIED)) {
         ((ObjectNode) condition).put("status", "False").put("reason", UnitState.REFUSED);
       }
     }

@@ -3,9 +3,9 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
-import io.upm.runtime.api.PodTemplate;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitStatus;
+import io.upm.api.PodTemplate;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.unit.PodObjects;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.Names;
+import io.upm.api.Names;
 import io.upm.spi.engine.SetGroup;
 import java.util.List;
 import java.util.Map;

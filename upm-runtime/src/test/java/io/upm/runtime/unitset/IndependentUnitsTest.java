@@ -3,7 +3,7 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

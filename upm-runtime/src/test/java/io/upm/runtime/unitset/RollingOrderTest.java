@@ -2,8 +2,8 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.UpdateStrategySpec;
-import io.upm.runtime.api.UpdateStrategySpec.RollingUpdateSpec;
+import io.upm.api.UpdateStrategySpec;
+import io.upm.api.UpdateStrategySpec.RollingUpdateSpec;
 import io.upm.runtime.unitset.RollingOrder.Candidate;
 import java.util.ArrayList;
 import java.util.List;

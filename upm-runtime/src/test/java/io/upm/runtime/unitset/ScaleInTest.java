@@ -3,9 +3,9 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSpec;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
+import io.upm.api.Unit;
+import io.upm.api.UnitSpec;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import java.util.Optional;

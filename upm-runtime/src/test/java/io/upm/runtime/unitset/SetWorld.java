@@ -6,15 +6,16 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Reasons;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.api.Unit;
-import io.upm.runtime.api.UnitSet;
-import io.upm.runtime.api.UnitStatus;
 import io.upm.runtime.kube.Canonical;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
-import io.upm.runtime.unit.UnitConditions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -228,12 +229,12 @@ final class SetWorld {
         null,
         null,
         Stream.of(
-                condition(UnitConditions.READY, ready, since),
-                condition(UnitConditions.UPDATED, !olderPod, since),
+                condition(ConditionTypes.READY, ready, since),
+                condition(ConditionTypes.UPDATED, !olderPod, since),
                 config(name, buffer(unit).equals(startedWith.get(name))),
-                condition(UnitConditions.VOLUMES_KEPT, false, since))
+                condition(ConditionTypes.VOLUMES_KEPT, false, since))
             .filter(
-                one -> losing.contains(name) || !one.getType().equals(UnitConditions.VOLUMES_KEPT))
+                one -> losing.contains(name) || !one.getType().equals(ConditionTypes.VOLUMES_KEPT))
             .toList());
   }
 
@@ -257,12 +258,12 @@ final class SetWorld {
 
   private io.fabric8.kubernetes.api.model.Condition config(String unit, boolean inForce) {
     return new ConditionBuilder()
-        .withType(UnitConditions.CONFIG_APPLIED)
+        .withType(ConditionTypes.CONFIG_APPLIED)
         .withStatus(inForce ? "True" : "False")
         .withReason(
             inForce
-                ? UnitConditions.APPLIED
-                : refusing.contains(unit) ? "Refused" : UnitConditions.RESTART_NEEDED)
+                ? Reasons.APPLIED
+                : refusing.contains(unit) ? "Refused" : Reasons.RESTART_NEEDED)
         .withLastTransitionTime(now.toString())
         .build();
   }

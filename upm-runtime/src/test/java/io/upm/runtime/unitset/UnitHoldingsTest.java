@@ -2,8 +2,8 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.api.Names;
-import io.upm.runtime.kube.Conditions;
+import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.spi.Problem;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

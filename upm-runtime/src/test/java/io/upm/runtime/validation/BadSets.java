@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * UnitSets with one mistake each: what is changed in {@link
- * io.upm.runtime.testing.TestManifests#SET}, and what is to be said about it. Judged by the rules
- * alone, and by a real API server.
+ * UnitSets with one mistake each: what is changed in {@link io.upm.api.TestManifests#SET}, and what
+ * is to be said about it. Judged by the rules alone, and by a real API server.
  */
 public final class BadSets {
   /**
    * One mistake.
    *
-   * @param changes as in {@link io.upm.runtime.testing.TestManifests#set}
+   * @param changes as in {@link io.upm.api.TestManifests#set}
    * @param field field that the sentence names
    * @param value value that it names
    * @param allowed part of what it says is allowed

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 public final class GoodSets {
   private GoodSets() {}
 
-  /** Changes of {@link io.upm.runtime.testing.TestManifests#SET}, one list for each UnitSet. */
+  /** Changes of {@link io.upm.api.TestManifests#SET}, one list for each UnitSet. */
   public static Stream<List<String>> all() {
     return Stream.of(
         List.of(),

@@ -3,9 +3,9 @@ package io.upm.runtime.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.DoubleNode;
-import io.upm.runtime.api.UnitSet;
+import io.upm.api.TestManifests;
+import io.upm.api.UnitSet;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.TestManifests;
 import io.upm.runtime.unitset.SetValidation;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;

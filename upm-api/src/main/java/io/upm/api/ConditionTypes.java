@@ -1,0 +1,62 @@
+package io.upm.api;
+
+/** The types of status conditions that controllers write and that clients read. */
+public final class ConditionTypes {
+  /** The object is ready for use. */
+  public static final String READY = "Ready";
+
+  /** The spec of a UnitSet passed validation. */
+  public static final String VALID = "Valid";
+
+  /** A UnitSet is rolling out a change. */
+  public static final String PROGRESSING = "Progressing";
+
+  /** A UnitSet or a topology needs help. Unlike the others, it is bad when true. */
+  public static final String DEGRADED = "Degraded";
+
+  /** A UnitSet has several units and no topology. It is true, or missing. */
+  public static final String INDEPENDENT_UNITS = "IndependentUnits";
+
+  /** A Unit's database process is running. */
+  public static final String ENGINE_RUNNING = "EngineRunning";
+
+  /** The runtime is connected to a Unit's agent. */
+  public static final String AGENT_CONNECTED = "AgentConnected";
+
+  /** A plugin for a Unit's engine is loaded. */
+  public static final String PLUGIN_AVAILABLE = "PluginAvailable";
+
+  /** A Unit's engine runs with the desired configuration. */
+  public static final String CONFIG_APPLIED = "ConfigApplied";
+
+  /** A Unit's engine accepts the passwords in its Secret. */
+  public static final String CREDENTIALS_APPLIED = "CredentialsApplied";
+
+  /** A Unit's Pod matches its template. */
+  public static final String UPDATED = "Updated";
+
+  /** A Unit's volumes have the requested size, and are not full. */
+  public static final String VOLUMES_SIZED = "VolumesSized";
+
+  /** Present only when false: one of a Unit's PVCs is being deleted. */
+  public static final String VOLUMES_KEPT = "VolumesKept";
+
+  /** Present only while a Unit's agent is outdated, or can't be upgraded. */
+  public static final String AGENT_CURRENT = "AgentCurrent";
+
+  /**
+   * Present on a Unit only when false: its plugin warns about the engine, which may still be ready.
+   */
+  public static final String HEALTHY = "Healthy";
+
+  /** A topology is paused: UPM observes it, but changes nothing. */
+  public static final String PAUSED = "Paused";
+
+  /** A Backup passed its verification. */
+  public static final String VERIFIED = "Verified";
+
+  /** The latest Backup of a BackupSchedule succeeded. */
+  public static final String LAST_BACKUP_SUCCEEDED = "LastBackupSucceeded";
+
+  private ConditionTypes() {}
+}

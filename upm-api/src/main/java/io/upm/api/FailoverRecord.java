@@ -1,0 +1,56 @@
+package io.upm.api;
+
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.ShortNames;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happened when another node of a topology was to take writes. Written by the runtime alone,
+ * as a Lease is, so all of it is its spec: one write says what is so.
+ */
+@Group(Names.GROUP)
+@Version(Names.RECORD_VERSION)
+@Kind("FailoverRecord")
+@Singular("failoverrecord")
+@Plural("failoverrecords")
+@ShortNames("fr")
+@AdditionalPrinterColumn(name = "TOPOLOGY", jsonPath = ".spec.topology")
+@AdditionalPrinterColumn(
+    name = "EPOCH",
+    jsonPath = ".spec.epoch",
+    type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(name = "INTENT", jsonPath = ".spec.intent")
+@AdditionalPrinterColumn(name = "FROM", jsonPath = ".spec.from")
+@AdditionalPrinterColumn(name = "TO", jsonPath = ".spec.to")
+@AdditionalPrinterColumn(name = "RESULT", jsonPath = ".spec.result")
+@AdditionalPrinterColumn(
+    name = "MILLIS",
+    jsonPath = ".spec.millis",
+    type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(
+    name = "AGE",
+    jsonPath = ".metadata.creationTimestamp",
+    type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(name = "MESSAGE", jsonPath = ".spec.message", priority = 1)
+public final class FailoverRecord extends CustomResource<FailoverRecordSpec, Void>
+    implements Namespaced {
+  private static final long serialVersionUID = 1L;
+
+  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  @Override
+  protected @Nullable FailoverRecordSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected @Nullable Void initStatus() {
+    return null;
+  }
+}

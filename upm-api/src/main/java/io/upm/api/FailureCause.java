@@ -1,0 +1,28 @@
+package io.upm.api;
+
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Values of a Unit's {@code status.failureCause}. Programs read this instead of a message. */
+public enum FailureCause {
+  ENGINE_KILLED("EngineKilled"),
+  VOLUME_ACCESS_DENIED("VolumeAccessDenied"),
+  LIMIT_RANGE_TOO_LOW("LimitRangeTooLow");
+
+  private final String value;
+
+  FailureCause(String value) {
+    this.value = value;
+  }
+
+  /** The value in status. */
+  public String value() {
+    return value;
+  }
+
+  /** Empty for no value, and for one that only a newer runtime knows. */
+  public static Optional<FailureCause> of(@Nullable String value) {
+    return Arrays.stream(values()).filter(cause -> cause.value.equals(value)).findFirst();
+  }
+}

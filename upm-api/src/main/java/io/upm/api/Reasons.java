@@ -1,0 +1,24 @@
+package io.upm.api;
+
+/** Reasons of status conditions that programs branch on. */
+public final class Reasons {
+  /** {@link ConditionTypes#CONFIG_APPLIED}: the whole configuration is in effect. */
+  public static final String APPLIED = "Applied";
+
+  /**
+   * {@link ConditionTypes#CONFIG_APPLIED}: it was applied, but someone has since changed a setting
+   * directly in the engine.
+   */
+  public static final String DRIFTED = "Drifted";
+
+  /** {@link ConditionTypes#CONFIG_APPLIED}: some settings take effect at the next restart. */
+  public static final String RESTART_NEEDED = "RestartNeeded";
+
+  /** {@link ConditionTypes#CONFIG_APPLIED}: the agent has not received or applied it yet. */
+  public static final String HANDING_OVER = "HandingOver";
+
+  /** {@link ConditionTypes#READY}: the data volume is gone, and its replacement is empty. */
+  public static final String DATA_LOST = "DataLost";
+
+  private Reasons() {}
+}

@@ -1,0 +1,42 @@
+package io.upm.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import org.jspecify.annotations.Nullable;
+
+/** The Secret with the passwords: one key for each database user. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record SecretSpec(
+    @Required
+        @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "Name of a Secret in the same namespace. A key is a user name, its value the password.")
+        String name,
+    @Required
+        @Pattern("^/.*")
+        @Size(min = 2, max = 255)
+        @JsonPropertyDescription("Absolute path in the engine's container where it is mounted.")
+        String mountPath,
+    @JsonPropertyDescription(
+            "Key of encrypted passwords. Leave it out if the values are the passwords themselves,"
+                + " or raw bytes that are encrypted with the key of the namespace's Project.")
+        @Nullable CipherSpec cipher) {
+
+  /** Where the AES key of encrypted passwords is. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record CipherSpec(
+      @Required
+          @Size(min = 1, max = 253)
+          @JsonPropertyDescription("Name of a Secret in the same namespace.")
+          String name,
+      @Required
+          @Size(min = 1, max = 253)
+          @JsonPropertyDescription("Key in it that holds the 32 characters of the AES-256 key.")
+          String key) {
+    /** The key that a Project makes in its namespace. */
+    public static final CipherSpec OF_PROJECT = new CipherSpec("aes-secret-key", "AES_SECRET_KEY");
+  }
+}

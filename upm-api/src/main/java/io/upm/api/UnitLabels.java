@@ -1,0 +1,57 @@
+package io.upm.api;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the labels and annotations of a Unit. */
+public final class UnitLabels {
+  private static final Pattern ORDINAL = Pattern.compile(".*-(\\d{1,9})");
+
+  private UnitLabels() {}
+
+  /** UnitSet that a Unit belongs to. */
+  public static Optional<String> set(Unit unit) {
+    return label(unit, Names.LABEL_SET);
+  }
+
+  /** The mode in {@code spec.topology} of its UnitSet; empty where that has no such field. */
+  public static Optional<String> topologyMode(Unit unit) {
+    Map<String, String> annotations = unit.getMetadata().getAnnotations();
+    boolean byLabel =
+        annotations != null && annotations.containsKey(Names.ANNOTATION_MODE_BY_LABEL);
+    return Optional.ofNullable(unit.getSpec().mode())
+        .filter(_ -> set(unit).isPresent() && !byLabel);
+  }
+
+  /** Its number; what its name ends with when it has no label, else 0. */
+  public static int ordinal(Unit unit) {
+    Optional<Integer> labelled = label(unit, Names.LABEL_ORDINAL).flatMap(UnitLabels::number);
+    if (labelled.isPresent()) {
+      return labelled.get();
+    }
+    Matcher matcher = ORDINAL.matcher(unit.getMetadata().getName());
+    return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
+  }
+
+  /** Units of its set. */
+  public static int count(Unit unit) {
+    return label(unit, Names.LABEL_COUNT).flatMap(UnitLabels::number).orElse(ordinal(unit) + 1);
+  }
+
+  /** Version of the plugin that it asks for; empty for the one that serves. */
+  public static String pluginVersion(Unit unit) {
+    Map<String, String> annotations = unit.getMetadata().getAnnotations();
+    return annotations == null ? "" : annotations.getOrDefault(Names.ANNOTATION_PLUGIN_VERSION, "");
+  }
+
+  private static Optional<String> label(Unit unit, String key) {
+    Map<String, String> labels = unit.getMetadata().getLabels();
+    return labels == null ? Optional.empty() : Optional.ofNullable(labels.get(key));
+  }
+
+  private static Optional<Integer> number(String text) {
+    return text.matches("\\d{1,9}") ? Optional.of(Integer.valueOf(text)) : Optional.empty();
+  }
+}

@@ -1,0 +1,82 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.upm</groupId><artifactId>upm-parent</artifactId><version>0.1.0</version></parent>
+  <artifactId>upm-cli</artifactId>
+  <name>UPM command line tool</name>
+  <description>The "upm" command.</description>
+
+  <properties>
+    <!-- The tests run plugins in the runtime's host, which needs these; see upm-runtime. -->
+    <argLine>--add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ${soft.references} ${short.lived}</argLine>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId></dependency>
+    <!-- For the commands that load or package plugins. ArrowsTest lists the packages that the tool may use. -->
+    <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId></dependency>
+    <!-- What "upm plugin init" writes. -->
+    <dependency><groupId>io.upm</groupId><artifactId>upm-archetype</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+
+    <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <finalName>upm-cli</finalName>
+    <plugins>
+      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <!-- What is no dependency any more. -->
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>former-libraries</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unused-dependencies</id>
+            <configuration>
+              <ignoredUnusedDeclaredDependencies combine.children="append">
+                <!-- Resources only. -->
+                <dependency>io.upm:upm-archetype</dependency>
+                <!-- The runtime's test fixtures need it. -->
+                <dependency>io.upm:upm-testkit</dependency>
+              </ignoredUnusedDeclaredDependencies>
+              <!-- What comes with the runtime is needed at run time, even where only the tests here name its types. -->
+              <ignoredNonTestScopedDependencies><dependency>*:*</dependency></ignoredNonTestScopedDependencies>
+            </configuration>
+          </execution>
+          <execution>
+            <id>libraries</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,56 @@
+package io.upm.cli;
+
+import io.upm.cli.author.PluginBuildCommand;
+import io.upm.cli.author.PluginInitCommand;
+import io.upm.cli.author.PluginPushCommand;
+import io.upm.cli.author.PluginSignCommand;
+import io.upm.cli.author.PluginTryCommand;
+import io.upm.cli.author.PluginVerifyCommand;
+import io.upm.cli.plugin.PluginInstallCommand;
+import io.upm.cli.plugin.PluginListCommand;
+import io.upm.cli.plugin.PluginPlanCommand;
+import io.upm.cli.plugin.PluginRemoveCommand;
+import io.upm.cli.plugin.PluginRollbackCommand;
+import io.upm.cli.plugin.PluginUpgradeCommand;
+import io.upm.cli.support.ExitCodes;
+import picocli.CommandLine.Command;
+
+/** {@code upm plugin}. */
+@Command(
+    name = "plugin",
+    description = {
+      "Installs, upgrades, rolls back and removes plugins while databases serve. No Pod is"
+          + " replaced. For authors: creates, builds, tries, signs and pushes plugins."
+    },
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      PluginInitCommand.class,
+      PluginBuildCommand.class,
+      PluginTryCommand.class,
+      PluginVerifyCommand.class,
+      PluginSignCommand.class,
+      PluginPushCommand.class,
+      PluginListCommand.class,
+      PluginInstallCommand.class,
+      PluginPlanCommand.class,
+      PluginUpgradeCommand.class,
+      PluginRollbackCommand.class,
+      PluginRemoveCommand.class
+    },
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:refused, or not done",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm plugin list",
+      "  upm plugin plan my-engine 1.1.0",
+      "  upm plugin upgrade my-engine 1.1.0",
+      "  upm plugin rollback my-engine"
+    })
+final class PluginCommand {}

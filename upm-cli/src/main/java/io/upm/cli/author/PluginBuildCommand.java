@@ -1,0 +1,52 @@
+package io.upm.cli.author;
+
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.ArchiveText;
+import io.upm.host.plugin.PluginArchive;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm plugin build}. */
+@Command(
+    name = "build",
+    description = {
+      "Builds a plugin's project with Maven, runs the TCK, and checks the zip as a runtime would."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {"0:there is a zip, and it is in order", "1:there isn't", ExitCodes.WRONG_USE},
+    footerHeading = "%nExample:%n",
+    footer = {"  upm plugin build", "  upm plugin build my-engine --offline"})
+public final class PluginBuildCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DIRECTORY",
+      defaultValue = ".",
+      description = "The project. Default: the current directory.")
+  @SuppressWarnings("NullAway.Init") // has a default
+  private Path directory;
+
+  @Mixin private final MavenOptions maven = new MavenOptions();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Path zip = new PluginProject(directory).build(maven.arguments());
+    PluginArchive archive = ArchiveText.read(zip);
+    PrintWriter out = spec.commandLine().getOut();
+    out.printf("zip       %s%n", zip);
+    ArchiveText.lines(archive).forEach(out::println);
+    out.flush();
+    return ExitCodes.OK;
+  }
+}

@@ -1,0 +1,83 @@
+package io.upm.cli.author;
+
+import io.upm.cli.plugin.RegistryTrust;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.ArchiveText;
+import io.upm.host.plugin.PluginArchive;
+import io.upm.runtime.plugin.PluginPush;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm plugin push}. */
+@Command(
+    name = "push",
+    description = {
+      "Pushes a plugin's zip to a registry as an OCI artifact, with its signature if there is"
+          + " one beside it. The same as oras push."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:the zip isn't in order, or the registry can't be reached, or refuses",
+      ExitCodes.WRONG_USE
+    },
+    footerHeading = "%nExample:%n",
+    footer =
+        "  upm plugin push my-engine-1.0.0-plugin.zip oci://registry.example.com/upm/my-engine")
+public final class PluginPushCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Parameters(index = "0", paramLabel = "FILE", description = "The zip.")
+  @SuppressWarnings("NullAway.Init") // required
+  private Path file;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "TARGET",
+      description = "oci://registry/repository, with a :tag if it isn't the version.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String target;
+
+  @Mixin private final DockerConfig dockerConfig = new DockerConfig();
+
+  @Mixin private final RegistryTrust trust = new RegistryTrust();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PluginArchive archive = ArchiveText.read(file);
+    Path signature = PluginSignCommand.beside(file);
+    List<Path> files =
+        Stream.of(file, signature).filter(one -> one == file || Files.exists(one)).toList();
+    try {
+      var to =
+          new PluginPush.Target(
+              target, dockerConfig.read(), trust.plainHttp(), trust.authorities());
+      String pushed = PluginPush.push(to, archive.key().version(), files);
+      PrintWriter out = spec.commandLine().getOut();
+      out.printf("pushed    %s%n", pushed);
+      ArchiveText.lines(archive).forEach(out::println);
+      out.printf("signed    %s%n", files.size() > 1 ? "yes" : "no");
+      out.flush();
+      return ExitCodes.OK;
+    } catch (IllegalArgumentException e) {
+      throw new CliException(
+          ExitCodes.USAGE, "\"%s\": what can be given is %s".formatted(target, e.getMessage()));
+    } catch (IOException e) {
+      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,263 @@
+package io.upm.cli.author;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Plugin;
+import io.upm.cli.plugin.ClusterInstallation;
+import io.upm.cli.plugin.RegistryTrust;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.ArchiveText;
+import io.upm.host.plugin.PluginArchive;
+import io.upm.runtime.plugin.PluginPush;
+import io.upm.view.Kinds;
+import io.upm.view.StatusView;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm plugin try}. */
+@Command(
+    name = "try",
+    description = {
+      "Takes a plugin's project to a database that runs: builds it, pushes it to a registry, has"
+          + " the runtime serve it, makes the project's example and waits until that serves. Called"
+          + " again it brings what has changed, under the databases that run."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      "0:the example serves, or all is taken away",
+      "1:it doesn't serve within --timeout, or a scenario failed",
+      ExitCodes.WRONG_USE,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm plugin try my-engine",
+      "  upm plugin try my-engine --registry registry.example.com/upm",
+      "  upm plugin try my-engine --scenarios",
+      "  upm plugin try my-engine --clean"
+    })
+public final class PluginTryCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "DIRECTORY",
+      defaultValue = ".",
+      description = "The project; where one is when not given.")
+  @SuppressWarnings("NullAway.Init") // has a default
+  private Path directory;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin private final MavenOptions maven = new MavenOptions();
+  @Mixin private final RegistryTrust trust = new RegistryTrust();
+  @Mixin private final DockerConfig dockerConfig = new DockerConfig();
+
+  @Option(
+      names = "--registry",
+      paramLabel = "REGISTRY",
+      description =
+          "Host and folder that the plugin is pushed to, such as registry.example.com/upm; one that"
+              + " is started beside the node of ./upm up when not given.")
+  private @Nullable String registry;
+
+  @Option(
+      names = "--example",
+      paramLabel = "FILE",
+      description =
+          "Manifest with a UnitSet; examples/unitset.yaml of the project, or the only one in"
+              + " examples, when not given.")
+  private @Nullable Path example;
+
+  @Option(
+      names = "--image",
+      paramLabel = "VERSION=IMAGE",
+      description =
+          "Image of an engine's version or series, instead of the plugin's; may be given several"
+              + " times, and holds for later calls.")
+  private Map<String, String> images = Map.of();
+
+  @Option(
+      names = "--clean",
+      description =
+          "Takes away what was tried: the example's databases with their volumes, the plugin, and"
+              + " the registry that was started.")
+  private boolean clean;
+
+  @Option(
+      names = "--scenarios",
+      description =
+          "Also runs the scenario suite with the project's adapter, in a temporary namespace.")
+  private boolean allScenarios;
+
+  @Option(
+      names = "--scenario",
+      paramLabel = "IDS",
+      description = "Runs only these scenarios, such as 4,8b.")
+  private String selectedScenarios = "";
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var project = new PluginProject(directory);
+    try (KubernetesClient client = connection.open()) {
+      requireRuntime(client);
+      String namespace = connection.namespace(client);
+      PluginExample tried = PluginExample.read(client, namespace, directory, example);
+      new Trial(client).check(tried, clean);
+      if (clean) {
+        new TrialEnd(client, project.definitions(), out(), waiting.timeout()).of(tried);
+        stopRegistry(client);
+        return ExitCodes.OK;
+      }
+      ScenarioLauncher scenarios =
+          allScenarios || !selectedScenarios.isEmpty()
+              ? new ScenarioLauncher(directory, client.getConfiguration())
+              : null;
+      say("building %s".formatted(directory));
+      PluginArchive archive = ArchiveText.read(project.build(maven.arguments()));
+      String source = push(client, archive);
+      say("installing %s %s".formatted(archive.key().id(), archive.key().version()));
+      Plugin wanted = new Trial(client).install(archive, source, images);
+      int code = new ClusterInstallation(client, archive.key().id()).await(wanted, waiting, err());
+      if (code != ExitCodes.OK) {
+        throw new CliException(code, refused());
+      }
+      say("making what %s says".formatted(tried.file()));
+      new Trial(client).apply(tried);
+      if (waiting.waits()) {
+        await(client, tried);
+      }
+      if (scenarios != null) {
+        say("running the scenarios");
+        scenarios.run(maven.arguments(), selectedScenarios);
+      }
+      tellNext(namespace, tried);
+      return ExitCodes.OK;
+    }
+  }
+
+  /** Before anything is built: who has no cluster shouldn't wait for Maven first. */
+  private static void requireRuntime(KubernetesClient client) {
+    boolean installed;
+    try {
+      installed = new Kinds(client).installed();
+    } catch (KubernetesClientException e) {
+      if (e.getStatus() != null && e.getStatus().getMessage() != null) {
+        throw e;
+      }
+      throw new CliException(
+          ExitCodes.NO_CLUSTER,
+          "there is no cluster at %s: ./upm up of a checkout makes one on this machine, --kubeconfig names"
+                  .formatted(client.getMasterUrl())
+              + " another");
+    }
+    if (!installed) {
+      throw new CliException(
+          ExitCodes.NO_CLUSTER,
+          "the cluster at %s has no UPM: install it first, with its chart or ./upm up"
+              .formatted(client.getMasterUrl()));
+    }
+  }
+
+  /** Not while a plugin is from there: a new Pod of the runtime reads it again. */
+  private static void stopRegistry(KubernetesClient client)
+      throws IOException, InterruptedException {
+    String there = "oci://%s:".formatted(client.getMasterUrl().getHost());
+    if (client.resources(Plugin.class).list().getItems().stream()
+        .noneMatch(plugin -> plugin.getSpec().source().startsWith(there))) {
+      LocalRegistry.beside(client).stop();
+    }
+  }
+
+  /** Gives the source that the runtime is to read. */
+  private String push(KubernetesClient client, PluginArchive archive)
+      throws IOException, InterruptedException {
+    String host = registry == null ? LocalRegistry.beside(client).start() + "/upm" : registry;
+    String source = "oci://%s/%s".formatted(host, archive.key().id());
+    say("pushing %s".formatted(source));
+    var target =
+        new PluginPush.Target(
+            source,
+            dockerConfig.read(),
+            registry == null || trust.plainHttp(),
+            trust.authorities());
+    try {
+      PluginPush.push(target, archive.key().version(), List.of(archive.path()));
+      return source;
+    } catch (IllegalArgumentException e) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--registry: \"%s\" is not a host and a folder, such as registry.example.com/upm"
+              .formatted(host));
+    } catch (IOException e) {
+      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private String refused() {
+    return trust.plainHttp()
+        ? "the plugin doesn't serve; a registry without TLS has to be among the chart's"
+            + " plugins.unencryptedRegistries"
+        : "the plugin doesn't serve; correct what is said above, and call this again";
+  }
+
+  private void await(KubernetesClient client, PluginExample tried) throws InterruptedException {
+    for (GenericKubernetesResource set : tried.sets()) {
+      String name = set.getMetadata().getName();
+      String namespace = set.getMetadata().getNamespace();
+      StatusView view = new TrialWait(client, err()).await(namespace, name, waiting.timeout());
+      out().printf("%s serves: %d units%n", name, view.subject().readyUnits());
+      view.services().stream()
+          .filter(service -> service.unit().isEmpty() && !service.address().isEmpty())
+          .forEach(service -> out().printf("  %s at %s%n", service.name(), service.address()));
+      view.concerns()
+          .forEach(concern -> out().printf("  %s: %s%n", concern.about(), concern.message()));
+    }
+  }
+
+  private void tellNext(String namespace, PluginExample tried) {
+    String name = tried.sets().getFirst().getMetadata().getName();
+    String again = "upm plugin try " + directory;
+    out()
+        .printf(
+            """
+
+            To look closer:      upm status %s -n %s
+            After a change:      %s
+            To take it all away: %3$s --clean
+            """,
+            name, namespace, again);
+    out().flush();
+  }
+
+  private void say(String what) {
+    err().println(what);
+    err().flush();
+  }
+
+  private PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  private PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+}

@@ -1,0 +1,110 @@
+package io.upm.cli.author;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.api.Names;
+import io.upm.api.Plugin;
+import io.upm.api.Unit;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Takes away what a trial of a plugin made, databases with their volumes first. */
+final class TrialEnd {
+  private final KubernetesClient client;
+  private final PrintWriter out;
+  private final long limitMillis;
+  private final Set<String> definitions;
+
+  /**
+   * @param definitions names of the definitions that the project has for its topologies
+   */
+  TrialEnd(KubernetesClient client, Set<String> definitions, PrintWriter out, Duration limit) {
+    this.client = client;
+    this.definitions = Set.copyOf(definitions);
+    this.out = out;
+    this.limitMillis = limit.toMillis();
+  }
+
+  /**
+   * Takes away what {@link Trial#check} let pass; what isn't there, or nobody tried, is left out.
+   */
+  void of(PluginExample example) {
+    var trial = new Trial(client);
+    Optional<Plugin> plugin = trial.plugin(example);
+    List<GenericKubernetesResource> made = trial.made(example);
+    if (plugin.isEmpty() && made.isEmpty()) {
+      out.println("there is nothing of a trial");
+    }
+    made.forEach(this::delete);
+    plugin.ifPresent(this::remove);
+    out.flush();
+  }
+
+  private void delete(GenericKubernetesResource object) {
+    boolean set = object.getKind().equals("UnitSet");
+    var resource = client.resource(object);
+    resource.delete();
+    resource.waitUntilCondition(gone -> gone == null, limitMillis, TimeUnit.MILLISECONDS);
+    if (set) {
+      String name = object.getMetadata().getName();
+      client
+          .resources(Unit.class)
+          .inNamespace(object.getMetadata().getNamespace())
+          .withLabel(Names.LABEL_SET, name)
+          .informOnCondition(List::isEmpty)
+          .orTimeout(limitMillis, TimeUnit.MILLISECONDS)
+          .join();
+      // They stay with a deleted set, as the data of a database should; these are of a trial.
+      client
+          .persistentVolumeClaims()
+          .inNamespace(object.getMetadata().getNamespace())
+          .withLabel(Names.LABEL_SET, name)
+          .delete();
+    }
+    out.printf(
+        "deleted %s %s%s%n",
+        object.getKind(), object.getMetadata().getName(), set ? ", with its volumes" : "");
+    out.flush();
+  }
+
+  private void remove(Plugin plugin) {
+    var resource = client.resource(plugin);
+    resource.delete();
+    resource.waitUntilCondition(gone -> gone == null, limitMillis, TimeUnit.MILLISECONDS);
+    out.printf("removed plugin %s%n", plugin.getMetadata().getName());
+    Instant since = Instant.parse(plugin.getMetadata().getCreationTimestamp());
+    client.apiextensions().v1().customResourceDefinitions().list().getItems().stream()
+        .filter(definition -> definitions.contains(definition.getMetadata().getName()))
+        .filter(definition -> cameWith(definition, since))
+        .filter(this::isUnused)
+        .forEach(definition -> {
+          client.resource(definition).delete();
+          out.printf("deleted the kind %s%n", definition.getSpec().getNames().getKind());
+        });
+  }
+
+  /** One that was there before belongs to another plugin, which may have the same kind. */
+  private static boolean cameWith(CustomResourceDefinition definition, Instant since) {
+    return !Instant.parse(definition.getMetadata().getCreationTimestamp()).isBefore(since);
+  }
+
+  private boolean isUnused(CustomResourceDefinition definition) {
+    var spec = definition.getSpec();
+    var kind =
+        new ResourceDefinitionContext.Builder()
+            .withGroup(spec.getGroup())
+            .withVersion(spec.getVersions().getFirst().getName())
+            .withKind(spec.getNames().getKind())
+            .withPlural(spec.getNames().getPlural())
+            .withNamespaced(true)
+            .build();
+    return client.genericKubernetesResources(kind).inAnyNamespace().list().getItems().isEmpty();
+  }
+}

@@ -1,0 +1,148 @@
+package io.upm.cli.command;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.ManualText;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.EngineManual;
+import io.upm.runtime.engine.ImageOverrides;
+import io.upm.runtime.engine.PluginDirectory;
+import io.upm.spi.engine.EngineVersion;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm explain}. */
+@Command(
+    name = "explain",
+    description = {
+      "Lists an engine's modes, actions and parameters, or describes one of them. Needs no"
+          + " cluster. -o json and -o yaml have all versions. With -f it is upm plan."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeOnInvalidInput = ExitCodes.TROUBLE,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:wrong usage, or the engine has no such version",
+      "3:there is no such engine, parameter, action or mode",
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm explain my-engine",
+      "  upm explain my-engine 1.2 | grep connections",
+      "  upm explain my-engine 1.2 max_connections"
+    })
+public final class ExplainCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Planning planning = new Planning();
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "TYPE",
+      description = "The engine, as in spec.type.")
+  private @Nullable String type;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "VERSION",
+      description =
+          "Version or series of the engine, as in spec.version. Default: the newest series.")
+  private @Nullable String version;
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "A parameter, action or mode. Default: all of them.")
+  private @Nullable String name;
+
+  @Override
+  public Integer call() throws IOException {
+    String engine = type;
+    if (engine == null || planning.isWanted()) {
+      return planning.run();
+    }
+    Path work = Files.createTempDirectory("upm-explain");
+    try (var directory = new PluginDirectory(planning.plugins(), work, ImageOverrides.NONE)) {
+      explain(directory.find(engine).orElseThrow(() -> missing(engine)));
+      return ExitCodes.OK;
+    } finally {
+      Planning.delete(work);
+    }
+  }
+
+  private void explain(Engine here) {
+    EngineManual manual = EngineManual.of(here);
+    String wanted = version;
+    String topic = name;
+    if (wanted != null && topic == null && isName(manual, wanted)) {
+      topic = wanted;
+      wanted = null;
+    }
+    var text = ManualText.of(manual, wanted);
+    String at = wanted == null ? manual.series().getLast().name() : wanted;
+    List<String> lines = topic == null ? text.all() : one(text, topic, at, here);
+    PrintWriter out = spec.commandLine().getOut();
+    switch (planning.output()) {
+      case TEXT -> lines.forEach(out::println);
+      case JSON -> out.print(StatusCommand.json(manual));
+      case YAML -> out.print(Serialization.asYaml(manual));
+    }
+    out.flush();
+  }
+
+  /** No version begins with a letter. */
+  private static boolean isName(EngineManual manual, String text) {
+    return manual.seriesOf(text).isEmpty() && !text.matches("\\d.*");
+  }
+
+  private static List<String> one(ManualText text, String topic, String version, Engine here) {
+    return text.one(topic)
+        .orElseThrow(() -> {
+          List<String> near = text.near(topic);
+          EngineVersion release =
+              EngineVersion.tryParse(version)
+                  .filter(here.descriptor()::serves)
+                  .orElse(here.descriptor().series().getLast().since());
+          Optional<String> instead = here.insteadOfParameter(topic, release);
+          return new CliException(
+              ExitCodes.NOT_FOUND,
+              "there is no parameter, action or mode \"%s\" in version %s%s"
+                  .formatted(
+                      topic,
+                      version,
+                      instead
+                          .map(": "::concat)
+                          .orElse(
+                              near.isEmpty()
+                                  ? "; all that there are: leave NAME out"
+                                  : "; there is " + String.join(", ", near))));
+        });
+  }
+
+  private CliException missing(String engine) {
+    return new CliException(
+        ExitCodes.NOT_FOUND,
+        ("there is no plugin for \"%s\" in %s: name the folder that holds the runtime's plugins with"
+                + " --plugins. What a manifest would change: upm plan -f FILE")
+            .formatted(engine, planning.plugins()));
+  }
+}

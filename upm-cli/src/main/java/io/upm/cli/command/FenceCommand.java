@@ -1,0 +1,33 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code upm fence}. */
+@Command(
+    name = "fence",
+    description = {
+      "Takes a unit out of service: it is read-only, gets no clients, doesn't replicate and"
+          + " never takes over, until it is unfenced. Refused for the unit that takes the writes."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:it takes the writes, its topology knows no fencing, or the time is over",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm fence demo-2"})
+public final class FenceCommand implements Callable<Integer> {
+  @Mixin private final Isolation isolation = new Isolation();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return isolation.set(true);
+  }
+}

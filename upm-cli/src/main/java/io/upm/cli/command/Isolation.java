@@ -1,0 +1,79 @@
+package io.upm.cli.command;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.ChangeSignal;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.TopologyText;
+import io.upm.view.Spans;
+import io.upm.view.operation.Patience;
+import io.upm.view.operation.TopologyEdit;
+import io.upm.view.operation.TopologyFinder;
+import io.upm.view.operation.TopologyFinder.Found;
+import io.upm.view.operation.TopologyProgress;
+import java.io.PrintWriter;
+import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** What {@code upm fence} and {@code upm unfence} have in common. */
+final class Isolation {
+  @Spec(Spec.Target.MIXEE)
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  @Parameters(paramLabel = "UNIT", description = "Name of the unit.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String unit;
+
+  int set(boolean isolated) throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      var finder = new TopologyFinder(client, connection.namespace(client));
+      Found topology = finder.with(unit);
+      finder.change(topology, TopologyEdit.isolation(topology.object(), unit, isolated));
+      PrintWriter out = spec.commandLine().getOut();
+      out.println(
+          isolated
+              ? "%s is to take no writes, serve no clients and not be chosen, until: upm unfence %s -n %s"
+                  .formatted(unit, unit, topology.object().getMetadata().getNamespace())
+              : "%s is no longer fenced".formatted(unit));
+      TopologyText.paused(topology.object())
+          .ifPresent(paused ->
+              out.println(
+                  "%s is paused: nothing is done before that ends".formatted(topology.about())));
+      out.flush();
+      if (!waiting.waits() || TopologyText.paused(topology.object()).isPresent()) {
+        return ExitCodes.OK;
+      }
+      return await(
+          client,
+          () -> {
+            TopologyProgress progress = finder.progress(finder.again(topology));
+            return isolated ? progress.ofFence(unit) : progress.ofSpecChange();
+          });
+    }
+  }
+
+  private int await(KubernetesClient client, Supplier<Patience.Look<TopologyProgress>> looks)
+      throws InterruptedException {
+    PrintWriter err = spec.commandLine().getErr();
+    try (var changes = new ChangeSignal(client, connection.namespace(client))) {
+      var look = new Patience(changes::await, err).until(waiting.timeout(), looks);
+      if (look.done()) {
+        return ExitCodes.OK;
+      }
+      var topology = look.found().topology().getMetadata();
+      err.printf(
+          "upm: not done within %s; the change stays in the spec. See: upm topology %s -n %s%n",
+          Spans.of(waiting.timeout()), topology.getName(), topology.getNamespace());
+      err.flush();
+      return ExitCodes.TROUBLE;
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.ManualText;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.EngineManual;
+import io.upm.runtime.engine.ImageOverrides;
+import io.upm.runtime.engine.PluginDirectory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm parameters}. */
+@Command(
+    name = "parameters",
+    description = {
+      "Lists the engine's parameters for spec.parameters: allowed values, default, and whether a"
+          + " change needs a restart. Needs no cluster."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:the engine has no such version",
+      ExitCodes.WRONG_USE,
+      "3:there is no plugin for that type"
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm parameters my-engine", "  upm parameters my-engine 1.2 | grep connections"})
+public final class ParametersCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Parameters(index = "0", paramLabel = "TYPE", description = "The engine, as in spec.type.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String type;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "VERSION",
+      description =
+          "Version or series of the engine, as in spec.version. Default: the newest series.")
+  private @Nullable String version;
+
+  @Option(
+      names = "--plugins",
+      paramLabel = "DIRECTORY",
+      defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
+      description = "Folder with the runtime's plugins, as for upm plan.")
+  @SuppressWarnings("NullAway.Init") // it has a default
+  private Path plugins;
+
+  @Override
+  public Integer call() throws IOException {
+    Path work = Files.createTempDirectory("upm-parameters");
+    try (var directory = new PluginDirectory(plugins, work, ImageOverrides.NONE)) {
+      Engine engine =
+          directory
+              .find(type)
+              .orElseThrow(() ->
+                  new CliException(
+                      ExitCodes.NOT_FOUND,
+                      "there is no plugin for \"%s\" in %s: name the folder that holds the runtime's"
+                              .formatted(type, plugins)
+                          + " plugins with --plugins"));
+      PrintWriter out = spec.commandLine().getOut();
+      lines(EngineManual.of(engine), version).forEach(out::println);
+      out.flush();
+      return ExitCodes.OK;
+    } finally {
+      Planning.delete(work);
+    }
+  }
+
+  static List<String> lines(EngineManual manual, @Nullable String version) {
+    return ManualText.of(manual, version).parameters().lines(Integer.MAX_VALUE);
+  }
+}

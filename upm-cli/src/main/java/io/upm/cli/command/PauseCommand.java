@@ -1,0 +1,32 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code upm pause}. */
+@Command(
+    name = "pause",
+    description = {
+      "Stops all changes to a UnitSet. Its databases serve, Pods that end are replaced, and"
+          + " status is updated."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  upm pause demo")
+public final class PauseCommand implements Callable<Integer> {
+  @Mixin private final PauseAction action = new PauseAction();
+
+  @Override
+  public Integer call() {
+    return action.set(true);
+  }
+}

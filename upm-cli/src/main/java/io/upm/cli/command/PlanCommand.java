@@ -1,0 +1,35 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code upm plan}. */
+@Command(
+    name = "plan",
+    description = {
+      "Shows what applying manifests would do, without doing it: changed fields, Pods that would"
+          + " be created, replaced, resized or removed and in which order, and changed lines of"
+          + " the configuration. The API server checks the manifests in a dry run."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeOnInvalidInput = ExitCodes.TROUBLE,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      "0:nothing would change",
+      "1:wrong usage, or the manifests are refused or can't be carried out",
+      "2:something would change",
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm plan -f demo.yaml", "  upm plan -f - < demo.yaml"})
+public final class PlanCommand implements Callable<Integer> {
+  @Mixin private final Planning planning = new Planning();
+
+  @Override
+  public Integer call() throws IOException {
+    return planning.run();
+  }
+}

@@ -1,0 +1,301 @@
+package io.upm.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.UnitSet;
+import io.upm.cli.command.ManifestFile.Manifest;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.PlanText;
+import io.upm.cli.text.Style;
+import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.plan.DryRun;
+import io.upm.runtime.plan.FieldChanges;
+import io.upm.runtime.plan.PlanReader;
+import io.upm.runtime.plan.PlanWorld;
+import io.upm.runtime.plan.SetForecast;
+import io.upm.view.Fields;
+import io.upm.view.plan.PlanView;
+import io.upm.view.plan.PlanView.FieldChange;
+import io.upm.view.plan.PlanView.ObjectPlan;
+import io.upm.view.plan.PlanView.Verb;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** What {@code upm plan -f} does, and {@code upm explain -f}. */
+public final class Planning {
+  /** How the plan is written. */
+  public enum Format {
+    TEXT,
+    JSON,
+    YAML
+  }
+
+  public static final String PLUGINS = "/opt/upm/plugins";
+
+  @Spec(Spec.Target.MIXEE)
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+
+  @Option(
+      names = {"-f", "--filename"},
+      paramLabel = "FILE",
+      description = "File with manifests, or - for standard input. Can be repeated.")
+  private List<String> files = List.of();
+
+  @Option(
+      names = "--plugins",
+      paramLabel = "DIRECTORY",
+      defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + PLUGINS + "}",
+      description =
+          "Folder with the runtime's plugins. Default: the variable UPM_PLUGIN_DIRECTORY, else "
+              + PLUGINS
+              + ".")
+  @SuppressWarnings("NullAway.Init") // it has a default
+  private Path plugins;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description = "text (default), json or yaml.")
+  private Format output = Format.TEXT;
+
+  /** Whether there is something to plan. */
+  boolean isWanted() {
+    return !files.isEmpty();
+  }
+
+  Path plugins() {
+    return plugins;
+  }
+
+  Format output() {
+    return output;
+  }
+
+  int run() throws IOException {
+    if (files.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(), "Missing required option: '--filename=FILE'");
+    }
+    try (KubernetesClient client = connection.open()) {
+      return run(client, manifests());
+    }
+  }
+
+  private int run(KubernetesClient client, List<Manifest> manifests) throws IOException {
+    Path work = Files.createTempDirectory("upm-plan");
+    try (var directory = new PluginDirectory(plugins, work, PlanReader.overrides(client))) {
+      var view = new PlanView(plans(client, directory, manifests));
+      print(view);
+      if (view.wrong()) {
+        return ExitCodes.TROUBLE;
+      }
+      return view.changes() ? ExitCodes.CHANGES : ExitCodes.OK;
+    } finally {
+      delete(work);
+    }
+  }
+
+  private List<Manifest> manifests() {
+    var manifests = new ArrayList<Manifest>();
+    for (String file : files) {
+      boolean piped = file.equals("-");
+      try (InputStream stream = piped ? System.in : Files.newInputStream(Path.of(file))) {
+        // The reader drops a byte order mark, and understands UTF-16 as PowerShell writes it.
+        String text = new UnicodeReader(stream).readAllAsString();
+        manifests.addAll(ManifestFile.read(piped ? "standard input" : file, text));
+      } catch (CharacterCodingException e) {
+        throw new CliException(ExitCodes.TROUBLE, "%s is not UTF-8 text".formatted(file));
+      } catch (IOException e) {
+        throw new CliException(ExitCodes.TROUBLE, "%s can't be read".formatted(file));
+      }
+    }
+    if (manifests.isEmpty()) {
+      throw new CliException(ExitCodes.TROUBLE, "there is no manifest in " + files);
+    }
+    return manifests;
+  }
+
+  /** UnitSets are planned last, so that they see the Secrets and ConfigMaps of the same files. */
+  private List<ObjectPlan> plans(
+      KubernetesClient client, PluginDirectory directory, List<Manifest> manifests) {
+    var planned = new PlannedObjects();
+    var plans = new ArrayList<Supplier<ObjectPlan>>();
+    for (Manifest manifest : manifests) {
+      KnownKinds.require(client, manifest);
+      HasMetadata object = manifest.object();
+      if (object.getMetadata().getNamespace() == null) {
+        object.getMetadata().setNamespace(connection.namespace(client));
+      }
+      try {
+        DryRun.Result result = new DryRun(client).ask(object);
+        planned.add(result);
+        plans.add(() ->
+            plan(
+                new PlanReader(client, directory, planned.references()),
+                directory,
+                object,
+                result));
+      } catch (KubernetesClientException e) {
+        if (e.getStatus() == null || e.getStatus().getMessage() == null || e.getCode() == 403) {
+          throw e;
+        }
+        ObjectPlan plan =
+            e.getCode() == 404 && planned.createsNamespace(object.getMetadata().getNamespace())
+                ? unchecked(object)
+                : refused(object, e.getStatus().getMessage());
+        plans.add(() -> plan);
+      }
+    }
+    return plans.stream().map(Supplier::get).toList();
+  }
+
+  private ObjectPlan plan(
+      PlanReader reader, PluginDirectory directory, HasMetadata manifest, DryRun.Result result) {
+    List<FieldChange> fields =
+        result
+            .before()
+            .map(before -> FieldChanges.between(before, result.after()))
+            .orElse(List.of());
+    Verb verb =
+        result.before().isEmpty() ? Verb.CREATE : fields.isEmpty() ? Verb.NOTHING : Verb.CHANGE;
+    if (!manifest.getKind().equals("UnitSet") || verb == Verb.NOTHING) {
+      return new ObjectPlan(
+          manifest.getKind(),
+          Objects.requireNonNullElse(manifest.getMetadata().getNamespace(), ""),
+          manifest.getMetadata().getName(),
+          verb,
+          fields,
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of());
+    }
+    return ofSet(reader, directory, result.after(), new Change(verb, fields));
+  }
+
+  private record Change(Verb verb, List<FieldChange> fields) {}
+
+  private ObjectPlan ofSet(
+      PlanReader reader, PluginDirectory directory, JsonNode after, Change change) {
+    UnitSet wanted = Serialization.unmarshal(after.toString(), UnitSet.class);
+    if (directory.find(wanted.getSpec().type()).isEmpty()) {
+      throw new CliException(
+          ExitCodes.TROUBLE,
+          "there is no plugin for \"%s\" in %s: name the folder that holds the runtime's plugins with"
+                  .formatted(wanted.getSpec().type(), plugins)
+              + " --plugins");
+    }
+    PlanWorld world = reader.read(wanted);
+    tellOtherPlugin(world);
+    var forecast = new SetForecast(world);
+    return new ObjectPlan(
+        wanted.getKind(),
+        wanted.getMetadata().getNamespace(),
+        wanted.getMetadata().getName(),
+        change.verb(),
+        change.fields(),
+        forecast.problems(),
+        forecast.notes(),
+        forecast.units(),
+        forecast.files());
+  }
+
+  /** The API server can't try an object in a namespace that doesn't exist yet. */
+  private static ObjectPlan unchecked(HasMetadata manifest) {
+    String namespace = manifest.getMetadata().getNamespace();
+    return new ObjectPlan(
+        manifest.getKind(),
+        namespace,
+        manifest.getMetadata().getName(),
+        Verb.CREATE,
+        List.of(),
+        List.of(),
+        List.of("it can't be checked until namespace %s exists".formatted(namespace)),
+        List.of(),
+        List.of());
+  }
+
+  private static ObjectPlan refused(HasMetadata manifest, String why) {
+    return new ObjectPlan(
+        manifest.getKind(),
+        Objects.requireNonNullElse(manifest.getMetadata().getNamespace(), ""),
+        manifest.getMetadata().getName(),
+        Verb.NOTHING,
+        List.of(),
+        List.of(why),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  /** The plan is worth as much as the plugin that it asks is the runtime's. */
+  private void tellOtherPlugin(PlanWorld world) {
+    PrintWriter err = spec.commandLine().getErr();
+    world
+        .engine()
+        .map(engine -> engine.plugin().version())
+        .ifPresent(here ->
+            world.units().stream()
+                .map(unit -> unit.getStatus())
+                .filter(status -> status != null && status.agent() != null)
+                .map(status -> Fields.text(status.agent().plugin()))
+                .filter(there -> !there.isEmpty() && !there.endsWith(here))
+                .findFirst()
+                .ifPresent(there ->
+                    err.printf(
+                        "upm: the units have plugin %s, this tool has %s: the configuration"
+                            + " may differ%n",
+                        there, here)));
+    err.flush();
+  }
+
+  private void print(PlanView view) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(
+        switch (output) {
+          case TEXT -> PlanText.draw(view, Style.here());
+          case JSON -> StatusCommand.json(view);
+          case YAML -> Serialization.asYaml(view);
+        });
+    out.flush();
+  }
+
+  public static void delete(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
+      paths
+          .sorted(Comparator.reverseOrder())
+          .forEach(path -> {
+            try {
+              Files.delete(path);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.upm.cli.command;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.Unit;
+import io.upm.cli.support.ChangeSignal;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.view.Spans;
+import io.upm.view.ViewException;
+import io.upm.view.operation.Patience;
+import io.upm.view.operation.Rebuild;
+import io.upm.view.operation.TopologyFinder;
+import io.upm.view.operation.TopologyFinder.Found;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm rebuild}. */
+@Command(
+    name = "rebuild",
+    description = {
+      "Copies the data of another unit of the set to one that can no longer replicate. Its"
+          + " database is stopped meanwhile, and started again in any case. The former data stay"
+          + " on its volume."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:it failed, would do harm, or wasn't done within --timeout",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm rebuild demo-2", "  upm rebuild demo-2 --from demo-1 --timeout 2h"})
+public final class RebuildCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  @Parameters(paramLabel = "UNIT", description = "Unit to copy the data to.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String unit;
+
+  @Option(
+      names = "--from",
+      paramLabel = "UNIT",
+      defaultValue = "",
+      description = "Unit to copy from. Default: one that serves and takes no writes.")
+  private String from = "";
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      String namespace = connection.namespace(client);
+      Unit target = client.resources(Unit.class).inNamespace(namespace).withName(unit).get();
+      if (target == null) {
+        throw ViewException.notFound("Unit", unit, namespace);
+      }
+      String engine = EngineContainer.of(target).map(EngineContainer::type).orElse("");
+      var finder = new TopologyFinder(client, namespace);
+      Found topology = finder.with(unit);
+      GrpcCall call = create(client, Rebuild.call(finder.progress(topology), engine, unit, from));
+      PrintWriter out = spec.commandLine().getOut();
+      out.printf(
+          "%s gets the data of %s: GrpcCall %s%n",
+          unit,
+          call.getSpec().parameterTree().path("donor").asText(),
+          call.getMetadata().getName());
+      out.flush();
+      return !waiting.waits() || await(client, finder, topology, call)
+          ? ExitCodes.OK
+          : ExitCodes.TROUBLE;
+    }
+  }
+
+  /**
+   * Not every plugin has such an action; the runtime refuses the call then, in words of its own.
+   */
+  private static GrpcCall create(KubernetesClient client, GrpcCall call) {
+    try {
+      return client.resource(call).create();
+    } catch (KubernetesClientException e) {
+      throw Rebuild.explainRefusal(call, e);
+    }
+  }
+
+  private boolean await(
+      KubernetesClient client, TopologyFinder finder, Found topology, GrpcCall call)
+      throws InterruptedException {
+    PrintWriter err = spec.commandLine().getErr();
+    try (var changes = new ChangeSignal(client, call.getMetadata().getNamespace())) {
+      var look =
+          new Patience(changes::await, err)
+              .until(
+                  waiting.timeout(),
+                  () ->
+                      Rebuild.look(
+                          client.resource(call).require(), finder.again(topology).object()));
+      if (!look.done()) {
+        err.printf(
+            "upm: not done within %s; it goes on by itself: kubectl get grpccall %s%n",
+            Spans.of(waiting.timeout()), call.getMetadata().getName());
+        err.flush();
+      }
+      return look.done();
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code upm resume}. */
+@Command(
+    name = "resume",
+    description = {"Resumes changes to a paused UnitSet."},
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  upm resume demo")
+public final class ResumeCommand implements Callable<Integer> {
+  @Mixin private final PauseAction action = new PauseAction();
+
+  @Override
+  public Integer call() {
+    return action.set(false);
+  }
+}

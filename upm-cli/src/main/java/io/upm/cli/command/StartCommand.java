@@ -1,0 +1,43 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code upm start}. */
+@Command(
+    name = "start",
+    description = {"Starts the stopped engine of a unit, or of all units of a UnitSet."},
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      ExitCodes.NOT_DONE,
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm start demo-2",
+      "  upm start demo",
+      "  upm start unit/demo-0 --accept-data-loss"
+    })
+public final class StartCommand implements Callable<Integer> {
+  @Mixin private final StartupAction action = new StartupAction();
+
+  @Option(
+      names = "--accept-data-loss",
+      description = {
+        "Begins without the data of a lost volume. Valid once, for the units that wait for it"
+            + " now."
+      })
+  private boolean lossy;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return lossy ? action.startWithoutData() : action.set(true);
+  }
+}

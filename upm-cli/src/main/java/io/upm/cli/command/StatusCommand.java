@@ -1,0 +1,140 @@
+package io.upm.cli.command;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.ProxySpec;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.TimeSpan;
+import io.upm.cli.text.StatusText;
+import io.upm.cli.text.StatusText.Options;
+import io.upm.cli.text.Style;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.ViewException;
+import io.upm.view.status.ClusterReader;
+import io.upm.view.status.StatusAssembly;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm status}. */
+@Command(
+    name = "status",
+    description = {
+      "Shows a UnitSet or a topology on one screen: units, Services, and problems with what to"
+          + " do about them."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      "0:all is as it should be",
+      "1:something is not",
+      ExitCodes.WRONG_USE,
+      "3:there is no such UnitSet or topology",
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm status demo", "  upm status demo --namespace shop --wait 5m"})
+public final class StatusCommand implements Callable<Integer> {
+  /** How the status is written. */
+  enum Format {
+    TEXT,
+    WIDE,
+    JSON,
+    YAML
+  }
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Mixin private final Connection connection = new Connection();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description = "text (default), wide (nothing shortened), json or yaml.")
+  private Format output = Format.TEXT;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "TIME",
+      converter = TimeSpan.class,
+      description =
+          "Waits until it is Ready, at most this long (such as 90s or 5m), and shows progress.")
+  private @Nullable Duration patience;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      String where = connection.namespace(client);
+      Instant began = Instant.now();
+      Snapshot snapshot = read(client, where, name, began);
+      if (!snapshot.found()) {
+        throw ViewException.notFound("UnitSet or topology", name, where);
+      }
+      StatusView view = assemble(client, snapshot);
+      if (snapshot.set().filter(set -> set.getSpec().proxy() != null).isPresent()) {
+        Snapshot proxy = read(client, where, name + ProxySpec.SUFFIX, began);
+        view = proxy.found() ? view.withProxy(assemble(client, proxy)) : view;
+      }
+      print(view);
+      boolean well = patience == null ? view.healthy() : view.readyDespiteWarnings();
+      return well ? ExitCodes.OK : ExitCodes.TROUBLE;
+    }
+  }
+
+  /** A database and its proxy share one timeout. */
+  private Snapshot read(KubernetesClient client, String namespace, String object, Instant began)
+      throws InterruptedException {
+    var reader = new ClusterReader(client);
+    Duration left =
+        patience == null ? Duration.ZERO : Duration.between(Instant.now(), began.plus(patience));
+    return left.isPositive()
+        ? new ReadyWait(client, reader, spec.commandLine().getErr()).await(namespace, object, left)
+        : reader.read(namespace, object);
+  }
+
+  private static StatusView assemble(KubernetesClient client, Snapshot snapshot) {
+    return new LastWords(client).in(StatusAssembly.assemble(snapshot), snapshot.units());
+  }
+
+  private void print(StatusView view) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(
+        switch (output) {
+          case JSON -> json(view);
+          case YAML -> Serialization.asYaml(view);
+          case TEXT, WIDE ->
+              StatusText.draw(
+                  view, new Options(output == Format.WIDE, Style.here(), Instant.now()));
+        });
+    out.flush();
+  }
+
+  /** For people, too: one field a line. */
+  public static String json(Object view) {
+    try {
+      return JSON.readTree(Serialization.asJson(view)).toPrettyString() + "\n";
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a status can always be written", e);
+    }
+  }
+}

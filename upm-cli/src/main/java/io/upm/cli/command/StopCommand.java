@@ -1,0 +1,33 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code upm stop}. */
+@Command(
+    name = "stop",
+    description = {
+      "Stops the engine of a unit, or of all units of a UnitSet one after the other, the one"
+          + " that takes the writes last. Pods, agents and volumes stay."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      ExitCodes.NOT_DONE,
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm stop demo-2", "  upm stop demo --timeout 20m"})
+public final class StopCommand implements Callable<Integer> {
+  @Mixin private final StartupAction action = new StartupAction();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return action.set(false);
+  }
+}

@@ -1,0 +1,61 @@
+package io.upm.cli.command;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.TopologyText;
+import io.upm.view.Fields;
+import io.upm.view.operation.TopologyFinder;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm topology}. */
+@Command(
+    name = "topology",
+    description = {
+      "Shows the roles in a replicated database and since when, what is under way or awaited,"
+          + " what you can do, and the last failovers, switchovers and promotions."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:it isn't Ready",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm topology demo"})
+public final class TopologyCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+
+  @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Override
+  public Integer call() {
+    try (KubernetesClient client = connection.open()) {
+      var finder = new TopologyFinder(client, connection.namespace(client));
+      TopologyFinder.Found topology = finder.named(name);
+      PrintWriter out = spec.commandLine().getOut();
+      TopologyText.draw(topology.object(), finder.records(topology), Instant.now())
+          .forEach(out::println);
+      out.flush();
+      return Boolean.TRUE.equals(Fields.at(topology.object(), "status", "ready"))
+          ? ExitCodes.OK
+          : ExitCodes.TROUBLE;
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.upm.cli.command;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code upm unfence}. */
+@Command(
+    name = "unfence",
+    description = {"Puts a fenced unit back into service: it catches up, and serves."},
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:its topology knows no fencing, or the time is over",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm unfence demo-2"})
+public final class UnfenceCommand implements Callable<Integer> {
+  @Mixin private final Isolation isolation = new Isolation();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return isolation.set(false);
+  }
+}

@@ -1,0 +1,3 @@
+/** The commands that show and operate databases. */
+@org.jspecify.annotations.NullMarked
+package io.upm.cli.command;

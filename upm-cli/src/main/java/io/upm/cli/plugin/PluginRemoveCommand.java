@@ -1,0 +1,73 @@
+package io.upm.cli.plugin;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Plugin;
+import io.upm.api.UnitSet;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm plugin remove}. */
+@Command(
+    name = "remove",
+    description = {
+      "Removes an installed plugin. If the runtime's image has none for the engine, its UnitSets"
+          + " are orphaned: databases serve, and can be stopped and deleted. They continue when it"
+          + " is installed again."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:it serves UnitSets, and --orphan isn't given",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  upm plugin remove my-engine --orphan")
+public final class PluginRemoveCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+
+  @Parameters(paramLabel = "PLUGIN", description = "The plugin's id.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String id;
+
+  @Option(names = "--orphan", description = "Removes it even if it serves UnitSets.")
+  private boolean orphan;
+
+  @Override
+  public Integer call() {
+    try (KubernetesClient client = connection.open()) {
+      var installation = new ClusterInstallation(client, id);
+      Plugin plugin = installation.find();
+      long served =
+          orphan
+              ? 0
+              : ServedSets.count(
+                  plugin, client.resources(UnitSet.class).inAnyNamespace().list().getItems());
+      if (served > 0) {
+        throw new CliException(
+            ExitCodes.TROUBLE,
+            "plugin %s serves %d UnitSets, which nobody looks after then unless the runtime's image"
+                    .formatted(id, served)
+                + " brings a plugin for them; to remove it anyway: --orphan");
+      }
+      installation.remove();
+      spec.commandLine().getOut().printf("plugin %s is removed%n", id);
+      spec.commandLine().getOut().flush();
+      return ExitCodes.OK;
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.upm.cli.plugin;
+
+import io.upm.cli.support.ExitCodes;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code upm plugin upgrade}. */
+@Command(
+    name = "upgrade",
+    description = {
+      "Upgrades a plugin to another version. The present one serves until the new one has passed"
+          + " all checks; if it is refused, nothing changes."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.DONE,
+      "1:refused, or not done within --timeout",
+      ExitCodes.WRONG_USE,
+      ExitCodes.NOTHING_FOUND,
+      ExitCodes.REFUSED
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  upm plugin upgrade my-engine 1.1.0")
+public final class PluginUpgradeCommand implements Callable<Integer> {
+  @Mixin private final PluginSubcommand action = new PluginSubcommand();
+
+  @Parameters(index = "1", paramLabel = "VERSION", description = "Version to serve.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String version;
+
+  @Option(names = "--source", paramLabel = "SOURCE", description = "A new source.")
+  private @Nullable String source;
+
+  @Option(
+      names = "--digest",
+      paramLabel = "DIGEST",
+      description = "sha256:… of the zip; others are refused.")
+  private @Nullable String digest;
+
+  @Override
+  public Integer call() {
+    return action.want((client, installation) -> {
+      installation.find();
+      return installation.want(version, digest, source);
+    });
+  }
+}

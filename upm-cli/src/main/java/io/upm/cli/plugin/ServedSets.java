@@ -1,0 +1,36 @@
+package io.upm.cli.plugin;
+
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageStatus;
+import io.upm.api.PluginPackageStatus.VersionStatus;
+import io.upm.api.UnitSet;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * UnitSets that need a plugin, counted now: what its status says may be a minute old, and one that
+ * has just been made or deleted counts. Pure.
+ */
+public final class ServedSets {
+  private ServedSets() {}
+
+  public static long count(Plugin plugin, List<UnitSet> sets) {
+    PluginPackageStatus status = plugin.getStatus();
+    return status == null
+        ? 0
+        : sets.stream()
+            .filter(set -> set.getSpec() != null)
+            .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
+            .filter(set -> status.versions().stream().anyMatch(one -> serves(status, one, set)))
+            .count();
+  }
+
+  /** One that names no version follows the one that serves. */
+  private static boolean serves(PluginPackageStatus status, VersionStatus version, UnitSet set) {
+    String wanted = set.getSpec().pluginVersion();
+    return set.getSpec().type().equals(version.engine())
+        && (wanted.isEmpty()
+            ? Objects.equals(version.digest(), status.digest())
+            : wanted.equals(version.version()));
+  }
+}

@@ -1,0 +1,3 @@
+/** The command that collects a support bundle. */
+@org.jspecify.annotations.NullMarked
+package io.upm.cli.report;

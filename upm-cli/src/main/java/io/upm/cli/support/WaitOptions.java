@@ -1,0 +1,34 @@
+package io.upm.cli.support;
+
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** Whether and how long a command waits for what it began. */
+public final class WaitOptions {
+  @Option(
+      names = "--wait",
+      paramLabel = "true|false",
+      arity = "0..1",
+      defaultValue = "true",
+      fallbackValue = "true",
+      description = "Waits until it is done, and shows progress. Default: true.")
+  private boolean wait;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = TimeSpan.class,
+      defaultValue = "10m",
+      description =
+          "How long to wait, such as 90s. Default: 10m. What was begun continues afterwards.")
+  @SuppressWarnings("NullAway.Init") // it has a default
+  private Duration timeout;
+
+  public boolean waits() {
+    return wait;
+  }
+
+  public Duration timeout() {
+    return timeout;
+  }
+}

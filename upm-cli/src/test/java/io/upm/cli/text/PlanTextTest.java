@@ -1,0 +1,17 @@
+package io.upm.cli.text;
+
+import io.upm.cli.Golden;
+import io.upm.runtime.plan.Forecasts;
+import io.upm.view.plan.PlanView;
+import io.upm.view.plan.PlanView.ObjectPlan;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlanTextTest {
+  @Test
+  void showsWhatAnotherVersionAndAParameterDo() {
+    ObjectPlan plan = new Forecasts().newVersionAndParameter();
+
+    Golden.assertMatches("plan.txt", PlanText.draw(new PlanView(List.of(plan)), Style.PLAIN));
+  }
+}

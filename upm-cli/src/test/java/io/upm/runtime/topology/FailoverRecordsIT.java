@@ -1,0 +1,114 @@
+package io.upm.runtime.topology;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.api.FailoverRecord;
+import io.upm.api.FailoverRecordSpec;
+import io.upm.api.FailoverRecordSpec.Deed;
+import io.upm.api.FailoverRecordSpec.Phase;
+import io.upm.api.FailoverRecordSpec.Result;
+import io.upm.api.Owners;
+import io.upm.cli.UpmCli;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What is kept of a switchover, and the commands around it, on a real API server. */
+@Timeout(180)
+final class FailoverRecordsIT extends TopologyScene {
+  /** What a command said, and its exit code at the end. */
+  private String upm(String... arguments) {
+    var said = new StringWriter();
+    var writer = new PrintWriter(said, true);
+    int code =
+        UpmCli.commandLine()
+            .setOut(writer)
+            .setErr(writer)
+            .execute(
+                Stream.concat(
+                        Stream.of(arguments),
+                        Stream.of(
+                            "--namespace", api.namespace(), "--kubeconfig", ApiServer.kubeconfig()))
+                    .toArray(String[]::new));
+    return said + "exit " + code;
+  }
+
+  private List<FailoverRecord> records() {
+    return api.client()
+        .resources(FailoverRecord.class)
+        .inNamespace(api.namespace())
+        .list()
+        .getItems();
+  }
+
+  @Test
+  void aSwitchoverIsKeptThoughTheRuntimeIsKilledInTheMiddle() {
+    units("demo-0", "demo-1");
+    create("demo", "no", "demo-0", "demo-1");
+    awaitReady("demo");
+    assertThat(records()).as("the first source took over from nobody").isEmpty();
+    toys.refuse("WRITABLE");
+
+    assertThat(upm("switchover", "demo", "--to", "demo-1", "--wait=false")).endsWith("exit 0");
+    await()
+        .untilAsserted(() ->
+            assertThat(records())
+                .singleElement()
+                .satisfies(one ->
+                    assertThat(one.getSpec().steps()).anyMatch(step -> step.failure() != null)));
+    FailoverRecordSpec begun = records().getFirst().getSpec();
+    assertThat(begun.result()).isEqualTo(Result.UNDER_WAY);
+    assertThat(begun.before()).containsOnlyKeys("demo-0", "demo-1");
+    assertThat(upm("topology", "demo")).contains("under way: promote to demo-1 at epoch 2");
+    loops.close();
+    toys.allow("WRITABLE");
+    loops = newLoops();
+    loops.start();
+
+    await()
+        .untilAsserted(() ->
+            assertThat(records())
+                .singleElement()
+                .satisfies(one -> assertThat(one.getSpec().result()).isEqualTo(Result.DONE)));
+    FailoverRecord record = records().getFirst();
+    FailoverRecordSpec done = record.getSpec();
+    assertThat(Owners.controls(object("demo").require(), record)).isTrue();
+    assertThat(List.of(done.from(), done.to(), done.intent(), done.began()))
+        .containsExactly("demo-0", "demo-1", "promote", begun.began());
+    assertThat(done.steps()).extracting(Deed::kind).contains("promote", Chronicle.REMEMBER);
+    assertThat(done.phases().stream().mapToLong(Phase::millis).sum()).isEqualTo(done.millis());
+    awaitReady("demo");
+    assertThat(upm("topology", "demo"))
+        .contains("ToyReplication demo  Ready, epoch 2")
+        .contains("demo-1 takes writes")
+        .endsWith("exit 0");
+  }
+
+  @Test
+  void commandsSayWhatATopologyCanNotDo() {
+    units("demo-0", "demo-1");
+    create("demo", "no", "demo-0", "demo-1");
+    awaitReady("demo");
+
+    assertThat(upm("promote", "demo", "--to", "demo-1"))
+        .contains("a ToyReplication can't be told to promote a unit")
+        .endsWith("exit 1");
+    assertThat(upm("fence", "demo-1")).contains("can't be told to fence").endsWith("exit 1");
+    assertThat(upm("fence", "demo-0")).contains("demo-0 takes the writes").endsWith("exit 1");
+    assertThat(upm("switchover", "demo", "--to", "demo-7")).endsWith("exit 3");
+    assertThat(upm("switchover", "demo", "--to", "demo-1"))
+        .contains("demo-1 takes the writes")
+        .endsWith("exit 0");
+    annotate("demo", "compose-operator/skip-reconcile", "true");
+    await()
+        .untilAsserted(
+            () -> assertThat(condition("demo", "Paused")).isEqualTo("True SkipReconcile"));
+    assertThat(upm("switchover", "demo", "--to", "demo-0"))
+        .contains("is paused, so nothing would happen")
+        .endsWith("exit 1");
+  }
+}

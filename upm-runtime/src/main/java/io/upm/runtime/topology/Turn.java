@@ -1,0 +1,6 @@
+package io.upm.runtime.topology;
+
+import io.upm.spi.topology.Memory;
+
+/** The input of one reconciliation: the topology object, its plugin and its persisted state. */
+record Turn(TopologyResource object, ManagedTopology topology, Memory memory) {}

@@ -1,0 +1,120 @@
+package io.upm.runtime.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.upm.api.TestManifests;
+import io.upm.view.plan.PlanView.Fate;
+import io.upm.view.plan.PlanView.FieldChange;
+import io.upm.view.plan.PlanView.ObjectPlan;
+import io.upm.view.plan.PlanView.UnitPlan;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** From a set that is there and one that is wanted to what is told. */
+class PlanTest {
+  private final Forecasts forecasts = new Forecasts();
+
+  @Test
+  void tellsWhatAnotherVersionAndAParameterDo() {
+    ObjectPlan plan = forecasts.newVersionAndParameter();
+
+    assertThat(plan.units())
+        .extracting(UnitPlan::name, UnitPlan::fate, UnitPlan::turn)
+        .containsExactly(
+            org.assertj.core.groups.Tuple.tuple("db-0", Fate.REPLACED, 2),
+            org.assertj.core.groups.Tuple.tuple("db-1", Fate.REPLACED, 3),
+            org.assertj.core.groups.Tuple.tuple("db-2", Fate.REPLACED, 1));
+  }
+
+  @Test
+  void tellsThatAParameterReplacesNothing() {
+    ObjectPlan plan = forecasts.plan(Forecasts.TOPOLOGY, "spec/parameters={max_links: 7}");
+
+    assertThat(plan.units()).extracting(UnitPlan::fate).containsOnly(Fate.KEPT);
+    assertThat(plan.notes())
+        .contains("the configuration of units that go on is in force after: upm restart db");
+    assertThat(plan.files().getFirst().lines()).containsExactly("- links=0", "+ links=7");
+    assertThat(plan.files().getFirst().units()).containsExactly("db-0", "db-1", "db-2");
+  }
+
+  @Test
+  void tellsThatOtherResourcesReplaceNothing() {
+    ObjectPlan plan = forecasts.plan(Forecasts.TOPOLOGY, "spec/resources/limits/cpu='3'");
+
+    assertThat(plan.units()).extracting(UnitPlan::fate).containsOnly(Fate.RESIZED);
+  }
+
+  @Test
+  void tellsScalingAndPauseAndProblems() {
+    ObjectPlan more = forecasts.plan(Forecasts.TOPOLOGY, "spec/units=4");
+    assertThat(more.units().getLast()).isEqualTo(new UnitPlan("db-3", Fate.MADE, 1, ""));
+    assertThat(more.notes()).contains("volume claim db-3-data of 10Gi is made");
+    assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/units=2").units().getLast().fate())
+        .isEqualTo(Fate.REMOVED);
+    assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/pause=true", "spec/units=9").notes())
+        .containsExactly("nothing is done: spec.pause is true: set it to false to go on");
+    assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/version='9.9'").problems()).hasSize(1);
+  }
+
+  @Test
+  void tellsNewSets() {
+    var forecast =
+        new SetForecast(forecasts.world(TestManifests.set(Forecasts.TOPOLOGY), List.of()));
+
+    assertThat(forecast.units()).extracting(UnitPlan::fate).containsOnly(Fate.MADE);
+    assertThat(forecast.notes()).contains("Service db-headless-svc is made");
+  }
+
+  @Test
+  void hidesSecretValuesOfFields() throws IOException {
+    JsonNode one =
+        json(
+            """
+            {"kind":"UnitSet","spec":{"env":[{"name":"ADM_PASSWORD","value":"abc123"},\
+            {"name":"A","value":"1"}],"units":1},"status":{"x":1}}\
+            """);
+    JsonNode other =
+        json(
+            """
+            {"kind":"UnitSet","spec":{"env":[{"name":"ADM_PASSWORD","value":"def456"},\
+            {"name":"B","value":"2"}],"units":2},"status":{"x":2}}\
+            """);
+
+    assertThat(FieldChanges.between(one, other))
+        .containsExactly(
+            new FieldChange("spec.env[ADM_PASSWORD].value", "(hidden)", "(hidden)"),
+            new FieldChange("spec.env[A].name", "A", ""),
+            new FieldChange("spec.env[A].value", "1", ""),
+            new FieldChange("spec.env[B].name", "", "B"),
+            new FieldChange("spec.env[B].value", "", "2"),
+            new FieldChange("spec.units", "1", "2"));
+    assertThat(
+            FieldChanges.between(
+                json("{\"kind\":\"Secret\",\"data\":{\"a\":\"x\"}}"),
+                json("{\"kind\":\"Secret\",\"data\":{\"a\":\"y\"}}")))
+        .containsExactly(new FieldChange("data.a", "(hidden)", "(hidden)"));
+  }
+
+  @Test
+  void removesWhatTheLastManifestHad() throws IOException {
+    assertThat(
+            DryRun.mergePatch(
+                json("{\"spec\":{\"a\":1,\"b\":{\"c\":1,\"d\":2}}}"),
+                json("{\"spec\":{\"b\":{\"d\":3}}}")))
+        .isEqualTo(json("{\"spec\":{\"b\":{\"d\":3,\"c\":null},\"a\":null}}"));
+  }
+
+  @Test
+  void tellsLinesThatGoAndCome() {
+    assertThat(LineChanges.between("a\nb\nc\n", "a\nx\nc\nd\n"))
+        .containsExactly("- b", "+ x", "+ d");
+    assertThat(LineChanges.between("a\n", "a\n")).isEmpty();
+  }
+
+  private static JsonNode json(String text) throws IOException {
+    return new ObjectMapper().readTree(text);
+  }
+}

@@ -1,0 +1,48 @@
+package io.upm.runtime.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.api.TestManifests;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.testing.AcmeEngine;
+import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.config.ParameterType;
+import io.upm.view.plan.PlanView.FieldChange;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PluginForecastTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"max_links", "max-links", "Max_Links"})
+  void aDefaultDoesNotCountWhereTheSetHasAValue(String name) {
+    assertThat(changes("spec/parameters={%s: 5}".formatted(name))).isEmpty();
+    assertThat(changes("spec/parameters={}"))
+        .containsExactly(new FieldChange("default of max_links", "100", "200"));
+  }
+
+  private static List<FieldChange> changes(String edit) {
+    return new PluginForecast(TestManifests.set(edit), Optional.of(engine("100")), engine("200"))
+        .parameters();
+  }
+
+  /** Has one parameter, with that default. */
+  private static Engine engine(String value) {
+    var acme = new AcmeEngine();
+    var catalog =
+        ParameterCatalog.of(
+            List.of(
+                Parameter.named("max_links", ParameterType.INTEGER)
+                    .defaultValue(value)
+                    .describe("most links")));
+    return (Engine)
+        Proxy.newProxyInstance(
+            Engine.class.getClassLoader(),
+            new Class<?>[] {Engine.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("parameters") ? catalog : method.invoke(acme, arguments));
+  }
+}

@@ -1,0 +1,27 @@
+package io.upm.view;
+
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import java.util.List;
+
+/** What users made for a UnitSet beside it: objects that name it or one of its units. */
+public record Attached(
+    List<Backup> backups,
+    List<BackupSchedule> schedules,
+    List<Database> databases,
+    List<DatabaseUser> users,
+    List<GrpcCall> calls) {
+  public static final Attached NOTHING =
+      new Attached(List.of(), List.of(), List.of(), List.of(), List.of());
+
+  public Attached {
+    backups = List.copyOf(backups);
+    schedules = List.copyOf(schedules);
+    databases = List.copyOf(databases);
+    users = List.copyOf(users);
+    calls = List.copyOf(calls);
+  }
+}

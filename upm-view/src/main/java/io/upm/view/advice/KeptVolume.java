@@ -1,0 +1,31 @@
+package io.upm.view.advice;
+
+import io.upm.api.UnitStatus.ClaimStatus;
+import io.upm.view.Fields;
+import io.upm.view.advice.Trouble.Subject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Advises how a unit keeps a volume whose PVC is being deleted. Pure. */
+final class KeptVolume {
+  private KeptVolume() {}
+
+  /** Advises deleting the Pod only if status shows that none of the deleted PVCs has a volume. */
+  static String advice(Subject subject) {
+    List<ClaimStatus> deleted = subject.facts().deletedClaims();
+    if (deleted.isEmpty()) {
+      return Remedy.WAIT.about(subject);
+    }
+    String volumes =
+        deleted.stream()
+            .map(claim -> Fields.text(claim.volumeName()))
+            .filter(volume -> !volume.isEmpty())
+            .collect(Collectors.joining(" "));
+    String claims =
+        deleted.stream().map(claim -> "pvc/" + claim.name()).collect(Collectors.joining(" "));
+    return volumes.isEmpty()
+        ? Remedy.NEW_CLAIM.about(subject)
+        : Remedy.KEEP_VOLUME.about(subject, Map.of("VOLUMES", volumes, "CLAIMS", claims));
+  }
+}

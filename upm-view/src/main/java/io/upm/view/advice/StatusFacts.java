@@ -1,0 +1,38 @@
+package io.upm.view.advice;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.FailureCause;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitStatus.ClaimStatus;
+import io.upm.view.Fields;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The fields of an object's status that advice depends on, apart from its conditions.
+ *
+ * @param failureCause why a Unit's engine doesn't run
+ * @param deletedClaims a Unit's PVCs that are being deleted
+ * @param pluginId the plugin that manages the object; empty if unknown
+ */
+public record StatusFacts(
+    Optional<FailureCause> failureCause, List<ClaimStatus> deletedClaims, String pluginId) {
+
+  public static final StatusFacts NONE = new StatusFacts(Optional.empty(), List.of(), "");
+
+  public static StatusFacts of(HasMetadata object) {
+    if (object instanceof Unit unit && unit.getStatus() != null) {
+      return new StatusFacts(
+          FailureCause.of(unit.getStatus().failureCause()),
+          unit.getStatus().persistentVolumeClaim().stream()
+              .filter(claim -> ClaimStatus.TERMINATING.equals(claim.phase()))
+              .toList(),
+          "");
+    }
+    if (object instanceof UnitSet set && set.getStatus() != null) {
+      return new StatusFacts(Optional.empty(), List.of(), Fields.text(set.getStatus().pluginId()));
+    }
+    return NONE;
+  }
+}

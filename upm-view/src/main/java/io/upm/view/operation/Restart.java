@@ -1,0 +1,197 @@
+package io.upm.view.operation;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitStatus;
+import io.upm.view.ViewException;
+import io.upm.view.advice.WaitingRollout;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What a restart is, and how far it has come. Pure. */
+public final class Restart {
+  private final List<String> units;
+  private final Map<String, String> before;
+
+  private Restart(List<String> units, Map<String, String> before) {
+    this.units = List.copyOf(units);
+    this.before = Map.copyOf(before);
+  }
+
+  /**
+   * The restart of what is meant.
+   *
+   * @param force whether a unit is restarted though others are away
+   * @throws ViewException when it can't or shouldn't be done
+   */
+  public static Restart of(Target target, boolean force) {
+    List<Unit> meant = target.whole() ? ofSet(target) : ofUnit(target, force);
+    meant.forEach(unit -> keepVolumes(target, unit));
+    var uids = new HashMap<String, String>();
+    for (Unit unit : meant) {
+      target
+          .pod(unit)
+          .ifPresent(pod -> uids.put(unit.getMetadata().getName(), pod.getMetadata().getUid()));
+    }
+    return new Restart(meant.stream().map(unit -> unit.getMetadata().getName()).toList(), uids);
+  }
+
+  /** Names in the order in which they are expected to go. */
+  public List<String> units() {
+    return units;
+  }
+
+  /** Whether its Pod must be deleted, since nobody else replaces it. */
+  public static boolean needsDeletion(Target target) {
+    return !target.whole() && !target.replicasFirst().getFirst().getSpec().replacesPod();
+  }
+
+  public Patience.Look<Target> look(Target now) {
+    var back = new ArrayList<String>();
+    var under = new ArrayList<String>();
+    var awaited = new ArrayList<String>();
+    for (Unit unit : now.units()) {
+      String name = unit.getMetadata().getName();
+      if (!units.contains(name)) {
+        continue;
+      }
+      Optional<Pod> pod = now.pod(unit);
+      if (pod.isPresent() && isAnother(pod.get(), name) && serves(unit, pod.get())) {
+        back.add(name);
+      } else if (pod.isEmpty() || isAnother(pod.get(), name) || isEnding(pod.get())) {
+        under.add(name);
+      } else {
+        awaited(unit).ifPresent(awaited::add);
+      }
+    }
+    boolean done = back.size() == units.size();
+    if (!done && under.isEmpty()) {
+      now.set().flatMap(WaitingRollout::message).ifPresent(awaited::add);
+    }
+    String told =
+        "%d of %d restarted%s%s"
+            .formatted(
+                back.size(),
+                units.size(),
+                under.isEmpty() ? "" : ", " + String.join(", ", under) + " under way",
+                awaited.isEmpty() ? "" : "; " + String.join("; ", awaited));
+    return new Patience.Look<>(now, done, told);
+  }
+
+  /** Why its Pod is still the former one, where the runtime says so. */
+  private static Optional<String> awaited(Unit unit) {
+    return Optional.ofNullable(unit.getStatus())
+        .map(UnitStatus::waitingFor)
+        .map(
+            waiting -> "%s waits: %s".formatted(unit.getMetadata().getName(), waiting.predicate()));
+  }
+
+  private boolean isAnother(Pod pod, String unit) {
+    return !pod.getMetadata().getUid().equals(before.get(unit)) && !isEnding(pod);
+  }
+
+  private static boolean isEnding(Pod pod) {
+    return pod.getMetadata().getDeletionTimestamp() != null;
+  }
+
+  private static boolean serves(Unit unit, Pod pod) {
+    if (!unit.getSpec().running()) {
+      return true;
+    }
+    boolean ready =
+        pod.getStatus() != null
+            && pod.getStatus().getConditions().stream()
+                .anyMatch(one ->
+                    one.getType().equals(ConditionTypes.READY) && one.getStatus().equals("True"));
+    return ready && isReady(unit);
+  }
+
+  private static boolean isReady(Unit unit) {
+    return unit.getStatus() != null && unit.getStatus().phase() == UnitStatus.Phase.READY;
+  }
+
+  /**
+   * A volume whose claim was deleted is there for as long as its Pod.
+   *
+   * @throws ViewException when the unit has one
+   */
+  private static void keepVolumes(Target target, Unit unit) {
+    List<Condition> conditions =
+        unit.getStatus() == null ? List.of() : unit.getStatus().conditions();
+    if (Conditions.find(conditions, ConditionTypes.VOLUMES_KEPT)
+        .filter(kept -> Conditions.FALSE.equals(kept.getStatus()))
+        .isPresent()) {
+      String set = target.set().map(one -> one.getMetadata().getName()).orElse(target.name());
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "a volume claim of %s is being deleted, and the volume would go with the Pod. What to do:"
+                  .formatted(unit.getMetadata().getName())
+              + " upm status %s -n %s".formatted(set, target.namespace()));
+    }
+  }
+
+  private static List<Unit> ofSet(Target target) {
+    boolean paused = target.set().map(set -> set.getSpec()).map(UnitSetSpec::pause).orElse(false);
+    if (paused) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s is paused, so nothing would happen: upm resume %s"
+              .formatted(target.about(), target.name()));
+    }
+    List<String> names =
+        target.replicasFirst().stream().map(unit -> unit.getMetadata().getName()).toList();
+    if (target.strategy().onDelete()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s has updateStrategy.type OnDelete, so UPM replaces no Pod by itself: restart its units"
+                  .formatted(target.about())
+              + " one by one, in this order: upm restart "
+              + String.join(", upm restart ", names));
+    }
+    int partition = target.strategy().partition();
+    List<Unit> meant =
+        target.replicasFirst().stream()
+            .filter(unit -> UnitLabels.ordinal(unit) >= partition)
+            .toList();
+    if (meant.isEmpty()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "updateStrategy.rollingUpdate.partition of %s is %d, so no unit would be restarted: lower"
+                  .formatted(target.about(), partition)
+              + " it, or restart single units");
+    }
+    return meant;
+  }
+
+  private static List<Unit> ofUnit(Target target, boolean force) {
+    List<Unit> meant = target.replicasFirst();
+    List<String> away =
+        target.units().stream()
+            .filter(unit -> !Objects.equals(unit, meant.getFirst()))
+            .filter(unit -> unit.getSpec().running() && !isReady(unit))
+            .map(unit -> unit.getMetadata().getName())
+            .toList();
+    if (!away.isEmpty() && !force) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s isn't ready, so %s is not restarted as well; --force restarts it nevertheless"
+              .formatted(String.join(", ", away), target.name()));
+    }
+    if (target.needed().isPresent() && isReady(meant.getFirst()) && !force) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s is restarted only with --force now, because its cluster needs it: %s"
+              .formatted(target.name(), target.needed().get()));
+    }
+    return meant;
+  }
+}

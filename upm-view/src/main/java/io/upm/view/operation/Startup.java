@@ -1,0 +1,87 @@
+package io.upm.view.operation;
+
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Reasons;
+import io.upm.api.Unit;
+import io.upm.api.UnitStatus;
+import io.upm.view.Fields;
+import io.upm.view.ViewException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** How far units have come with being stopped or started. Pure. */
+public final class Startup {
+  private static final String STOPPED = "stopped";
+
+  private Startup() {}
+
+  /**
+   * Looks at some units.
+   *
+   * @param names which
+   * @param running whether they are to run
+   */
+  public static Patience.Look<Target> look(Target now, List<String> names, boolean running) {
+    List<Unit> units =
+        now.units().stream().filter(unit -> names.contains(unit.getMetadata().getName())).toList();
+    boolean done = units.stream().allMatch(unit -> isSo(unit, running));
+    String told =
+        units.stream()
+            .map(unit -> unit.getMetadata().getName() + " " + state(unit))
+            .collect(Collectors.joining(", "));
+    return new Patience.Look<>(now, done, told);
+  }
+
+  /**
+   * Units that wait for data that were lost, with what names these.
+   *
+   * @throws ViewException when none does: nobody accepts a loss that is still to come
+   */
+  public static SortedMap<String, String> withoutData(Target target) {
+    var lost = new TreeMap<String, String>();
+    for (Unit unit : target.replicasFirst()) {
+      dataClaim(unit.getStatus()).ifPresent(claim -> lost.put(unit.getMetadata().getName(), claim));
+    }
+    if (lost.isEmpty()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s has lost no data that it waits for: upm start %s"
+              .formatted(target.about(), target.name()));
+    }
+    return lost;
+  }
+
+  private static Optional<String> dataClaim(@Nullable UnitStatus status) {
+    return Optional.ofNullable(status)
+        .filter(one ->
+            Conditions.find(one.conditions(), ConditionTypes.READY)
+                .filter(ready -> Reasons.DATA_LOST.equals(ready.getReason()))
+                .isPresent())
+        .map(UnitStatus::dataClaim);
+  }
+
+  private static boolean isSo(Unit unit, boolean running) {
+    UnitStatus status = unit.getStatus();
+    if (status == null
+        || !Objects.equals(status.observedGeneration(), unit.getMetadata().getGeneration())) {
+      return false;
+    }
+    return running
+        ? status.phase() == UnitStatus.Phase.READY
+        : STOPPED.equals(status.processState());
+  }
+
+  private static String state(Unit unit) {
+    UnitStatus status = unit.getStatus();
+    if (status == null) {
+      return "new";
+    }
+    return status.phase() == UnitStatus.Phase.READY ? "ready" : Fields.text(status.processState());
+  }
+}

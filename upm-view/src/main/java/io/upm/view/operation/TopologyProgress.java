@@ -1,0 +1,98 @@
+package io.upm.view.operation;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.view.Fields;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Decides from a topology's status and its Services whether a command has taken effect. Pure.
+ *
+ * <p>A node's {@code ready} means that it is exactly as the spec wants it. A source that serves
+ * writes is not ready while it misses a replica, so the Services are checked as well.
+ *
+ * @param writers the ready endpoints of the Service for writes, by Pod name or address
+ * @param readers those of the Service for reads
+ */
+public record TopologyProgress(
+    GenericKubernetesResource topology, List<String> writers, List<String> readers) {
+
+  /** Whether a node is the source and has no problem. */
+  public boolean isReadySource(String name) {
+    return isSettledSource(name) && Boolean.TRUE.equals(node(name).get("ready"));
+  }
+
+  /** Whether a node is the source, answers the runtime, and gets the clients' writes. */
+  boolean servesWrites(String name) {
+    return isReadySource(name)
+        || (isSettledSource(name) && isObserved() && isReachable(name) && isAmong(writers, name));
+  }
+
+  /** The progress of a switchover or a promotion. */
+  public Patience.Look<TopologyProgress> ofTakeOver(String to) {
+    if (servesWrites(to)) {
+      String problem = Fields.text(node(to).get("problem"));
+      return done(to + " takes the writes" + (problem.isEmpty() ? "" : ", but " + problem));
+    }
+    // Until then, status describes the time before the request.
+    if (!isObserved() || Boolean.TRUE.equals(Fields.at(topology, "status", "ready"))) {
+      return waiting("until %s takes the writes".formatted(to));
+    }
+    String predicate = Fields.text(Fields.at(topology, "status", "waitingFor", "predicate"));
+    return waiting(
+        predicate.isEmpty()
+            ? Fields.text(Fields.at(topology, "status", "message"))
+            : "until " + predicate);
+  }
+
+  /** The progress of fencing. An unreachable unit is not waited for: it may never come back. */
+  public Patience.Look<TopologyProgress> ofFence(String unit) {
+    if (!isObserved()) {
+      return ofSpecChange();
+    }
+    if (!isReachable(unit)) {
+      return done("%s is unreachable; it is fenced as soon as it answers".formatted(unit));
+    }
+    return isAmong(readers, unit) || isAmong(writers, unit)
+        ? waiting("until no Service sends clients to " + unit)
+        : done("");
+  }
+
+  /** Done when the runtime has observed the current spec. */
+  public Patience.Look<TopologyProgress> ofSpecChange() {
+    return isObserved() ? done("") : waiting("until the runtime has seen the change");
+  }
+
+  private boolean isObserved() {
+    return Objects.equals(
+        topology.getMetadata().getGeneration(),
+        Fields.number(Fields.at(topology, "status", "observedGeneration")));
+  }
+
+  private boolean isSettledSource(String name) {
+    return name.equals(Fields.text(Fields.at(topology, "status", "source")))
+        && Fields.at(topology, "status", "intent") == null;
+  }
+
+  /** An unreachable node keeps its place in the Services, so they say nothing about it. */
+  private boolean isReachable(String name) {
+    return !node(name).isEmpty() && !"Unknown".equals(node(name).get("status"));
+  }
+
+  private boolean isAmong(List<String> endpoints, String name) {
+    return endpoints.contains(name) || endpoints.contains(Fields.text(node(name).get("host")));
+  }
+
+  private Map<?, ?> node(String name) {
+    return Fields.entries(Fields.at(topology, "status", "topology")).getOrDefault(name, Map.of());
+  }
+
+  private Patience.Look<TopologyProgress> done(String message) {
+    return new Patience.Look<>(this, true, message);
+  }
+
+  private Patience.Look<TopologyProgress> waiting(String message) {
+    return new Patience.Look<>(this, false, message);
+  }
+}

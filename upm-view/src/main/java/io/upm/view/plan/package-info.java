@@ -1,0 +1,3 @@
+/** The predicted effects of a change, as clients show them. */
+@org.jspecify.annotations.NullMarked
+package io.upm.view.plan;

@@ -1,0 +1,156 @@
+package io.upm.view.status;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupSpec;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.view.Attached;
+import io.upm.view.Fields;
+import io.upm.view.Kinds;
+import io.upm.view.Snapshot;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all that a status is made of. */
+public final class ClusterReader {
+  private final KubernetesClient client;
+
+  public ClusterReader(KubernetesClient client) {
+    this.client = client;
+  }
+
+  /**
+   * @throws io.fabric8.kubernetes.client.KubernetesClientException when the API server can't be
+   *     reached or refuses
+   */
+  public Snapshot read(String namespace, String name) {
+    Optional<UnitSet> set =
+        new Kinds(client).installed()
+            ? Optional.ofNullable(
+                client.resources(UnitSet.class).inNamespace(namespace).withName(name).get())
+            : Optional.empty();
+    List<Unit> units =
+        set.isEmpty()
+            ? List.of()
+            : client
+                .resources(Unit.class)
+                .inNamespace(namespace)
+                .withLabel(Names.LABEL_SET, name)
+                .list()
+                .getItems();
+    List<Pod> pods =
+        set.isEmpty()
+            ? List.of()
+            : client
+                .pods()
+                .inNamespace(namespace)
+                .withLabel(Names.LABEL_SET, name)
+                .list()
+                .getItems();
+    return new Snapshot(
+        set,
+        units,
+        pods,
+        topologies(namespace, name, set, units),
+        client.services().inNamespace(namespace).list().getItems(),
+        client.discovery().v1().endpointSlices().inNamespace(namespace).list().getItems(),
+        warnings(namespace, pods),
+        attached(namespace, name, units));
+  }
+
+  /** None where the user may not read events: the rest can be told all the same. */
+  private Map<String, String> warnings(String namespace, List<Pod> pods) {
+    if (pods.stream().noneMatch(PodWarnings::isStarting)) {
+      return Map.of();
+    }
+    try {
+      return PodWarnings.last(
+          pods,
+          client
+              .v1()
+              .events()
+              .inNamespace(namespace)
+              .withField("type", "Warning")
+              .list()
+              .getItems());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return Map.of();
+    }
+  }
+
+  private Attached attached(String namespace, String name, List<Unit> units) {
+    return new Attached(
+        of(Backup.class, namespace).stream()
+            .filter(backup -> isOf(backup.getSpec(), name, units))
+            .toList(),
+        of(BackupSchedule.class, namespace).stream()
+            .filter(schedule -> isOf(schedule.getSpec().backup(), name, units))
+            .toList(),
+        of(Database.class, namespace).stream()
+            .filter(database -> database.getSpec().unitSet().equals(name))
+            .toList(),
+        of(DatabaseUser.class, namespace).stream()
+            .filter(user -> user.getSpec().unitSet().equals(name))
+            .toList(),
+        of(GrpcCall.class, namespace).stream()
+            .filter(call -> isAmong(units, call.getSpec().targetUnit()))
+            .toList());
+  }
+
+  /** None where the kind isn't served, as by a runtime that is older than this command. */
+  private <T extends HasMetadata> List<T> of(Class<T> kind, String namespace) {
+    return new Kinds(client).all().containsKey(HasMetadata.getKind(kind))
+        ? client.resources(kind).inNamespace(namespace).list().getItems()
+        : List.of();
+  }
+
+  private static boolean isOf(BackupSpec spec, String set, List<Unit> units) {
+    return set.equals(spec.unitSet()) || isAmong(units, spec.unit());
+  }
+
+  private static boolean isAmong(List<Unit> units, @Nullable String name) {
+    return units.stream().anyMatch(unit -> unit.getMetadata().getName().equals(name));
+  }
+
+  private List<GenericKubernetesResource> topologies(
+      String namespace, String name, Optional<UnitSet> set, List<Unit> units) {
+    Set<String> unitNames =
+        units.stream().map(unit -> unit.getMetadata().getName()).collect(Collectors.toSet());
+    var found = new ArrayList<GenericKubernetesResource>();
+    for (ResourceDefinitionContext kind : new Kinds(client).topologies().values()) {
+      client.genericKubernetesResources(kind).inNamespace(namespace).list().getItems().stream()
+          .filter(object ->
+              object.getMetadata().getName().equals(name)
+                  || set.filter(owner -> owns(owner, object)).isPresent()
+                  || Fields.entries(Fields.at(object, "status", "topology")).keySet().stream()
+                      .anyMatch(unitNames::contains))
+          .forEach(found::add);
+    }
+    return found;
+  }
+
+  private static boolean owns(HasMetadata owner, HasMetadata object) {
+    return object.getMetadata().getOwnerReferences().stream()
+        .anyMatch(reference -> reference.getUid().equals(owner.getMetadata().getUid()));
+  }
+}

@@ -1,0 +1,70 @@
+package io.upm.view.status;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Unit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Why a Pod that has a node doesn't start: that a volume can't be mounted, or that it gets no
+ * network, the kubelet says in events only. Pure.
+ */
+final class PodWarnings {
+  /** What a Unit says for as long as nothing more is known of its Pod. */
+  private static final Set<String> UNEXPLAINED = Set.of("NoPod", "Connecting");
+
+  private PodWarnings() {}
+
+  /** Whether it has a node, and nothing of it runs yet. */
+  static boolean isStarting(Pod pod) {
+    return pod.getStatus() != null
+        && "Pending".equals(pod.getStatus().getPhase())
+        && pod.getSpec().getNodeName() != null;
+  }
+
+  /** What the last warning about each Pod that is starting says, by its name. */
+  static Map<String, String> last(List<Pod> pods, List<Event> warnings) {
+    Set<String> starting =
+        pods.stream()
+            .filter(PodWarnings::isStarting)
+            .map(pod -> pod.getMetadata().getUid())
+            .collect(Collectors.toSet());
+    var last = new HashMap<String, String>();
+    warnings.stream()
+        .filter(event -> starting.contains(event.getInvolvedObject().getUid()))
+        .filter(event -> event.getMessage() != null)
+        .sorted(Comparator.comparing(event -> Objects.toString(event.getLastTimestamp(), "")))
+        .forEach(event -> last.put(event.getInvolvedObject().getName(), event.getMessage()));
+    return last;
+  }
+
+  /** A Unit's conditions, with the warning where they don't say why the Pod doesn't start. */
+  static List<Condition> into(Map<String, String> warnings, Unit unit) {
+    List<Condition> conditions =
+        unit.getStatus() == null ? List.of() : unit.getStatus().conditions();
+    String warning = warnings.get(unit.getMetadata().getName());
+    return warning == null
+        ? conditions
+        : conditions.stream()
+            .map(condition -> isUnexplained(condition) ? because(condition, warning) : condition)
+            .toList();
+  }
+
+  private static boolean isUnexplained(Condition condition) {
+    return condition.getType().equals(ConditionTypes.AGENT_CONNECTED)
+        && UNEXPLAINED.contains(condition.getReason());
+  }
+
+  private static Condition because(Condition condition, String warning) {
+    return new ConditionBuilder(condition).withReason("PodNotRunning").withMessage(warning).build();
+  }
+}

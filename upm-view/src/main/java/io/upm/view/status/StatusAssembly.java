@@ -1,0 +1,233 @@
+package io.upm.view.status;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.api.BackupSchedule;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
+import io.upm.view.Fields;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.StatusView.Concern;
+import io.upm.view.StatusView.Subject;
+import io.upm.view.StatusView.TopologyRow;
+import io.upm.view.StatusView.UnitRow;
+import io.upm.view.advice.Causes;
+import io.upm.view.advice.Remedy;
+import io.upm.view.advice.StartingUnits;
+import io.upm.view.advice.StatusFacts;
+import io.upm.view.advice.Trouble;
+import io.upm.view.advice.WaitingRollout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** From what the API server said to what is shown. Pure. */
+public final class StatusAssembly {
+  private static final Set<String> PENDING_CHANGES =
+      Set.of("RollingOut", "ScalingOut", "ScalingIn");
+
+  private final Snapshot snapshot;
+  private final List<UnitRow> units;
+
+  private StatusAssembly(Snapshot snapshot) {
+    this.snapshot = snapshot;
+    this.units = new UnitRows(snapshot).rows();
+  }
+
+  /**
+   * @throws IllegalArgumentException when the snapshot holds nothing of that name
+   */
+  public static StatusView assemble(Snapshot snapshot) {
+    if (!snapshot.found()) {
+      throw new IllegalArgumentException("nothing found");
+    }
+    return new StatusAssembly(snapshot).view();
+  }
+
+  private StatusView view() {
+    return new StatusView(
+        snapshot.set().map(this::subject).orElseGet(this::topologySubject),
+        units,
+        snapshot.topologies().stream().map(StatusAssembly::topologyRow).toList(),
+        new ServiceRows(snapshot).rows(),
+        DeclaredRows.of(snapshot.attached()),
+        CallRows.of(snapshot.attached().calls()),
+        BackupRows.of(snapshot.attached().backups()),
+        concerns(),
+        warnings(),
+        /* proxy= */ null);
+  }
+
+  private Subject subject(UnitSet set) {
+    var spec = set.getSpec();
+    UnitSetStatus status = set.getStatus();
+    return new Subject(
+        set.getKind(),
+        set.getMetadata().getNamespace(),
+        set.getMetadata().getName(),
+        Trouble.unseen(set, observed(set)).isEmpty()
+            && isTrue(ConditionTypes.READY, conditions(set)),
+        spec.type(),
+        spec.version(),
+        spec.topology() == null ? "" : spec.topology().mode(),
+        spec.units(),
+        status == null ? 0 : status.readyUnits(),
+        spec.pause());
+  }
+
+  private Subject topologySubject() {
+    GenericKubernetesResource topology = snapshot.topologies().getFirst();
+    return new Subject(
+        topology.getKind(),
+        topology.getMetadata().getNamespace(),
+        topology.getMetadata().getName(),
+        isReady(topology),
+        "",
+        "",
+        Fields.text(Fields.at(topology, "spec", "mode")),
+        units.size(),
+        Math.toIntExact(units.stream().filter(UnitRow::ready).count()),
+        false);
+  }
+
+  private static TopologyRow topologyRow(GenericKubernetesResource topology) {
+    return new TopologyRow(
+        topology.getKind(),
+        topology.getMetadata().getName(),
+        isReady(topology),
+        Fields.text(Fields.at(topology, "status", "source")),
+        Stream.concat(
+                Stream.of(Fields.text(Fields.at(topology, "status", "message"))),
+                fencedNodes(topology).stream().map(node -> fenced(topology, node)))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; ")));
+  }
+
+  /** Somebody wants it so, and may have forgotten it since. */
+  private static String fenced(GenericKubernetesResource topology, String node) {
+    return Remedy.UNFENCE.about(Trouble.Subject.of(topology), Map.of("NAME", node));
+  }
+
+  private List<Concern> concerns() {
+    var concerns = new ArrayList<Concern>();
+    for (var unit : snapshot.units()) {
+      concerns.addAll(
+          Trouble.in(Trouble.Subject.of(unit), PodWarnings.into(snapshot.warnings(), unit), false));
+    }
+    var starting = new StartingUnits(snapshot);
+    for (GenericKubernetesResource topology : snapshot.topologies()) {
+      concernsOf(topology).stream().map(starting::spare).forEach(concerns::add);
+    }
+    for (BackupSchedule schedule : snapshot.attached().schedules()) {
+      var status = schedule.getStatus();
+      concerns.addAll(
+          Trouble.in(
+              Trouble.Subject.of(schedule),
+              status == null ? List.of() : status.conditions(),
+              false));
+    }
+    boolean explained = !concerns.isEmpty();
+    concerns.addAll(DeclaredRows.concerns(snapshot.attached()));
+    snapshot
+        .set()
+        .ifPresent(set -> {
+          concerns.addAll(Trouble.unseen(set, observed(set)));
+          concerns.addAll(
+              Trouble.in(
+                  Trouble.Subject.of(set),
+                  conditions(set),
+                  explained || !Trouble.unseen(set, observed(set)).isEmpty()));
+        });
+    return Causes.of(
+        concerns,
+        new Causes.SetState(
+            unready(), units.isEmpty() ? "" : units.getLast().name(), hasPendingChanges()));
+  }
+
+  private Set<String> unready() {
+    return units.stream()
+        .filter(unit -> !unit.ready())
+        .map(UnitRow::name)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether the set has changes that it can't roll out while a unit is not ready. */
+  private boolean hasPendingChanges() {
+    return snapshot
+        .set()
+        .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.PROGRESSING))
+        .filter(progressing -> PENDING_CHANGES.contains(Fields.text(progressing.getReason())))
+        .isPresent();
+  }
+
+  private List<String> warnings() {
+    return Stream.of(independentUnits(), snapshot.set().flatMap(WaitingRollout::message))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Units are no longer independent once a topology object of the user's own names them. */
+  private Optional<String> independentUnits() {
+    return snapshot
+        .set()
+        .filter(_ -> snapshot.topologies().isEmpty())
+        .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.INDEPENDENT_UNITS))
+        .map(condition -> Fields.text(condition.getMessage()));
+  }
+
+  private List<Concern> concernsOf(GenericKubernetesResource topology) {
+    var subject =
+        Trouble.Subject.of(topology)
+            .with(snapshot.set().map(StatusFacts::of).orElse(StatusFacts.NONE));
+    var concerns =
+        new ArrayList<>(
+            Trouble.unseen(
+                topology, Fields.number(Fields.at(topology, "status", "observedGeneration"))));
+    concerns.addAll(Trouble.waiting(subject, Fields.at(topology, "status", "waitingFor")));
+    concerns.addAll(Trouble.nodes(subject, Fields.at(topology, "status", "topology")));
+    concerns.addAll(Trouble.in(subject, Fields.conditions(topology), !concerns.isEmpty()));
+    return concerns;
+  }
+
+  private static boolean isReady(GenericKubernetesResource topology) {
+    return Boolean.TRUE.equals(Fields.at(topology, "status", "ready"))
+        && Objects.equals(
+            topology.getMetadata().getGeneration(),
+            Fields.number(Fields.at(topology, "status", "observedGeneration")));
+  }
+
+  private static boolean isTrue(String type, List<Condition> conditions) {
+    return conditions.stream()
+        .anyMatch(
+            condition -> condition.getType().equals(type) && "True".equals(condition.getStatus()));
+  }
+
+  private static List<Condition> conditions(UnitSet set) {
+    return set.getStatus() == null ? List.of() : set.getStatus().conditions();
+  }
+
+  private static @org.jspecify.annotations.Nullable Long observed(UnitSet set) {
+    return set.getStatus() == null ? null : set.getStatus().observedGeneration();
+  }
+
+  /** The names of the nodes that are fenced. */
+  private static List<String> fencedNodes(GenericKubernetesResource object) {
+    return Fields.at(object, "spec") instanceof Map<?, ?> spec
+        ? spec.values().stream()
+            .filter(List.class::isInstance)
+            .flatMap(items -> ((List<?>) items).stream())
+            .filter(item ->
+                item instanceof Map<?, ?> fields && Boolean.TRUE.equals(fields.get("isolated")))
+            .map(item -> Fields.text(((Map<?, ?>) item).get("name")))
+            .toList()
+        : List.of();
+  }
+}

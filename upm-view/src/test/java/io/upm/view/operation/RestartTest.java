@@ -1,0 +1,196 @@
+package io.upm.view.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.view.ViewException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class RestartTest {
+  @Test
+  void saysWhyTheRolloutOfAReadySetWaits() {
+    String status =
+        "status={conditions: [{type: Ready, status: '%s'}, {type: Progressing, status: 'True', reason: RollingOut, message: db-1 is needed}]}";
+    Target held = set(TestManifests.set(status.formatted("True")), "db-0");
+    Target unready = set(TestManifests.set(status.formatted("False")), "db-0");
+    Restart restart = Restart.of(held, false);
+
+    assertThat(restart.look(held).told()).endsWith("The rollout is waiting: db-1 is needed");
+    assertThat(restart.look(unready).told()).isEqualTo("0 of 3 restarted");
+  }
+
+  @Test
+  void restartsASetReplicasFirst() {
+    Restart restart = Restart.of(set(TestManifests.set(), "db-2"), false);
+
+    assertThat(restart.units()).containsExactly("db-1", "db-0", "db-2");
+  }
+
+  @Test
+  void isDoneWhenEachPodIsAnotherAndReady() {
+    Target before = set(TestManifests.set(), "db-0");
+    Restart restart = Restart.of(before, false);
+
+    assertThat(restart.look(before).done()).isFalse();
+    assertThat(restart.look(before).told()).isEqualTo("0 of 3 restarted");
+    var oneAway = with(before, List.of(pod(0, "a", true), pod(1, "a", true)));
+    assertThat(restart.look(oneAway).told()).isEqualTo("0 of 3 restarted, db-2 under way");
+    var oneBack = with(before, List.of(pod(0, "a", true), pod(1, "b", false), pod(2, "b", true)));
+    assertThat(restart.look(oneBack).told()).isEqualTo("1 of 3 restarted, db-1 under way");
+    var all = with(before, List.of(pod(0, "b", true), pod(1, "b", true), pod(2, "b", true)));
+    assertThat(restart.look(all).done()).isTrue();
+  }
+
+  @Test
+  void leavesUnitsBelowThePartitionAlone() {
+    UnitSet set = TestManifests.set("spec/updateStrategy={rollingUpdate: {partition: 2}}");
+
+    assertThat(Restart.of(set(set, "db-0"), false).units()).containsExactly("db-2");
+  }
+
+  @Test
+  void refusesWhatWouldNotHappen() {
+    refuses("spec/pause=true", "UnitSet db is paused, so nothing would happen: upm resume db");
+    refuses(
+        "spec/updateStrategy={type: OnDelete}",
+        "restart its units one by one, in this order: upm restart db-2, upm restart db-1");
+    refuses("spec/updateStrategy={rollingUpdate: {partition: 3}}", "is 3, so no unit would be");
+  }
+
+  @Test
+  void restartsNoUnitThatItsClusterNeedsUnlessForced() {
+    Target all = set(TestManifests.set(), "db-0");
+    var needed =
+        new Target(
+            "demo",
+            "db-2",
+            all.set(),
+            false,
+            all.units(),
+            all.pods(),
+            "db-0",
+            Optional.of("it has the only copy"));
+
+    assertThatThrownBy(() -> Restart.of(needed, false))
+        .hasMessageContaining("only with --force")
+        .hasMessageEndingWith("it has the only copy");
+    assertThat(Restart.of(needed, true).units()).containsExactly("db-2");
+  }
+
+  @Test
+  void restartsNoUnitWhileAnotherIsAwayUnlessForced() {
+    Target whole = set(TestManifests.set(), "db-0");
+    Unit away = unit(1, "Running");
+    var target =
+        new Target(
+            "demo",
+            "db-2",
+            whole.set(),
+            false,
+            List.of(unit(0, "Ready"), away, unit(2, "Ready")),
+            whole.pods(),
+            "db-0");
+
+    assertThatThrownBy(() -> Restart.of(target, false))
+        .hasMessage(
+            "db-1 isn't ready, so db-2 is not restarted as well; --force restarts it nevertheless");
+    assertThat(Restart.of(target, true).units()).containsExactly("db-2");
+  }
+
+  @Test
+  void keepsThePodOfAVolumeWhoseClaimIsBeingDeleted() {
+    Target whole = set(TestManifests.set(), "db-0");
+    Unit leaving =
+        unit(1, "Ready, conditions: [{type: VolumesKept, status: 'False', reason: BeingDeleted}]");
+    var units = List.of(unit(0, "Ready"), leaving, unit(2, "Ready"));
+
+    for (boolean asSet : List.of(true, false)) {
+      var target =
+          new Target(
+              "shop", asSet ? "db" : "db-1", whole.set(), asSet, units, whole.pods(), "db-0");
+      assertThatThrownBy(() -> Restart.of(target, true))
+          .hasMessageStartingWith("a volume claim of db-1 is being deleted")
+          .hasMessageEndingWith("upm status db -n shop");
+    }
+  }
+
+  @Test
+  void saysWhatAUnitWaitsFor() {
+    Target before = set(TestManifests.set(), "db-0");
+    Unit waiting = unit(2, "Ready, waitingFor: {predicate: room on its node}");
+    var now =
+        new Target(
+            "demo",
+            "db",
+            before.set(),
+            true,
+            List.of(unit(0, "Ready"), unit(1, "Ready"), waiting),
+            before.pods(),
+            "db-0");
+
+    assertThat(Restart.of(before, false).look(now).told())
+        .isEqualTo("0 of 3 restarted; db-2 waits: room on its node");
+  }
+
+  private static void refuses(String change, String why) {
+    assertThatThrownBy(() -> Restart.of(set(TestManifests.set(change), "db-0"), false))
+        .isInstanceOf(ViewException.class)
+        .hasMessageContaining(why);
+  }
+
+  private static Target set(UnitSet set, String source) {
+    return new Target(
+        "demo",
+        "db",
+        Optional.of(set),
+        true,
+        IntStream.range(0, 3).mapToObj(ordinal -> unit(ordinal, "Ready")).toList(),
+        IntStream.range(0, 3).mapToObj(ordinal -> pod(ordinal, "a", true)).toList(),
+        source);
+  }
+
+  private static Target with(Target target, List<Pod> pods) {
+    return new Target(
+        target.namespace(),
+        target.name(),
+        target.set(),
+        target.whole(),
+        target.units(),
+        pods,
+        target.source());
+  }
+
+  private static Unit unit(int ordinal, String phase) {
+    return TestManifests.unit(
+        """
+        kind: Unit
+        metadata: {name: db-%1$d, namespace: demo, generation: 1}
+        spec: {template: {spec: {containers: [{name: acme}]}}}
+        status: {observedGeneration: 1, phase: %2$s}
+        """
+            .formatted(ordinal, phase));
+  }
+
+  private static Pod pod(int ordinal, String uid, boolean ready) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withName("db-" + ordinal)
+        .withUid(uid + ordinal)
+        .endMetadata()
+        .withNewStatus()
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus(ready ? "True" : "False")
+        .endCondition()
+        .endStatus()
+        .build();
+  }
+}

@@ -1,0 +1,238 @@
+package io.upm.view.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.upm.api.Conditions;
+import io.upm.view.Attached;
+import io.upm.view.Fields;
+import io.upm.view.Snapshot;
+import io.upm.view.Snapshots;
+import io.upm.view.StatusView;
+import io.upm.view.StatusView.Concern;
+import io.upm.view.StatusView.ServiceRow;
+import io.upm.view.StatusView.UnitRow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StatusAssemblyTest {
+  @Test
+  void healthySetHasNoConcerns() {
+    StatusView view = StatusAssembly.assemble(Snapshots.healthy());
+
+    assertThat(view.concerns()).isEmpty();
+    assertThat(view.healthy()).isTrue();
+    assertThat(view.subject())
+        .isEqualTo(
+            new StatusView.Subject(
+                "UnitSet", "shop", "orders", true, "engine", "8.0.33", "semi_sync", 2, 2, false));
+  }
+
+  @Test
+  void unitsComeInOrderWithWhatTheirTopologyObserved() {
+    StatusView view = StatusAssembly.assemble(Snapshots.healthy());
+
+    assertThat(view.units())
+        .extracting(UnitRow::name, UnitRow::role, UnitRow::lagSeconds, UnitRow::position)
+        .containsExactly(
+            tuple("orders-0", "Source", null, "1-90"), tuple("orders-1", "Replica", 2L, "1-88"));
+    UnitRow second = view.units().get(1);
+    assertThat(second.restarts()).isEqualTo(3);
+    assertThat(second.plugin()).isEqualTo("engine@0.1.0");
+    assertThat(second.volumes()).containsExactly(new StatusView.VolumeRow("data", "10Gi", "Bound"));
+  }
+
+  @Test
+  void servicesAreThoseOfTheSetItsUnitsAndItsTopologyByRoleFirst() {
+    StatusView view = StatusAssembly.assemble(Snapshots.healthy());
+
+    assertThat(view.services())
+        .containsExactly(
+            new ServiceRow(
+                "orders-readwrite", "ClusterIP", "10.80.0.11:3306", "", List.of("orders-0")),
+            new ServiceRow(
+                "orders-readonly",
+                "NodePort",
+                "10.80.0.12:3306, node port 30306",
+                "",
+                List.of("orders-1")),
+            new ServiceRow(
+                "orders-1-svc", "ClusterIP", "10.80.0.13:3306", "orders-1", List.of("192.0.2.77")),
+            new ServiceRow(
+                "orders-headless-svc",
+                "ClusterIP",
+                "orders-headless-svc.shop:3306",
+                "",
+                List.of()));
+  }
+
+  @Test
+  void aFencedUnitIsToldWithTheWayBack() {
+    Snapshot snapshot = Snapshots.healthy();
+    snapshot
+        .topologies()
+        .getFirst()
+        .setAdditionalProperty(
+            "spec", Map.of("replica", List.of(Map.of("name", "orders-1", "isolated", true))));
+    StatusView view = StatusAssembly.assemble(snapshot);
+
+    assertThat(view.topologies().getFirst().message())
+        .isEqualTo("all 2 nodes as wanted; orders-1 is fenced until: upm unfence orders-1 -n shop");
+    assertThat(view.healthy()).as("somebody wants it so").isTrue();
+  }
+
+  @Test
+  void aCrashedUnitIsToldOnceWithItsCause() {
+    StatusView view = StatusAssembly.assemble(Snapshots.crashed());
+
+    assertThat(view.concerns())
+        .extracting(Concern::about, Concern::condition, Concern::reason)
+        .containsExactly(
+            tuple("Unit orders-1", "EngineRunning=False", "Crashed"),
+            tuple("Replication orders", Concern.WAITING, "orders-1 answers"));
+    assertThat(view.concerns().getFirst().advice()).contains("upm logs orders-1 -n shop");
+    assertThat(view.units().get(1).state()).isEqualTo("crashed");
+  }
+
+  @Test
+  void saysWhatTheKubeletSaysInEventsOnly() {
+    Snapshot snapshot = Snapshots.crashed();
+    reason(snapshot, "AgentConnected", "NoPod");
+    Conditions.find(snapshot.units().get(1).getStatus().conditions(), "AgentConnected")
+        .orElseThrow()
+        .setStatus("False");
+    var warned = Snapshots.warned(snapshot, Map.of("orders-1", "configmap \"c\" not found"));
+
+    assertThat(StatusAssembly.assemble(warned).concerns())
+        .anySatisfy(concern -> {
+          assertThat(concern.message()).isEqualTo("configmap \"c\" not found");
+          assertThat(concern.advice()).startsWith("Make configmap c, or name another one");
+        });
+  }
+
+  @Test
+  void whatATopologyWaitsForComesWithDeadlineAndAdvice() {
+    Snapshot snapshot = Snapshots.crashed();
+    waiting(snapshot).put("predicate", "somebody answers");
+    Concern waiting = StatusAssembly.assemble(snapshot).concerns().get(1);
+
+    assertThat(waiting.since()).isEqualTo(Instant.parse("2026-03-01T11:59:30Z"));
+    assertThat(waiting.deadline()).isEqualTo(Instant.parse("2026-03-01T12:04:30Z"));
+    assertThat(waiting.advice()).isEqualTo("Start orders-1, or take it out of the set.");
+  }
+
+  @Test
+  void nobodyIsAdvisedToGiveUpWhatAStartingUnitMayHave() {
+    String loss = "upm promote --to orders-0 --accept-data-loss";
+    Snapshot snapshot = Snapshots.crashed();
+    waiting(snapshot).put("unblock", loss);
+
+    String typed = "upm promote orders --to orders-0 --accept-data-loss -n shop";
+    assertThat(StatusAssembly.assemble(snapshot).concerns().get(1).advice()).isEqualTo(typed);
+
+    reason(snapshot, "Ready", "EngineNotReady");
+    reason(snapshot, "EngineRunning", "Starting");
+    assertThat(StatusAssembly.assemble(snapshot).concerns())
+        .allSatisfy(concern -> assertThat(concern.advice()).doesNotContain("--accept-data-loss"));
+
+    Conditions.find(snapshot.set().orElseThrow().getStatus().conditions(), "Degraded")
+        .orElseThrow()
+        .setStatus("True");
+    assertThat(StatusAssembly.assemble(snapshot).concerns())
+        .as("it has been starting for too long")
+        .anySatisfy(concern -> assertThat(concern.advice()).isEqualTo(typed));
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Map<String, Object> waiting(Snapshot snapshot) {
+    return (Map<String, Object>)
+        Objects.requireNonNull(Fields.at(snapshot.topologies().getFirst(), "status", "waitingFor"));
+  }
+
+  private static void reason(Snapshot snapshot, String condition, String reason) {
+    Conditions.find(snapshot.units().get(1).getStatus().conditions(), condition)
+        .orElseThrow()
+        .setReason(reason);
+  }
+
+  @Test
+  void aSetThatTheRuntimeHasNotSeenIsNotReady() {
+    var set = Snapshots.set("set.yaml");
+    set.getMetadata().setGeneration(3L);
+
+    StatusView view = StatusAssembly.assemble(Snapshots.of(set));
+
+    assertThat(view.healthy()).isFalse();
+    assertThat(view.concerns())
+        .singleElement()
+        .satisfies(
+            concern -> assertThat(concern.reason()).isEqualTo("the runtime sees generation 3"));
+  }
+
+  @Test
+  void aSetWithoutStatusIsNotReady() {
+    var set = Snapshots.set("set.yaml");
+    set.setStatus(null);
+
+    StatusView view = StatusAssembly.assemble(Snapshots.of(set));
+
+    assertThat(view.subject().ready()).isFalse();
+    assertThat(view.concerns()).hasSize(1);
+  }
+
+  @Test
+  void aTopologyWithoutUnitsIsShownByItself() {
+    StatusView view = StatusAssembly.assemble(Snapshots.external());
+
+    assertThat(view.healthy()).isTrue();
+    assertThat(view.subject().kind()).isEqualTo("Replication");
+    assertThat(view.units())
+        .extracting(UnitRow::name, UnitRow::role, UnitRow::node)
+        .containsExactly(
+            tuple("db1", "Source", "192.0.2.11:3306"), tuple("db2", "Replica", "192.0.2.12:3306"));
+  }
+
+  @Test
+  void aUserThatWaitsIsToldAndHidesNothing() {
+    StatusView view = StatusAssembly.assemble(Snapshots.attached());
+
+    assertThat(view.declared())
+        .containsExactly(new StatusView.DeclaredRow("DatabaseUser", "reader", "app", false));
+    assertThat(view.concerns())
+        .extracting(Concern::about, Concern::condition, Concern::reason)
+        .containsExactly(tuple("DatabaseUser reader", "Ready=False", "Waiting"));
+    assertThat(view.subject().ready()).isTrue();
+  }
+
+  @Test
+  void ofCallsThoseThatHaveNotEndedAreShown() {
+    StatusView view = StatusAssembly.assemble(Snapshots.attached());
+
+    assertThat(view.calls())
+        .containsExactly(
+            new StatusView.CallRow(
+                "orders-0-dump", "orders-0", "logical-backup", true, 40, 9L, "dumps"),
+            new StatusView.CallRow("orders-0-next", "orders-0", "verify", false, null, null, ""));
+  }
+
+  @Test
+  void nothingFoundIsNothingToShow() {
+    var empty =
+        new Snapshot(
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Attached.NOTHING);
+
+    assertThatIllegalArgumentException().isThrownBy(() -> StatusAssembly.assemble(empty));
+  }
+}
