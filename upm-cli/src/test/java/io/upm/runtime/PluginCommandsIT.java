@@ -35,7 +35,7 @@ class PluginCommandsIT extends TwoVersions {
     assertThat(run("install", scene.id(), "1.0.0", "--source", scene.source()))
         .as(err.toString())
         .isZero();
-    assertThat(err.toString()).contains("version 1.0.0 serves");
+    assertThat(err.toString()).contains("version 1.0.0 is active");
     assertThat(run("list")).isZero();
     assertThat(row("1.0.0")).contains("toy", "Active", " 0 ");
 

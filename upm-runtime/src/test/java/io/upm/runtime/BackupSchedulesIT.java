@@ -113,7 +113,7 @@ class BackupSchedulesIT {
                 .containsExactly(
                     "False",
                     "Invalid",
-                    "spec.timeZone: \"Mars\" is not allowed: a name of the IANA time zones, such as"
+                    "spec.timeZone: \"Mars\" is not allowed: an IANA time zone name, such as"
                         + " Europe/Berlin; spec.schedule: \"0 2 * * 8\" is not allowed: five fields,"
                         + " minute, hour, day of the month, month and day of the week, such as"
                         + " \"0 2 * * *\", or @hourly, @daily, @weekly, @monthly or @yearly"));

@@ -90,7 +90,7 @@ class BackupsIT {
 
     scene.restart();
     // A new process knows nothing of it: the agent lost it with the pretended ones.
-    assertThat(awaitPhase("whole", Phase.FAILED).message()).contains("how far it came");
+    assertThat(awaitPhase("whole", Phase.FAILED).message()).contains("its progress is unknown");
 
     make("again", "unit: solo-0, parameters: {shelf: top, how: slow}, secretRef: {name: keys}");
     awaitOperation(awaitCall("again", "")).succeed("it is copied", VALUES);
@@ -124,11 +124,11 @@ class BackupsIT {
   void whatIsBadIsSaidInOneSentence() {
     make("polished", "unit: solo-0, action: polish");
     assertThat(awaitPhase("polished", Phase.FAILED).message())
-        .isEqualTo("spec.action: \"polish\" is not allowed: one that makes backups: copy");
+        .isEqualTo("spec.action: \"polish\" is not allowed: a backup action: copy");
 
     make("foreign", "unit: solo-0, type: other");
     assertThat(awaitPhase("foreign", Phase.FAILED).message())
-        .isEqualTo("spec.type: \"other\" is not allowed: \"acme\", which Unit solo-0 is");
+        .isEqualTo("spec.type: \"other\" is not allowed: \"acme\", the type of Unit solo-0");
 
     assertThatThrownBy(() -> make("both", "unit: solo-0, unitSet: orders"))
         .isInstanceOf(KubernetesClientException.class)
@@ -145,7 +145,7 @@ class BackupsIT {
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(Objects.requireNonNull(status("early")).message())
-                .isEqualTo("waits that a Unit of UnitSet nobody is ready"));
+                .isEqualTo("waiting until a Unit of UnitSet nobody is ready"));
     assertStays("early");
 
     discard("early");

@@ -122,7 +122,7 @@ class CanaryIT {
     scene.awaitRollout(RolloutPhase.CANARY);
     awaitVersions(first, "1.1.0", "1.0.0");
     scene.awaitReady(
-        "Unknown", "Canary", "version 1.1.0 serves %d UnitSets first".formatted(FIRST));
+        "Unknown", "Canary", "version 1.1.0 is a canary on %d UnitSets".formatted(FIRST));
     assertThat(scene.rollout().unitSets()).isEqualTo(FIRST);
     assertThat(scene.entry("1.1.0").unitSets()).isEqualTo(FIRST);
     assertThat(scene.entry("1.0.0").unitSets()).isEqualTo(REST);
@@ -168,7 +168,7 @@ class CanaryIT {
     scene.awaitRollout(RolloutPhase.ROLLED_BACK);
 
     assertThat(scene.rollout().reason()).contains("parameters failed in", "no parameters of 1.2.3");
-    scene.awaitReady("False", "RolledBack", "version 1.2.0 was taken back");
+    scene.awaitReady("False", "RolledBack", "version 1.2.0 was rolled back");
     assertThat(scene.status().version()).isEqualTo("1.1.0");
     awaitVersions(Set.of(), "", "1.1.0");
     scene.awaitPhase("1.2.0", Phase.RECLAIMED);
@@ -194,7 +194,7 @@ class CanaryIT {
     scene.awaitRollout(RolloutPhase.ROLLED_BACK);
     // The first may be more than five percent already.
     assertThat(scene.rollout().reason())
-        .matches("[1-4] of its [0-9]+ calls failed, and 5 percent may");
+        .matches("[1-4] of its [0-9]+ calls failed, and the budget is 5 percent");
     awaitVersions(Set.of(), "", "1.1.0");
   }
 
@@ -202,7 +202,7 @@ class CanaryIT {
   @Order(5)
   void waitsForAUnitSetThatTriesItAndServesAllWhenTheBudgetIsKept() {
     roll("1.4.0", new RolloutSpec(null, null, LATER, "5s", 60));
-    scene.awaitReady("Unknown", "Canary", "no UnitSet tries version 1.4.0");
+    scene.awaitReady("Unknown", "Canary", "no UnitSet uses the canary version 1.4.0");
     assertThat(Objects.requireNonNull(scene.status().waitingFor()).unblock())
         .contains("spec.rollout");
     String set = one(first);

@@ -99,7 +99,8 @@ class GrpcCallsIT {
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(message("second"))
-                .isEqualTo("waits that GrpcCall first has ended: one at a time for each Unit"));
+                .isEqualTo(
+                    "waiting until GrpcCall first has ended: a Unit runs one call at a time"));
     assertThat(operation("second", 1)).isEmpty();
 
     first.succeed("done");
@@ -130,7 +131,7 @@ class GrpcCallsIT {
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(message("early")).isEqualTo("waits that there is a Unit later"));
+            () -> assertThat(message("early")).isEqualTo("waiting until there is a Unit later"));
 
     scene.cluster().applyUnit("later");
 
@@ -165,7 +166,7 @@ class GrpcCallsIT {
     make("late", "deadlineSeconds: 10");
     awaitOperation("late", 1);
     GrpcCallStatus late = awaitPhase("late", Phase.FAILED);
-    assertThat(late.message()).isEqualTo("its deadline of 10 s is over");
+    assertThat(late.message()).isEqualTo("its deadline of 10 s has expired");
   }
 
   /** Its end is about to be written when it is deleted and made anew. */
@@ -199,7 +200,7 @@ class GrpcCallsIT {
     make("foreign", "type: other");
     assertThat(awaitPhase("foreign", Phase.FAILED).message())
         .isEqualTo(
-            "spec.type: \"other\" is not allowed: \"acme\", which Unit %s is".formatted(unit));
+            "spec.type: \"other\" is not allowed: \"acme\", the type of Unit %s".formatted(unit));
 
     assertThatThrownBy(() -> patch("bad", "{\"spec\":{\"action\":\"polish\"}}"))
         .isInstanceOf(KubernetesClientException.class)
@@ -215,7 +216,7 @@ class GrpcCallsIT {
 
     scene.restart();
 
-    assertThat(awaitPhase("lost", Phase.FAILED).message()).contains("how far it came is not known");
+    assertThat(awaitPhase("lost", Phase.FAILED).message()).contains("its progress is unknown");
     assertThat(operation("lost", 1)).isEmpty();
   }
 

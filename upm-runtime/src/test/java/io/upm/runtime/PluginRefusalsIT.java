@@ -35,7 +35,7 @@ class PluginRefusalsIT extends TwoVersions {
 
     scene.start();
 
-    scene.awaitReady("False", "DigestMismatch", "sha256:", "fetched first");
+    scene.awaitReady("False", "DigestMismatch", "sha256:", "first fetched");
     assertThat(scene.serving()).isEmpty();
   }
 
@@ -132,7 +132,7 @@ class PluginRefusalsIT extends TwoVersions {
 
       refused("1.3.0", "NarrowsKind", "Toy" + suffix + ": spec.misbehave is gone");
       // And one that knows nothing of the kind at all.
-      refused("1.1.0", "NarrowsKind", "kind Toy" + suffix + " is gone");
+      refused("1.1.0", "NarrowsKind", "kind Toy" + suffix + " is removed");
       assertThat(scene.serving()).contains("1.2.0");
     } finally {
       scene.cluster().client().resource(definition).delete();

@@ -170,12 +170,12 @@ class ProvisionIT {
 
     awaitReason(Database.class, "second", "Invalid");
     assertThat(message(Database.class, "second"))
-        .isEqualTo("spec.name: \"page\" is not allowed: Database first declares it already");
+        .isEqualTo("spec.name: \"page\" is not allowed: Database first already declares it");
     makeUser("guest", "", SET, "none");
     makeUser("guest-from-anywhere", "name: guest, host: '%'", SET, "none");
     awaitReason(DatabaseUser.class, "guest-from-anywhere", "Invalid");
     assertThat(message(DatabaseUser.class, "guest-from-anywhere"))
-        .endsWith("DatabaseUser guest declares it already");
+        .endsWith("DatabaseUser guest already declares it");
     assertThatThrownBy(() -> patch(Database.class, "first", "{\"spec\":{\"name\":\"other\"}}"))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("can't be changed: make another Database");
@@ -194,10 +194,10 @@ class ProvisionIT {
 
     awaitReason(DatabaseUser.class, "early", "Waiting");
     assertThat(message(DatabaseUser.class, "early"))
-        .isEqualTo("waits that UnitSet nobody has a Unit");
+        .isEqualTo("waiting until UnitSet nobody has a Unit");
     awaitReason(DatabaseUser.class, "locked", "Waiting");
     assertThat(message(DatabaseUser.class, "locked"))
-        .isEqualTo("waits that there is a Secret nothing with a value for the key app");
+        .isEqualTo("waiting until there is a Secret nothing with a value for the key app");
     assertStays(DatabaseUser.class, "locked");
     object(DatabaseUser.class, "early").delete();
     awaitGone(DatabaseUser.class, "early");

@@ -60,7 +60,7 @@ class TrialIT {
     awaitOperation("db-0").succeed("copied", Map.of("backup", "s3://shelf/2/"));
     assertThat(awaitTrial("second", TrialStatus.Phase.PENDING).message())
         .isEqualTo(
-            "waits for the end of the trial of Backup first: there is one at a time in a"
+            "waiting for the test restore of Backup first: only one runs at a time in a"
                 + " namespace");
 
     scene.restartBesideAgents();
@@ -75,7 +75,7 @@ class TrialIT {
     checking.succeed("3 pages are sound", Map.of("pages", "3"));
 
     TrialStatus trial = awaitTrial("first", TrialStatus.Phase.SUCCEEDED);
-    assertThat(trial.message()).isEqualTo("came back and is sound: 3 pages are sound");
+    assertThat(trial.message()).isEqualTo("restored and verified: 3 pages are sound");
     assertThat(trial.checked()).isEqualTo(Map.of("pages", "3"));
     assertThat(trial.restoreSeconds()).isNotNull();
     assertThat(scene.names(UnitSet.class)).doesNotContain(set);
@@ -87,7 +87,7 @@ class TrialIT {
     String next = set("second");
     awaitOperation(next + "-0").fail("there is no such backup", false);
     assertThat(awaitTrial("second", TrialStatus.Phase.FAILED).message())
-        .isEqualTo("can't be restored: there is no such backup");
+        .isEqualTo("the restore failed: there is no such backup");
     assertThat(claims(next)).isEmpty();
     assertThat(scene.names(UnitSet.class)).containsExactly("db");
     await()

@@ -33,23 +33,25 @@ import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes channels to agents. All share two event loop threads and the runtime's certificate, which
- * is renewed when a channel is made after it became due.
+ * Creates gRPC channels to agents. They share two event loop threads and the runtime's certificate,
+ * which is renewed when a channel is created after its renewal time.
  */
 final class AgentChannels implements AutoCloseable {
-  /** What agents call themselves and where they listen. */
+  /** The gRPC port of agents. */
   static final int PORT = 2214;
 
   private static final int EVENT_LOOPS = 2;
   private static final int CONNECT_MILLIS = 2000;
 
-  /** More than any report; a fixed one, as finding the best costs a ping for each message. */
+  /**
+   * Larger than any report. It is fixed, because automatic window sizing costs a ping per message.
+   */
   private static final int WINDOW_BYTES = 256 << 10;
 
-  /** Seconds without traffic before the kernel asks whether the other end is there, and between. */
+  /** The idle time before the first TCP keepalive probe, and the interval between probes. */
   private static final int PROBE_SECONDS = 1;
 
-  /** So many unanswered: with the first pause, a node that is cut off is noticed in 3 s. */
+  /** With this many unanswered probes, a partitioned node is detected in 3 s. */
   private static final int PROBES = 2;
 
   private record Identity(SslContext context, Instant renewAfter) {}
@@ -66,7 +68,7 @@ final class AgentChannels implements AutoCloseable {
   private @Nullable Identity identity;
 
   /**
-   * @param beforeCall waits until agents may be called
+   * @param beforeCall blocks until agents may be called
    */
   AgentChannels(
       CertificateAuthority authority, InstantSource clock, int port, Runnable beforeCall) {
@@ -85,10 +87,9 @@ final class AgentChannels implements AutoCloseable {
   }
 
   /**
-   * A channel that talks to the agent of this Unit and to no other: whoever answers must have the
-   * Unit's certificate.
+   * Opens a channel to this Unit's agent. The server must present the Unit's certificate.
    *
-   * @throws IllegalArgumentException when the address isn't one
+   * @throws IllegalArgumentException if the address is not an IP address
    */
   ManagedChannel open(UnitKey unit, AgentTarget target) {
     var address = new InetSocketAddress(InetAddress.ofLiteral(target.address()), port);
@@ -130,7 +131,7 @@ final class AgentChannels implements AutoCloseable {
     }
   }
 
-  /** The JDK's TLS, as the native one unpacks a library into the file system. */
+  /** Uses the JDK's TLS, because the native provider unpacks a library into the file system. */
   private Identity issue() {
     IssuedCertificate certificate = authority.forRuntime();
     try {

@@ -20,19 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection to one agent, for as long as that agent is attached. Two virtual threads: the
- * watcher reads reports and connects again whenever they stop; the courier hands over what the
- * agent lacks, so that a long push never looks like silence.
+ * The connection to one agent while it is attached. It has two virtual threads. The watcher reads
+ * reports and reconnects whenever they stop. The sync thread pushes what the agent lacks, so that a
+ * long push is never mistaken for missed heartbeats.
  */
 final class AgentLink implements AutoCloseable {
   /**
-   * Bounds of waiting.
+   * The link's timeouts.
    *
    * @param heartbeat how often the agent is asked to report
-   * @param silence how long nothing may be heard before it counts as not connected
-   * @param answer how long a call may take that does nothing that takes long
-   * @param reconnect longest pause between two attempts to connect
-   * @param redeliver longest pause between two attempts to hand something over
+   * @param heartbeatTimeout how long without a report before it counts as disconnected
+   * @param callTimeout timeout of a short call
+   * @param maxReconnectDelay longest delay between connection attempts
+   * @param maxSyncDelay longest delay between sync attempts
    */
   record Timing(
       Duration heartbeat,
@@ -41,10 +41,9 @@ final class AgentLink implements AutoCloseable {
       Duration reconnect,
       Duration redeliver) {
     /**
-     * The last resort, so it costs a fleet little. That the other end is gone is told by the
-     * kernel, within 4 s, or by what is handed over and not answered; and that an agent hangs by
-     * the kubelet, whose probe of it fails within 5 s and takes the Pod, and with it the Unit, out
-     * of Ready.
+     * Heartbeats are the last resort, so they are rare and cheap for a large fleet. A vanished peer
+     * is detected by TCP keepalive within 4 s, or by an unanswered push. A hung agent is detected
+     * by the kubelet, whose probe fails within 5 s and makes the Pod and the Unit not Ready.
      */
     static final Timing DEFAULT =
         new Timing(
@@ -55,7 +54,7 @@ final class AgentLink implements AutoCloseable {
             Duration.ofSeconds(30));
   }
 
-  /** What a link needs from those who keep all of them. */
+  /** What all links share. */
   record Surroundings(
       AgentChannels channels,
       Pushes pushes,
@@ -64,20 +63,22 @@ final class AgentLink implements AutoCloseable {
       Timing timing,
       Runnable onChange) {}
 
-  /** The agent of the moment: the channel to it, and what it said last. */
+  /** The current connection, with the agent's last report. */
   private record Live(
       ManagedChannel channel, ReportReader reports, String agentId, AgentView.Report report) {}
 
-  /** What was handed over to whom: a report made before it arrived doesn't ask for it again. */
+  /**
+   * The last state that was pushed, so that a report from before the push does not trigger another.
+   */
   private record Delivery(String agentId, DesiredAgent desired, long nanoTime) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(AgentLink.class);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
-  /** Until somebody releases it. */
+  /** Wait until signalled. */
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
-  /** Nobody speaks in between, so what isn't answered tells that the connection is cut. */
+  /** Nothing else uses the connection meanwhile, so this many timeouts mean that it is broken. */
   private static final int UNANSWERED = 2;
 
   private final UnitKey unit;
@@ -118,7 +119,7 @@ final class AgentLink implements AutoCloseable {
     return view;
   }
 
-  /** The connection of the moment; it may break at any time. */
+  /** Returns the current channel, which may break at any time. */
   Optional<Channel> channel() {
     return Optional.ofNullable(live).map(Live::channel);
   }
@@ -204,7 +205,7 @@ final class AgentLink implements AutoCloseable {
     return isLacking(wanted, agent.report()) && !untilSeen(agent, wanted).isPositive();
   }
 
-  /** How long what was handed over may still take to show in a report. */
+  /** Returns how much longer the last push may take to show in a report. */
   private Duration untilSeen(Live agent, DesiredAgent wanted) {
     Delivery last = delivered;
     return last != null && last.agentId().equals(agent.agentId()) && last.desired().equals(wanted)
@@ -223,7 +224,7 @@ final class AgentLink implements AutoCloseable {
         || HandOver.needsRestart(wanted, report);
   }
 
-  /** Woken by each report of an agent that lacks something, and when a pause is over. */
+  /** Wakes up for each report of an out-of-date agent, and when a backoff expires. */
   private void deliver() {
     var pauses = new Backoff(FIRST_PAUSE, around.timing().redeliver());
     DesiredAgent refused = null;
@@ -265,7 +266,7 @@ final class AgentLink implements AutoCloseable {
           unanswered = e.unanswered() ? unanswered + 1 : 0;
           if (unanswered == UNANSWERED) {
             unanswered = 0;
-            agent.reports().giveUp("did not answer when something was handed over");
+            agent.reports().giveUp("did not answer when an update was pushed");
           }
         }
       }

@@ -1,9 +1,9 @@
 package io.upm.runtime.agent;
 
 /**
- * Where an agent is reached.
+ * The address of an agent.
  *
- * @param address Pod address
- * @param podUid uid of the Pod; another one means another agent
+ * @param address the Pod's IP address
+ * @param podUid the Pod's uid; a different uid means a different agent
  */
 public record AgentTarget(String address, String podUid) {}

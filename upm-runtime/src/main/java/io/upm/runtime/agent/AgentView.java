@@ -10,13 +10,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What the runtime knows of one agent.
+ * What the runtime knows about one agent.
  *
- * @param connected whether reports arrive; false when the connection ended or nothing was heard for
- *     too long
- * @param since since when it is so
- * @param problem why it is not connected, or what could not be handed over; empty when all is well
- * @param report what it said last; empty before the first time
+ * @param connected whether reports arrive; false after the connection ended or heartbeats stopped
+ * @param since when {@code connected} last changed
+ * @param problem why it is not connected, or what could not be pushed; empty if there is no problem
+ * @param report its last report; empty before the first
  */
 public record AgentView(boolean connected, Instant since, String problem, Optional<Report> report) {
   /** State of the engine's process. */
@@ -36,19 +35,20 @@ public record AgentView(boolean connected, Instant since, String problem, Option
    * One report of an agent.
    *
    * @param agentVersion version of the agent
-   * @param plugin version of the plugin in use; empty for none
+   * @param plugin version of the active plugin; empty for none
    * @param pluginDigest its digest; empty for none
-   * @param revision revision of the instance document that it holds
+   * @param revision revision of its instance document
    * @param process state of the engine's process
-   * @param reason why the engine doesn't run or isn't ready; empty when it does
+   * @param reason why the engine is not running or not ready; empty if it is ready
    * @param engineStarts starts of the engine since the container started
-   * @param health what the last probe found
-   * @param config its configuration
-   * @param accounts its passwords
-   * @param tree what it runs from; empty when it can't be changed while its engine runs
-   * @param run the engine's process; empty when there is none
-   * @param fullVolumes volumes on which there is hardly any room left
-   * @param failureCause the reason, for programs; empty if it has no code, or the agent is older
+   * @param health result of the last probe
+   * @param config state of its configuration
+   * @param accounts state of its passwords
+   * @param tree its installation; empty if it cannot be upgraded while the engine runs
+   * @param run the engine's process, if there is one
+   * @param fullVolumes volumes that are almost out of space
+   * @param failureCause the reason in machine-readable form; empty if it has no code, or the agent
+   *     is older
    */
   public record Report(
       String agentVersion,
@@ -69,7 +69,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       fullVolumes = List.copyOf(fullVolumes);
     }
 
-    /** Of an agent that can't be changed while its engine runs, and tells of no process. */
+    /** Creates the report of an agent that cannot upgrade itself and reports no process. */
     public Report(
         String agentVersion,
         String plugin,
@@ -100,26 +100,26 @@ public record AgentView(boolean connected, Instant since, String problem, Option
   }
 
   /**
-   * A volume on which the engine soon can't write any more, if it still can.
+   * A volume that is full or almost full.
    *
-   * @param sizeBytes of its file system
-   * @param belowBytes the engine can write less than this there
+   * @param sizeBytes size of its file system
+   * @param belowBytes upper bound of the available space
    */
   public record FullVolume(String name, long sizeBytes, long belowBytes) {}
 
   /**
-   * One process of an engine, which is never another one.
+   * Identifies one run of an engine.
    *
-   * @param pid its id in the Pod
+   * @param pid its process id in the Pod
    * @param startedMillis when it was started, in milliseconds since the epoch
    */
   public record EngineRun(long pid, long startedMillis) {}
 
   /**
-   * What an agent runs from.
+   * The installation that an agent runs from.
    *
-   * @param running id of its tree; empty for the one that its container began with
-   * @param refused ids of those whose agents failed to serve
+   * @param running its id; empty for the one that the container started with
+   * @param refused ids of installations whose agent failed to start serving
    */
   public record Tree(String running, List<String> refused) {
     public Tree {
@@ -128,14 +128,14 @@ public record AgentView(boolean connected, Instant since, String problem, Option
   }
 
   /**
-   * Whether an engine takes the passwords of its Secret.
+   * The state of password rotation.
    *
-   * @param refused why it doesn't until the Secret changes; empty when it does
-   * @param awaits what that waits for; empty when it doesn't wait
-   * @param formerUntil until when it takes the former ones as well; empty when it doesn't
-   * @param unchanged users whose passwords in the Secret aren't the first ones, while the plugin
-   *     changes none
-   * @param outdated by user, the passwords that it still has while the Secret has others
+   * @param refused why the Secret's passwords were refused; empty if they were not
+   * @param awaits what the rotation is waiting for; empty if nothing
+   * @param formerUntil until when the previous passwords stay valid, if there are any
+   * @param unchanged users whose password changed in the Secret although the plugin cannot rotate
+   *     passwords
+   * @param outdated by user, the passwords that the engine still has while the Secret has others
    */
   public record Accounts(
       String refused,
@@ -143,7 +143,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       Optional<Instant> formerUntil,
       List<String> unchanged,
       Map<String, Password> outdated) {
-    /** It takes them, and no others. */
+    /** The engine accepts exactly the Secret's passwords. */
     public static final Accounts TAKEN = new Accounts("", "", Optional.empty());
 
     public Accounts {
@@ -151,27 +151,27 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       outdated = Map.copyOf(outdated);
     }
 
-    /** Without outdated passwords. */
+    /** Creates the state without outdated passwords. */
     public Accounts(
         String refused, String awaits, Optional<Instant> formerUntil, List<String> unchanged) {
       this(refused, awaits, formerUntil, unchanged, Map.of());
     }
 
-    /** With a plugin that changes passwords. */
+    /** Creates the state for a plugin that can rotate passwords. */
     public Accounts(String refused, String awaits, Optional<Instant> formerUntil) {
       this(refused, awaits, formerUntil, List.of());
     }
   }
 
   /**
-   * The configuration of an engine.
+   * The state of an engine's configuration.
    *
-   * @param digest SHA-256 over the one in force
-   * @param pendingRestart whether the running engine needs a restart for it
-   * @param restartFor parameters that it needs one for; empty when the plugin can't tell
-   * @param refused why the last one was refused; empty when it wasn't
-   * @param revision revision of the document that one was made for last
-   * @param drift what somebody changed in the engine beside it, a sentence each
+   * @param digest SHA-256 of the active configuration
+   * @param pendingRestart whether the running engine needs a restart to apply it
+   * @param restartFor parameters that need the restart; empty if the plugin cannot report them
+   * @param refused why the last configuration was refused; empty if it was not
+   * @param revision revision of the last document that was rendered
+   * @param drift settings of the engine that differ from the configuration, one message each
    */
   public record Config(
       String digest,
@@ -185,7 +185,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       drift = List.copyOf(drift);
     }
 
-    /** Nothing waits, was refused or drifted. */
+    /** Returns a state without pending changes, refusal or drift. */
     public static Config applied(String digest, long revision) {
       return new Config(digest, false, List.of(), "", revision, List.of());
     }
@@ -197,7 +197,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
     Objects.requireNonNull(report, "report");
   }
 
-  /** Whether the engine serves clients, as far as is known now. */
+  /** Returns whether the engine is currently known to serve clients. */
   public boolean ready() {
     return connected && report.map(last -> last.health().ready()).orElse(false);
   }

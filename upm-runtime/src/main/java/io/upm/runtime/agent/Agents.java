@@ -6,36 +6,35 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Connections to all agents. Each agent is watched by its health stream; what it should have is
- * handed over again whenever it lacks it, for as long as it is attached. Nothing here but {@link
- * #kill} and {@link #control} blocks the caller.
+ * The connections to all agents. Each attached agent is watched through its report stream, and its
+ * desired state is pushed whenever it is out of date. Only {@link #kill} and {@link #control} block
+ * the caller.
  */
 public interface Agents extends AutoCloseable {
-  /** Watches an agent and sees to it that it gets what is desired. Idempotent. */
+  /** Starts watching an agent and keeps it in the desired state. Idempotent. */
   void attach(UnitKey unit, AgentTarget target, DesiredAgent desired);
 
-  /** Forgets an agent. */
+  /** Stops watching an agent. */
   void detach(UnitKey unit);
 
   Optional<AgentView> view(UnitKey unit);
 
   /**
-   * Begins an operation if its agent does not know it, and follows it on the connection of the
-   * moment.
+   * Starts an operation unless the agent already has it, and watches it on the current connection.
    *
-   * @param onChange called after each change of what is heard of it
+   * @param onChange called after each change of the watch's state
    * @return empty while there is no connection
    */
   Optional<Following> follow(UnitKey unit, OperationOrder order, Runnable onChange);
 
   /**
-   * Ends an engine's process at once; its agent starts it again, if it is to run. Returns when the
-   * process is gone, also when it was before; one that was started later is left alone.
+   * Kills an engine's process. Its agent restarts it if it should run. Returns when that process no
+   * longer exists. A process that was started later is not affected.
    *
-   * @param run as its agent told of it
-   * @param reason one sentence, for the agent's log
-   * @throws io.upm.spi.PluginException when that is not known, because the agent can't be reached
-   *     or the process doesn't go
+   * @param run the process as its agent reported it
+   * @param reason one sentence for the agent's log
+   * @throws io.upm.spi.PluginException if the outcome is unknown, because the agent is unreachable
+   *     or the process does not exit
    */
   void kill(UnitKey unit, AgentView.EngineRun run, String reason);
 
@@ -47,7 +46,7 @@ public interface Agents extends AutoCloseable {
     throw PluginException.retryable("the agent of %s is not connected".formatted(unit), null);
   }
 
-  /** Calls the listener after each change of a view, heartbeats with moved gauges excepted. */
+  /** Calls the listener after each change of a view, except for changes of gauges alone. */
   void onChange(Consumer<UnitKey> listener);
 
   @Override

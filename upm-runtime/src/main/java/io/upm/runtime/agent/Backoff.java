@@ -2,7 +2,7 @@ package io.upm.runtime.agent;
 
 import java.time.Duration;
 
-/** Pauses that double up to a bound. Not safe for concurrent use. */
+/** Exponential backoff with an upper bound. Not thread-safe. */
 final class Backoff {
   private final Duration first;
   private final Duration bound;

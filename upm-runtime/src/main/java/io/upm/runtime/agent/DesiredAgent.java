@@ -4,14 +4,12 @@ import io.upm.runtime.engine.Engine;
 import java.util.Optional;
 
 /**
- * What an agent should have.
+ * The desired state of an agent.
  *
  * @param document instance document as JSON
  * @param revision its revision
- * @param engine plugin to push and activate; empty while there is none, and the agent keeps the one
- *     it has
- * @param restart whether the engine is to be restarted when only that puts its configuration in
- *     force
+ * @param engine the plugin to push and activate; if empty, the agent keeps its current one
+ * @param restart whether to restart the engine if its configuration requires that
  */
 public record DesiredAgent(
     String document, long revision, Optional<Engine> engine, boolean restart) {

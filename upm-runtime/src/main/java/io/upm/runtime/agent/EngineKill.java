@@ -8,9 +8,9 @@ import io.upm.agent.protocol.v1.KillRequest;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 
-/** Has an agent end its engine's process. */
+/** Asks an agent to kill its engine's process. */
 final class EngineKill {
-  /** An agent gives the kernel 10 s to end a process. */
+  /** An agent waits 10 s for the process to exit. */
   private static final Duration ANSWER = Duration.ofSeconds(12);
 
   private EngineKill() {}

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One who follows an operation, until it has ended or the connection has. */
+/** Watches an operation until it ends or the connection breaks. */
 public interface Following extends AutoCloseable {
-  /** What is known; the same one as before when nothing changed. */
+  /** Returns the current state. It is the same object as before if nothing has changed. */
   Heard heard();
 
-  /** Asks the agent to end the operation; what comes of it is heard. */
+  /** Asks the agent to cancel the operation. The outcome appears in the state. */
   void cancel();
 
-  /** Follows no more; the operation goes on. */
+  /** Stops watching. The operation continues. */
   @Override
   void close();
 
-  /** How far an operation is. */
+  /** The phase of an operation. */
   enum Phase {
     RUNNING,
     SUCCEEDED,
@@ -24,35 +24,35 @@ public interface Following extends AutoCloseable {
     CANCELLED
   }
 
-  /** Why nothing more is heard. */
+  /** Why the watch has stopped. */
   enum End {
-    /** It goes on, or has ended. */
+    /** It is still watching, or the operation has ended. */
     NONE,
-    /** The agent won't begin it now, and may later. */
+    /** The agent cannot start the operation now, but may later. */
     NOT_NOW,
-    /** The agent will never begin it. */
+    /** The agent will never start the operation. */
     REFUSED,
-    /** The agent knows nothing of it. */
+    /** The agent does not know the operation. */
     UNKNOWN,
     /** The connection broke. */
     BROKEN
   }
 
   /**
-   * What was heard of an operation.
+   * The state of a watch.
    *
-   * @param report empty before the first word
-   * @param end why no more is heard
-   * @param problem one sentence for the user; empty when there is none
+   * @param report the agent's last report; empty before the first
+   * @param end why the watch has stopped
+   * @param problem one sentence for the user; empty if there is no problem
    */
   record Heard(Optional<Report> report, End end, String problem) {}
 
   /**
-   * What an agent says of an operation.
+   * An agent's report of an operation.
    *
-   * @param plugin version of the plugin that it runs on
-   * @param done bytes or items
-   * @param total 0 when it is not known
+   * @param plugin version of the plugin that runs it
+   * @param done completed bytes or items
+   * @param total 0 if it is unknown
    * @param beganMillis since the epoch
    * @param endedMillis since the epoch; 0 while it runs
    */

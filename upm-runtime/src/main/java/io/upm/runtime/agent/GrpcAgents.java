@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connections to agents over gRPC with mutual TLS. Safe for concurrent use. */
+/** Connects to agents over gRPC with mutual TLS. Thread-safe. */
 public final class GrpcAgents implements Agents {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcAgents.class);
 
@@ -30,7 +30,7 @@ public final class GrpcAgents implements Agents {
   private final Map<UnitKey, AgentLink> links = new ConcurrentHashMap<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
 
-  /** Agents that are called only within a term. */
+  /** Agents are called only while this process is the leader. */
   public GrpcAgents(CertificateAuthority authority, InstantSource clock, Term term) {
     this(
         new AgentChannels(authority, clock, AgentChannels.PORT, term::await),
@@ -109,7 +109,10 @@ public final class GrpcAgents implements Agents {
     listeners.add(listener);
   }
 
-  /** How many agents are heard ({@code connected}), and how many are not ({@code silent}). */
+  /**
+   * Counts the agents that are connected ({@code connected}) and those that are not ({@code
+   * silent}).
+   */
   public Map<String, Long> states() {
     var states = new TreeMap<>(Map.of("connected", 0L, "silent", 0L));
     links

@@ -22,18 +22,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Gives an agent what it lacks: the plugin's zip, then the order to use it, then the instance
- * document. Every call has a deadline; all of it may be repeated.
+ * Brings an agent up to date: uploads the plugin, activates it, sends the instance document, and
+ * restarts the engine if required. Every call has a deadline, and every step is idempotent.
  */
 final class HandOver {
   private static final Duration ACTIVATION = Duration.ofSeconds(60);
 
-  /** An engine may take its time to stop; the agent goes on when the runtime doesn't wait. */
+  /** An engine may take long to stop. The agent continues even if the runtime stops waiting. */
   private static final Duration RESTART = Duration.ofMinutes(10);
 
   private static final Duration PUSH = Duration.ofMinutes(5);
 
-  /** What could not be handed over, and why, as one sentence. */
+  /** Thrown when a step fails. The message says which one and why. */
   static final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -46,7 +46,7 @@ final class HandOver {
               && failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    /** Whether the agent said nothing at all to it. */
+    /** Returns whether the call timed out without an answer. */
     boolean unanswered() {
       return unanswered;
     }
@@ -57,7 +57,7 @@ final class HandOver {
   private final Duration answer;
 
   /**
-   * @param answer how long a call may take that does nothing that takes long
+   * @param callTimeout timeout of a short call
    */
   HandOver(Channel channel, Pushes pushes, Duration answer) {
     this.channel = channel;
@@ -66,8 +66,8 @@ final class HandOver {
   }
 
   /**
-   * @param held what the agent said last that it has
-   * @throws InterruptedException when nobody wants it any more
+   * @param reported the agent's last report
+   * @throws InterruptedException if the link is closed
    */
   void deliver(DesiredAgent desired, AgentView.Report held) throws Refused, InterruptedException {
     if (desired.engine().isPresent()) {
@@ -84,7 +84,7 @@ final class HandOver {
     }
   }
 
-  /** Whether the engine is to be restarted for a configuration that lies ready. */
+  /** Returns whether the engine must be restarted for a configuration that is already rendered. */
   static boolean needsRestart(DesiredAgent desired, AgentView.Report held) {
     return desired.restart()
         && held.config().pendingRestart()
@@ -113,7 +113,7 @@ final class HandOver {
         push(engine, ref);
       }
     } catch (StatusException | IOException e) {
-      throw new Refused("plugin " + engine.plugin() + " could not be handed over", e);
+      throw new Refused("plugin " + engine.plugin() + " could not be pushed", e);
     }
     try {
       plugins
@@ -142,14 +142,14 @@ final class HandOver {
         open = call.write(PushRequest.newBuilder().setChunk(chunks.get(next)).build());
       }
       call.halfClose();
-      // Nothing to read without a failure means that the agent ended the call without an answer.
+      // No response and no error means that the agent closed the call without an answer.
       if (call.read() == null) {
         throw Status.INTERNAL.withDescription("the agent did not answer").asException();
       }
       done = true;
     } finally {
       if (!done) {
-        call.cancel("given up", null);
+        call.cancel("aborted", null);
       }
     }
   }
@@ -161,8 +161,7 @@ final class HandOver {
           .configure(ConfigureRequest.newBuilder().setDocument(desired.document()).build());
     } catch (StatusException e) {
       throw new Refused(
-          "revision %d of the instance document could not be handed over"
-              .formatted(desired.revision()),
+          "revision %d of the instance document could not be pushed".formatted(desired.revision()),
           e);
     }
   }

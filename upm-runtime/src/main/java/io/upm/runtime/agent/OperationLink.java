@@ -12,9 +12,9 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Follows one operation on one connection, on a thread of its own. */
+/** Watches one operation on one connection, on its own thread. */
 final class OperationLink implements Following {
-  /** An agent first asks its plugin what the action needs. */
+  /** Includes the time for the agent to ask its plugin about the action. */
   private static final long BEGIN_SECONDS = 20;
 
   private static final long CANCEL_SECONDS = 5;
@@ -88,7 +88,9 @@ final class OperationLink implements Following {
         hear(reports.next());
       }
       if (heard.report().filter(said -> said.phase() != Phase.RUNNING).isEmpty()) {
-        tell(new Heard(heard.report(), End.BROKEN, "the agent stopped telling of it"));
+        tell(
+            new Heard(
+                heard.report(), End.BROKEN, "the agent closed the operation's report stream"));
       }
     } catch (StatusRuntimeException e) {
       tell(new Heard(heard.report(), end(e.getStatus().getCode()), sentence(e.getStatus())));
@@ -104,7 +106,7 @@ final class OperationLink implements Following {
     };
   }
 
-  /** What the agent itself says is a sentence as it is. */
+  /** The agent's own messages are passed on unchanged. */
   private static String sentence(Status status) {
     return switch (end(status.getCode())) {
       case NOT_NOW, REFUSED ->

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * An operation that an agent is to run.
+ * A request for an agent to run an action.
  *
- * @param id an agent runs none twice
- * @param action as the plugin names it
+ * @param id the operation id; an agent never runs one twice
+ * @param action the plugin's name for the action
  * @param parameters JSON object
  * @param secrets values by key; never printed
- * @param stopsEngine whether a running engine is stopped for it if it needs that
- * @param begun whether the agent is known to have begun it: it isn't begun again then
+ * @param stopsEngine whether to stop a running engine if the action requires that
+ * @param begun whether the operation is known to have started, so that it is only watched
  */
 public record OperationOrder(
     String id,

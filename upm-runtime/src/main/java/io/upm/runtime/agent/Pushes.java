@@ -14,8 +14,9 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps pushing to a whole fleet small: a few agents at a time, each of which is done sooner
- * for it, and one copy of a plugin's zip for all. The copy goes with the last push that uses it.
+ * Limits the cost of pushing a plugin to a large fleet. Only a few pushes run at a time, so each
+ * finishes sooner. They share one in-memory copy of the archive, which is released after the last
+ * of them.
  */
 final class Pushes {
   private static final int AT_A_TIME = 6;
@@ -24,19 +25,19 @@ final class Pushes {
   private final Semaphore permits = new Semaphore(AT_A_TIME, true);
   private final Map<String, WeakReference<List<ByteString>>> zips = new ConcurrentHashMap<>();
 
-  /** A place among those who push; closed when done. */
+  /** A permit to push. Close it when the push has ended. */
   interface Turn extends AutoCloseable {
     @Override
     void close();
   }
 
-  /** Waits until it is this one's turn. */
+  /** Blocks until a permit is available. */
   Turn turn() throws InterruptedException {
     permits.acquire();
     return permits::release;
   }
 
-  /** The zip of an engine's plugin, in parts that fit a message. */
+  /** Returns the archive of an engine's plugin in message-sized chunks. */
   List<ByteString> chunks(Engine engine) throws IOException {
     String digest = engine.plugin().digest();
     WeakReference<List<ByteString>> held = zips.get(digest);

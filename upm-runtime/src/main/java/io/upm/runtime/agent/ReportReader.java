@@ -13,12 +13,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one agent says, for one who waits for it. A heartbeat wakes nobody, it only moves the moment
- * at which the agent was heard last: a fleet's agents send hundreds in a second. The next report is
- * asked for when the last one was taken, so that none pile up.
+ * Receives one agent's report stream for a blocking reader. A heartbeat only updates a timestamp
+ * and wakes no thread, because a fleet sends hundreds per second. The next report is requested only
+ * after the last one was consumed, so none queue up.
  */
 final class ReportReader implements ClientResponseObserver<WatchRequest, InstanceReport> {
-  /** A report, or how the stream ended, or that nothing comes. */
+  /** A report, the end of the stream, or a timeout. */
   private sealed interface Arrival {
     record Said(InstanceReport report) implements Arrival {}
 
@@ -60,11 +60,10 @@ final class ReportReader implements ClientResponseObserver<WatchRequest, Instanc
   }
 
   /**
-   * Waits for the next report that is more than a heartbeat.
+   * Waits for the next report, ignoring heartbeats.
    *
-   * @throws StatusException when the stream ended
-   * @throws TimeoutException when nothing was heard for too long; its message says what the agent
-   *     failed to do
+   * @throws StatusException if the stream has ended
+   * @throws TimeoutException if the agent timed out; the message says what it failed to do
    */
   InstanceReport next() throws StatusException, TimeoutException, InterruptedException {
     return switch (arrivals.take()) {
@@ -77,15 +76,15 @@ final class ReportReader implements ClientResponseObserver<WatchRequest, Instanc
     };
   }
 
-  /** Ends the waiting of whoever waits when nothing was heard for so long. */
+  /** Aborts the reader if no message has arrived within the limit. */
   void endIfSilent(long nanoTime, Duration limit) {
     if (nanoTime - heard >= limit.toNanos()) {
-      giveUp("has been silent for %d s".formatted(limit.toSeconds()));
+      giveUp("has sent no heartbeat for %d s".formatted(limit.toSeconds()));
     }
   }
 
   /**
-   * Ends the waiting of whoever waits.
+   * Makes {@link #next} throw a timeout.
    *
    * @param problem what the agent failed to do
    */

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What agents say, in the runtime's own terms. Pure. */
+/** Converts agents' protocol messages to the runtime's types. Pure. */
 final class Reports {
   private Reports() {}
 
@@ -50,7 +50,7 @@ final class Reports {
     };
   }
 
-  /** Whether anything but a gauge differs. */
+  /** Returns whether anything other than a gauge differs. */
   static boolean differ(AgentView before, AgentView after) {
     return !withoutGauges(before).equals(withoutGauges(after));
   }
@@ -121,7 +121,7 @@ final class Reports {
         said.getGaugesMap());
   }
 
-  /** A state that a newer agent knows and this runtime doesn't counts as waiting. */
+  /** A state that only a newer agent knows counts as waiting. */
   private static AgentView.Process process(ProcessState said) {
     return switch (said) {
       case INITIALIZING -> AgentView.Process.INITIALIZING;

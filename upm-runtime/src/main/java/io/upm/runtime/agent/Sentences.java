@@ -8,7 +8,7 @@ import java.util.Locale;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Failures of calls as users read them. */
+/** Turns failures of gRPC calls into messages for users. */
 final class Sentences {
   private Sentences() {}
 
@@ -26,7 +26,7 @@ final class Sentences {
     Throwable cause = find(status.getCause());
     if (cause instanceof SSLException) {
       String why = messageOf(deepest(cause));
-      // A busy node is no reason to look at certificates.
+      // A handshake timeout on a busy node is not a certificate problem.
       return (why.contains("timed out")
               ? "it does not answer in time ("
               : "its certificate was not accepted (")
@@ -34,7 +34,7 @@ final class Sentences {
           + ")";
     }
     if (cause instanceof ConnectException) {
-      // Netty appends the address, which every sentence about an agent has already.
+      // Netty appends the address, which every message about an agent already contains.
       return "it can't be reached (" + messageOf(cause).replaceFirst(": .*", "") + ")";
     }
     String description = status.getDescription();
@@ -42,7 +42,7 @@ final class Sentences {
     return description == null || description.isEmpty() ? code : description + " (" + code + ")";
   }
 
-  /** The first cause that says something about the connection. */
+  /** Returns the first cause that is a TLS or connection error. */
   private static @Nullable Throwable find(@Nullable Throwable cause) {
     for (Throwable one = cause; one != null; one = one.getCause()) {
       if (one instanceof SSLException || one instanceof ConnectException) {

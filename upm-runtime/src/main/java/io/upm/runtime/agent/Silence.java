@@ -8,11 +8,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices which agents have said nothing for too long. One thread looks at all of them now and
- * then, as a timer for each would go off hundreds of times in a second in a fleet.
+ * Detects agents whose heartbeats have stopped. One thread checks all of them periodically, because
+ * a timer per agent would fire hundreds of times per second in a large fleet.
  */
 final class Silence implements AutoCloseable {
-  /** How exact the limit is: it is noticed so many parts of it late at most. */
+  /** A timeout is detected late by at most the limit divided by this number. */
   private static final int PARTS = 16;
 
   private final Duration limit;
@@ -22,9 +22,9 @@ final class Silence implements AutoCloseable {
           Thread.ofPlatform().daemon().name("agents-silence").factory());
 
   /**
-   * Begins at once.
+   * Starts the monitor.
    *
-   * @param limit how long an agent may say nothing
+   * @param limit how long an agent may send nothing
    */
   Silence(Duration limit) {
     this.limit = limit;
@@ -32,7 +32,7 @@ final class Silence implements AutoCloseable {
     var unused = timer.scheduleAtFixedRate(this::look, pause, pause, TimeUnit.NANOSECONDS);
   }
 
-  /** From now on, until it is {@link #forget forgotten}. */
+  /** Monitors a reader until {@link #forget} is called. */
   void watch(ReportReader reader) {
     readers.add(reader);
   }

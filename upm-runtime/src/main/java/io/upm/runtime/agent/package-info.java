@@ -1,3 +1,3 @@
-/** Talking to the agents of the Units. */
+/** The runtime's gRPC client for the Units' agents. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.agent;

@@ -16,14 +16,14 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** The calls of a backup. Pure. */
+/** Builds the GrpcCalls of a Backup. Pure. */
 final class BackupCalls {
   private static final int UID_DIGITS = 8;
   private static final int TRIES = 3;
 
   private BackupCalls() {}
 
-  /** Another one of the same name never has the same. */
+  /** The name includes the uid, so it differs for a recreated Backup of the same name. */
   static String makerName(Backup backup) {
     return backup.getMetadata().getName()
         + "-"
@@ -64,7 +64,7 @@ final class BackupCalls {
             null));
   }
 
-  /** Where it is, and what the action takes of what the backup was made with. */
+  /** Returns the backup's location, and those of its parameters that the discard action accepts. */
   private static JsonNode parameters(BackupSpec spec, String location, BackupRemoval removal) {
     ObjectNode taken = JsonNodeFactory.instance.objectNode();
     JsonNode given = spec.parameters();

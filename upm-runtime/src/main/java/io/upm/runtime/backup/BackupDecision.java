@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What is to be done about a backup, and said of it.
+ * The decision for a Backup.
  *
- * @param step what is done now
- * @param phase where it is
- * @param message what is said
- * @param unit Unit that a call is for, where one is made
- * @param lacking what it waits for, and what the user can do about that
- * @param recheck when to look again though nothing happened
+ * @param step the step to perform now
+ * @param phase the phase to report
+ * @param message the message to report
+ * @param unit the target Unit, if a call is created
+ * @param blocker what it is waiting for, and what the user can do
+ * @param recheck when to reconcile again without an event
  */
 record BackupDecision(
     Step step,
@@ -22,23 +22,23 @@ record BackupDecision(
     Optional<Candidate> unit,
     Optional<Lacking> lacking,
     Optional<Duration> recheck) {
-  /** What is done. */
+  /** The step to perform. */
   enum Step {
     NONE,
-    /** The call that makes it is made, unless it is there. */
+    /** Create the backup call, unless it exists. */
     MAKE,
-    /** That call is cancelled. */
+    /** Cancel the backup call. */
     CANCEL,
-    /** The call that removes what is stored is made, unless it is there. */
+    /** Create the call that deletes the stored data, unless it exists. */
     REMOVE,
-    /** A call for that which failed makes room for another one. */
+    /** Delete the failed discard call, so that a new one is created. */
     REMOVE_AGAIN,
-    /** The object itself is deleted: nothing is stored any more. */
+    /** Delete the Backup object, because no stored data remains. */
     DELETE
   }
 
   /**
-   * What is missing, as a sentence of what has to come true.
+   * The awaited state, as a clause.
    *
    * @param unblock what the user can do
    */

@@ -51,7 +51,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has backups made by calls, keeps what became of them, and has them removed when that is wanted.
+ * Reconciles Backups. It runs each backup as a GrpcCall, records the result, runs an optional test
+ * restore, and deletes the stored data on request. {@link DecideBackup} and {@link
+ * DecideTestRestore} have the rules.
  */
 @ControllerConfiguration(
     name = "backup",
@@ -129,7 +131,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         "Backup", () -> Guard.contain(backup, () -> look(backup, context)));
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because their caches look empty afterwards. */
   public void stop() {
     stopping = true;
   }
@@ -190,7 +192,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         .orElse(status);
   }
 
-  /** Nobody tells of a status that was written, so one that is to be tried is looked at again. */
+  /** A status write triggers no event, so a backup that needs a test restore is requeued. */
   private UpdateControl<Backup> told(
       Backup backup, BackupStatus status, Optional<Duration> recheck) {
     boolean tried =
@@ -199,7 +201,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         backup, status, tried && status.trial() == null ? Optional.of(DecideTrial.NEXT) : recheck);
   }
 
-  /** What was begun for a trial ends before anything else is done with the backup. */
+  /** A started test restore ends before anything else is done with the backup. */
   private UpdateControl<Backup> tryOut(Backup backup) {
     TrialView view = trials.observe(backup);
     if (stopping) {
@@ -212,7 +214,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         decision.recheck().or(() -> afterwards(backup)));
   }
 
-  /** A backup that waited for the end of its trial to be removed. */
+  /** Requeues a discarded backup that was waiting for its test restore to end. */
   private static Optional<Duration> afterwards(Backup backup) {
     return backup.getSpec().discarded() ? Optional.of(DecideTrial.NEXT) : Optional.empty();
   }
@@ -236,7 +238,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         clock.instant());
   }
 
-  /** Of one that nothing is to be done about, nothing is asked. */
+  /** Returns a minimal view for a backup that needs no more work. */
   private BackupView settled(Backup backup) {
     return new BackupView(
         backup,
@@ -263,7 +265,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
           new Problem(
               "spec.type",
               spec.type(),
-              "\"%s\", which %s is".formatted(other.get(), spec.subject())));
+              "\"%s\", the type of %s".formatted(other.get(), spec.subject())));
     }
     return engine.map(is -> BackupRules.checkFor(is, spec)).orElse(List.of());
   }
@@ -293,7 +295,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         .toList();
   }
 
-  /** One that is about to go. */
+  /** The Unit of a test restore is about to be deleted. */
   private static boolean isForTrial(Unit unit) {
     Map<String, String> labels = unit.getMetadata().getLabels();
     return labels != null && labels.containsKey(Names.LABEL_TRIAL);
@@ -321,7 +323,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         fit != NodeFitness.UNFIT);
   }
 
-  /** Its topology object may be missing for a moment, as just after the runtime has started. */
+  /** Its topology object may be missing briefly, for example just after the runtime has started. */
   private boolean expectsTopology(Unit unit) {
     return UnitLabels.topologyMode(unit)
         .flatMap(mode -> units.engine(unit).flatMap(one -> one.descriptor().mode(mode)))
@@ -329,7 +331,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         .isPresent();
   }
 
-  /** One that isn't in the cache may have been made a moment ago: the API server knows. */
+  /** Falls back to the API server, because a call that was just created may not be cached yet. */
   private Optional<GrpcCall> call(Backup backup, String name, Context<Backup> context) {
     return context
         .getSecondaryResourcesAsStream(GrpcCall.class)
@@ -369,7 +371,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         client.resource(backup).delete();
       }
       case NONE -> {
-        // It goes on, waits, or is over.
+        // The backup is running, waiting or finished.
       }
     }
   }

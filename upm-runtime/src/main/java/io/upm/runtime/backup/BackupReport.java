@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a backup. Pure. */
+/** Builds the status of a Backup. Pure. */
 final class BackupReport {
   static final String COMPLETE = "Complete";
   static final String FAILED = "Failed";
   static final String VERIFIED = ConditionTypes.VERIFIED;
 
-  /** Values with a field of their own. */
+  /** The result values that have their own status field. */
   private static final Set<String> FIELDS =
       Set.of(BackupDescriptor.LOCATION, BackupDescriptor.BYTES, BackupDescriptor.STORED_BYTES);
 
@@ -39,7 +39,7 @@ final class BackupReport {
     this.last = view.status();
   }
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the conditions whose changes produce an Event. */
   static Set<String> told() {
     return Set.of(COMPLETE, FAILED, VERIFIED);
   }
@@ -50,7 +50,7 @@ final class BackupReport {
     return last != null && last.over() ? report.after(last) : report.making();
   }
 
-  /** What is known of a backup that is there doesn't change; only what is done with it does. */
+  /** The facts of a finished backup never change. Only its phase and message do. */
   private BackupStatus after(BackupStatus known) {
     return new BackupStatus(
         view.backup().getMetadata().getGeneration(),
@@ -105,7 +105,7 @@ final class BackupReport {
         conditions());
   }
 
-  /** That of the Unit as it is when the backup is made. */
+  /** Returns the Unit's engine version at the time of the backup. */
   private @Nullable String engineVersion() {
     return decision
         .unit()
@@ -150,7 +150,7 @@ final class BackupReport {
         lacking.unblock());
   }
 
-  /** None before the end, as with a Job: nobody waits for what isn't so. */
+  /** Like a Job, a Backup has no conditions until it has finished. */
   private List<Condition> conditions() {
     if (!decision.phase().isOver()) {
       return List.of();

@@ -12,21 +12,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What can be wrong with a backup. */
+/** Validates Backups. */
 public final class BackupRules {
   private BackupRules() {}
 
-  /** Everything that is wrong, as far as the installed plugins can tell. */
+  /** Returns all problems that the installed plugins can detect. */
   public static List<Problem> check(BackupSpec spec, EngineRegistry engines) {
     return both(
         CallRules.check(call(spec), engines),
         engines.find(spec.type()).map(engine -> checkAction(engine, spec)).orElse(List.of()));
   }
 
-  /**
-   * What can't be changed any more, beyond what the schema's own rules look after; that it is tried
-   * can still be wanted.
-   */
+  /** Checks immutable fields beyond the schema's own rules. A test restore may still be added. */
   public static List<Problem> checkChange(
       BackupSpec before, BackupSpec after, EngineRegistry engines) {
     return both(
@@ -36,12 +33,12 @@ public final class BackupRules {
             : List.of());
   }
 
-  /** Everything that is wrong for that engine. */
+  /** Returns all problems for one engine. */
   static List<Problem> checkFor(Engine engine, BackupSpec spec) {
     return both(ActionRules.check(engine, call(spec)), checkAction(engine, spec));
   }
 
-  /** One sentence about a field is enough. */
+  /** Keeps only the first list's problems for a field that both report. */
   private static List<Problem> both(List<Problem> first, List<Problem> second) {
     Set<String> fields = first.stream().map(Problem::field).collect(Collectors.toSet());
     return Stream.concat(
@@ -58,9 +55,8 @@ public final class BackupRules {
                 "spec.action",
                 spec.action(),
                 makers.isEmpty()
-                    ? "%s has no action that makes backups".formatted(spec.type())
-                    : "one that makes backups: "
-                        + String.join(", ", makers.stream().sorted().toList())));
+                    ? "%s has no backup action".formatted(spec.type())
+                    : "a backup action: " + String.join(", ", makers.stream().sorted().toList())));
   }
 
   private static List<Problem> checkVerify(Engine engine, BackupSpec spec) {

@@ -12,14 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision about a backup depends on.
+ * The inputs of a decision about a Backup.
  *
- * @param problems what is wrong with its spec, as far as that can be told
- * @param pluginThere whether there is a plugin for its engine
- * @param removal how its plugin removes what it stored; empty when it can't
- * @param units those of its engine in its namespace
- * @param maker the call that makes it, if there is one
- * @param remover the call that removes it, if there is one
+ * @param problems the known validation errors of its spec
+ * @param pluginAvailable whether there is a plugin for its engine
+ * @param removal the plugin's action that deletes the stored data, if it has one
+ * @param units the Units of its engine in its namespace
+ * @param backupCall the call that takes the backup, if it exists
+ * @param discardCall the call that deletes the stored data, if it exists
  */
 record BackupView(
     Backup backup,
@@ -32,12 +32,12 @@ record BackupView(
     Instant now) {
 
   /**
-   * A Unit that could be taken.
+   * A Unit that could run the call.
    *
    * @param set its UnitSet; empty for none
-   * @param source whether it takes the writes
-   * @param failed whether the last backup of that kind failed beside it
-   * @param current whether its topology sees it with current data; true without a topology
+   * @param source whether it is the primary
+   * @param failed whether the last backup of this kind failed on it
+   * @param current whether its topology reports it as up to date; true without a topology
    */
   record Candidate(
       String name,

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The times of a schedule in its time zone. Each time on the clock's face comes once: those that a
- * change of the clock leaves out come when it is changed, and those that come twice do so only the
- * first time. A day's backup is neither left out nor made twice.
+ * Evaluates a cron schedule in its time zone. Each local time fires exactly once. A time that
+ * daylight saving skips fires at the transition, and a repeated time fires only at its first
+ * occurrence. A daily backup is therefore neither skipped nor duplicated.
  */
 final class CronTimes {
   private static final CronParser PARSER =
       new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
 
-  /** As crontab(5) and CronJobs of Kubernetes have them. */
+  /** The macros of crontab(5) and Kubernetes CronJobs. */
   private static final Map<String, String> NAMES =
       Map.of(
           "@yearly", "0 0 1 1 *",
@@ -42,16 +42,16 @@ final class CronTimes {
   }
 
   /**
-   * Reads a schedule.
+   * Parses a schedule.
    *
-   * @throws IllegalArgumentException when it is none; the message says why
+   * @throws IllegalArgumentException if it is invalid; the message says why
    */
   static CronTimes of(String expression, ZoneId zone) {
     String fields = NAMES.getOrDefault(expression.strip(), expression);
     return new CronTimes(ExecutionTime.forCron(PARSER.parse(fields).validate()), zone);
   }
 
-  /** The first time after that one; empty when none comes any more. */
+  /** Returns the first scheduled time after the given one, if any. */
   Optional<Instant> next(Instant after) {
     Optional<LocalDateTime> face = nextFace(reached(after).minusSeconds(1));
     while (face.isPresent() && !at(face.get()).isAfter(after)) {
@@ -60,7 +60,7 @@ final class CronTimes {
     return face.map(this::at);
   }
 
-  /** The last time until then; empty when there was none. */
+  /** Returns the last scheduled time up to the given one, if any. */
   Optional<Instant> last(Instant until) {
     return faces
         .lastExecution(reached(until).atZone(ZoneOffset.UTC))
@@ -71,7 +71,7 @@ final class CronTimes {
     return faces.nextExecution(after.atZone(ZoneOffset.UTC)).map(face -> face.toLocalDateTime());
   }
 
-  /** When the clock shows that for the first time; if it never does, when it leaves that out. */
+  /** Returns the first occurrence of a local time, or the transition that skips it. */
   private Instant at(LocalDateTime face) {
     ZoneOffsetTransition change = zone.getRules().getTransition(face);
     return change == null
@@ -79,7 +79,7 @@ final class CronTimes {
         : change.isGap() ? change.getInstant() : face.toInstant(change.getOffsetBefore());
   }
 
-  /** The first minute that the clock had not shown by then. */
+  /** Returns the first local minute that has not occurred by the given instant. */
   private LocalDateTime reached(Instant until) {
     LocalDateTime face = until.atZone(zone).toLocalDateTime();
     ZoneOffsetTransition change = zone.getRules().getTransition(face);

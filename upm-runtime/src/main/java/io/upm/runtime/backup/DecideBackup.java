@@ -16,22 +16,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides about a backup. Pure. The rules:
+ * Decides the next step for a Backup. Pure.
  *
  * <ol>
- *   <li>One call makes it. The call's name comes from the backup's uid, so it may be made as often
- *       as the runtime does not know whether it was; once it is known to have been there it is
- *       never made again.
- *   <li>What became of it is kept here: the call, the database and its plugin may be gone then.
- *   <li>What is stored is removed only when the user, or the schedule that it was made by, wants
- *       that. The object goes last, so that nothing is stored that nobody knows of.
+ *   <li>One call takes the backup. Its name is derived from the Backup's uid, so creating it is
+ *       idempotent. Once it is known to have existed, it is never created again.
+ *   <li>The result is copied into the Backup, so the call, the database and its plugin may be
+ *       deleted afterwards.
+ *   <li>Stored data is deleted only on request by the user or the schedule. The object is deleted
+ *       last, so no stored data is orphaned.
  * </ol>
  */
 final class DecideBackup {
-  /** Units tell of themselves to others; a look now and then is enough here. */
+  /** Changes of Units trigger no event here, and polling is enough. */
   static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** A store that refuses now may take the key that somebody corrects. */
+  /** A refused deletion may succeed later, for example after the credentials are corrected. */
   static final Duration REMOVE_AGAIN = Duration.ofMinutes(5);
 
   private final BackupView view;
@@ -55,11 +55,11 @@ final class DecideBackup {
     BackupStatus status = view.status();
     if (status != null && status.call() != null) {
       return failed(
-          "GrpcCall %s was deleted before it was seen to end: what came of it is not known"
+          ("GrpcCall %s was deleted before its result was recorded, so the outcome is" + " unknown")
               .formatted(status.call()));
     }
     if (spec.discarded()) {
-      return BackupDecision.of(Step.DELETE, Phase.FAILED, "it was not begun");
+      return BackupDecision.of(Step.DELETE, Phase.FAILED, "it was not started");
     }
     if (!view.problems().isEmpty()) {
       return failed(
@@ -67,14 +67,13 @@ final class DecideBackup {
     }
     Optional<Candidate> unit = PickUnit.toBackUp(view.backup(), view.units());
     if (isOverdue()) {
-      return failed("its deadline of %d s is over".formatted(spec.deadlineSeconds()));
+      return failed("its deadline of %d s has expired".formatted(spec.deadlineSeconds()));
     }
     if (!view.pluginThere()) {
       return lacks(Phase.PENDING, noPlugin());
     }
     return unit.map(taken ->
-            BackupDecision.of(Step.MAKE, Phase.PENDING, "is begun beside " + taken.name())
-                .by(taken))
+            BackupDecision.of(Step.MAKE, Phase.PENDING, "starting on " + taken.name()).by(taken))
         .orElseGet(() -> lacks(Phase.PENDING, noUnit()));
   }
 
@@ -100,7 +99,7 @@ final class DecideBackup {
   private BackupDecision follow(GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || status.phase() == null) {
-      return BackupDecision.of(cancelling(call), Phase.PENDING, "is begun");
+      return BackupDecision.of(cancelling(call), Phase.PENDING, "starting");
     }
     String message = Objects.requireNonNullElse(status.message(), "");
     return switch (status.phase()) {
@@ -131,20 +130,23 @@ final class DecideBackup {
       return lacks(
           Phase.DISCARDING,
           new Lacking(
-              "there is a plugin for \"%s\" that removes what %s made"
+              "there is a plugin for \"%s\" that can delete backups of %s"
                   .formatted(spec.type(), spec.action()),
               "upm plugin list"));
     }
     return PickUnit.toRemove(spec, view.units())
         .map(taken ->
-            BackupDecision.of(Step.REMOVE, Phase.DISCARDING, "is removed by " + taken.name())
+            BackupDecision.of(
+                    Step.REMOVE,
+                    Phase.DISCARDING,
+                    "deleting the stored data through " + taken.name())
                 .by(taken))
         .orElseGet(() ->
             lacks(
                 Phase.DISCARDING,
                 new Lacking(
-                    "a Unit of %s is ready, to remove what is stored".formatted(spec.type()),
-                    "upm get units; or remove it yourself, and delete this object")));
+                    "a Unit of %s is ready to delete the stored data".formatted(spec.type()),
+                    "upm get units; or delete the stored data yourself, and then this object")));
   }
 
   private BackupDecision removing(GrpcCall call) {
@@ -153,13 +155,15 @@ final class DecideBackup {
       return BackupDecision.of(
           Step.NONE,
           Phase.DISCARDING,
-          status == null ? "is removed" : Objects.requireNonNullElse(status.message(), ""));
+          status == null
+              ? "deleting the stored data"
+              : Objects.requireNonNullElse(status.message(), ""));
     }
     if (status.phase() == GrpcCallStatus.Phase.SUCCEEDED) {
-      return BackupDecision.of(Step.DELETE, Phase.DISCARDING, "it is removed");
+      return BackupDecision.of(Step.DELETE, Phase.DISCARDING, "the stored data is deleted");
     }
     Duration left = Duration.between(view.now(), ended(status).plus(REMOVE_AGAIN));
-    String message = "what is stored can't be removed, which is tried again: " + status.message();
+    String message = "cannot delete the stored data, will retry: " + status.message();
     return left.isPositive()
         ? BackupDecision.of(Step.NONE, Phase.DISCARDING, message).again(left)
         : BackupDecision.of(Step.REMOVE_AGAIN, Phase.DISCARDING, message).again(PAUSE);
@@ -175,7 +179,7 @@ final class DecideBackup {
   }
 
   private static BackupDecision lacks(Phase phase, Lacking what) {
-    return BackupDecision.of(Step.NONE, phase, "waits that " + what.predicate())
+    return BackupDecision.of(Step.NONE, phase, "waiting until " + what.predicate())
         .waiting(what, PAUSE);
   }
 
@@ -189,7 +193,7 @@ final class DecideBackup {
         .isPresent();
   }
 
-  /** Seconds until its deadline; empty without one. */
+  /** Returns the seconds until the deadline, if there is one. */
   static Optional<Long> left(BackupSpec spec, Instant created, Instant now) {
     return spec.deadline()
         .map(deadline -> Duration.between(now, created.plus(deadline)).toSeconds());

@@ -12,22 +12,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides about a schedule. Pure. The rules:
+ * Decides the next step for a BackupSchedule. Pure.
  *
  * <ol>
- *   <li>A backup has its name from the schedule and the time it is for, so there is one for each
- *       time, however often a runtime crashes in between.
- *   <li>Of those that were missed, one is made up for: the last.
- *   <li>What another backup goes on from is kept as long as that one.
- *   <li>A clock that was ahead must not end the backups: a last time that lies in the future counts
- *       as none.
+ *   <li>A Backup is named after the schedule and its scheduled time, so there is one per time, even
+ *       across crashes of the runtime.
+ *   <li>Of several missed backups, only the last one is taken.
+ *   <li>The base of another backup is kept as long as that backup.
+ *   <li>A last schedule time in the future is ignored, so a clock that was ahead does not stop the
+ *       backups.
  * </ol>
  */
 final class DecideSchedule {
-  /** Clocks of several machines differ by less, and are set by less than that every day. */
+  /** Normal clock skew and clock adjustments are smaller than this. */
   static final Duration TOLERANCE = Duration.ofHours(1);
 
-  /** Beyond what a clock that is set in between should cost. */
+  /** Limits the delay that a clock adjustment during the wait can cause. */
   private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
   private final ScheduleView view;
@@ -42,7 +42,7 @@ final class DecideSchedule {
     return new DecideSchedule(view).decide();
   }
 
-  /** Whether it is made no longer, or to be gone. */
+  /** Returns whether a backup is neither finished nor discarded. */
   static boolean isActive(Backup backup) {
     BackupStatus status = backup.getStatus();
     return !backup.getSpec().discarded() && (status == null || !status.over());
@@ -94,7 +94,9 @@ final class DecideSchedule {
     return Instant.parse(view.schedule().getMetadata().getCreationTimestamp());
   }
 
-  /** The backups tell, too: a runtime may have crashed before it wrote the status. */
+  /**
+   * Also considers the Backups, because the runtime may have crashed before it wrote the status.
+   */
   private Optional<Instant> last() {
     BackupScheduleStatus status = view.status();
     Stream<Instant> told =

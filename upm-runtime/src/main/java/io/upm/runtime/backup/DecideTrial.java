@@ -23,21 +23,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides about the trial of a backup. Pure. The rules:
+ * Decides the next step for the test restore of a Backup ({@code status.trial}). Pure.
  *
  * <ol>
- *   <li>Nothing is made before it is noted that it may have been: so whatever crashes, all that was
- *       made is known, by names that come from the backup's uid, and is made once.
- *   <li>What comes of it is noted before anything is removed, and it is over when all is gone.
- *   <li>Nobody else's UnitSet is ever removed.
- *   <li>One that isn't wanted any more, as its backup is to go, ends first.
+ *   <li>The status records that an object may exist before it is created. Names are derived from
+ *       the Backup's uid, so after any crash every object is known and is created only once.
+ *   <li>The result is recorded before anything is deleted, and the test restore ends when
+ *       everything is gone.
+ *   <li>A UnitSet that the Backup does not own is never deleted.
+ *   <li>If the Backup is discarded, its test restore is ended first.
  * </ol>
  */
 final class DecideTrial {
-  /** UnitSets don't tell of themselves here. */
+  /** Changes of UnitSets trigger no event here, so they are polled. */
   static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** Until what was written is seen. */
+  /** Time for a write to reach the cache. */
   static final Duration NEXT = Duration.ofSeconds(1);
 
   private final TrialView view;
@@ -48,7 +49,7 @@ final class DecideTrial {
     this.backup = view.backup();
   }
 
-  /** Whether there is anything to be done about a trial. */
+  /** Returns whether a test restore must be started or continued. */
   static boolean concerns(Backup backup) {
     BackupStatus status = backup.getStatus();
     if (status == null || !status.over()) {
@@ -71,34 +72,39 @@ final class DecideTrial {
     return trial == null || !trial.begun() ? decide.begin() : decide.goOn(trial);
   }
 
-  /** What was to be made is refused, and would be again. */
+  /** Fails the test restore because the API server permanently refuses one of its objects. */
   static TrialDecision refused(TrialView view, TrialStatus trial, String why) {
     return new DecideTrial(view).failed(trial, why);
   }
 
   private TrialDecision begin() {
     if (!wanted(backup.getSpec())) {
-      return over(TrialStatus.pending("it was not begun, as spec.verify was taken away"));
+      return over(TrialStatus.pending("it was not started, because spec.verify was removed"));
     }
     if (!view.pluginThere()) {
-      return pending("waits that there is a plugin for \"%s\"".formatted(backup.getSpec().type()));
+      return pending(
+          "waiting until there is a plugin for \"%s\"".formatted(backup.getSpec().type()));
     }
     if (view.check().isEmpty()) {
       return never(
-          "its plugin has no action that checks data of a %s".formatted(backup.getSpec().action()));
+          "its plugin has no action that checks the data of a %s"
+              .formatted(backup.getSpec().action()));
     }
     if (view.original().isEmpty()) {
-      return never("the UnitSet that it is of isn't there, after which one would be made");
+      return never(
+          "the backup's UnitSet doesn't exist, and is needed as the template for the"
+              + " test restore");
     }
     if (view.before().isPresent()) {
       return pending(
-          "waits for the end of the trial of Backup %s: there is one at a time in a namespace"
+          ("waiting for the test restore of Backup %s: only one runs at a time in a" + " namespace")
               .formatted(view.before().get()));
     }
     String set = TrialObjects.setName(backup);
     return new TrialDecision(
         Step.NONE,
-        TrialStatus.starting("UnitSet %s is made".formatted(set), Conditions.time(view.now()), set),
+        TrialStatus.starting(
+            "creating UnitSet %s".formatted(set), Conditions.time(view.now()), set),
         Optional.of(NEXT));
   }
 
@@ -119,32 +125,34 @@ final class DecideTrial {
       return remove(trial);
     }
     if (!wanted(backup.getSpec())) {
-      return judged(trial, null, Map.of(), "it was ended, as it isn't wanted any more");
+      return judged(trial, null, Map.of(), "it was cancelled, because it is no longer requested");
     }
     Optional<UnitSet> set = view.made().set();
     if (set.isPresent() && !Owners.controls(backup, set.get())) {
-      // Not removed: it isn't ours.
+      // The UnitSet is not deleted, because this Backup does not own it.
       return over(
           trial
               .now(
-                  Phase.FAILED, "UnitSet %s is there already, and isn't its".formatted(name(trial)))
+                  Phase.FAILED,
+                  "UnitSet %s already exists and doesn't belong to this Backup"
+                      .formatted(name(trial)))
               .judged(false, Map.of()));
     }
     TrialDecision next = trial.phase() == Phase.STARTING ? start(trial, set) : underWay(trial, set);
     return isOverdue(trial) && next.status().passed() == null
-        ? failed(trial, "did not end within %d s: %s".formatted(limit(), trial.message()))
+        ? failed(trial, "did not finish within %d s: %s".formatted(limit(), trial.message()))
         : next;
   }
 
   private TrialDecision start(TrialStatus trial, Optional<UnitSet> set) {
     return set.isPresent()
-        ? step(Step.NONE, trial.now(Phase.RESTORING, "waits for UnitSet " + name(trial)))
+        ? step(Step.NONE, trial.now(Phase.RESTORING, "waiting for UnitSet " + name(trial)))
         : step(Step.MAKE_SET, trial);
   }
 
   private TrialDecision underWay(TrialStatus trial, Optional<UnitSet> set) {
     if (set.isEmpty() || set.get().getMetadata().getDeletionTimestamp() != null) {
-      return failed(trial, "UnitSet %s was deleted meanwhile".formatted(name(trial)));
+      return failed(trial, "UnitSet %s was deleted during the test restore".formatted(name(trial)));
     }
     return trial.phase() == Phase.CHECKING ? check(trial) : restore(trial, set.get());
   }
@@ -155,7 +163,8 @@ final class DecideTrial {
             .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.VALID))
             .filter(valid -> Conditions.FALSE.equals(valid.getStatus()));
     if (invalid.isPresent()) {
-      return failed(trial, "no UnitSet can be made for it: " + invalid.get().getMessage());
+      return failed(
+          trial, "cannot create a UnitSet for the test restore: " + invalid.get().getMessage());
     }
     Optional<GrpcCallStatus> restored =
         view.made().restores().stream()
@@ -164,7 +173,7 @@ final class DecideTrial {
             .filter(GrpcCallStatus::ended)
             .findFirst();
     if (restored.filter(call -> call.phase() != GrpcCallStatus.Phase.SUCCEEDED).isPresent()) {
-      return failed(trial, "can't be restored: " + restored.get().message());
+      return failed(trial, "the restore failed: " + restored.get().message());
     }
     Optional<UnitStatus> unit = view.made().unit().map(one -> one.getStatus());
     if (restored.isPresent()
@@ -173,12 +182,12 @@ final class DecideTrial {
           Step.NONE,
           trial
               .restored(seconds(restored.get()))
-              .now(Phase.CHECKING, "its data are checked in " + name(trial)));
+              .now(Phase.CHECKING, "checking the restored data in " + name(trial)));
     }
     String waits =
         unit.map(UnitStatus::waitingFor)
-            .map(one -> "waits for " + one.predicate())
-            .orElse("waits for UnitSet " + name(trial));
+            .map(one -> "the restored Unit is waiting: " + one.predicate())
+            .orElse("waiting for UnitSet " + name(trial));
     return again(Step.NONE, trial.now(Phase.RESTORING, waits));
   }
 
@@ -191,19 +200,20 @@ final class DecideTrial {
               Step.NONE,
               trial.now(
                   Phase.CHECKING,
-                  "waits for a plugin of \"%s\" that checks data"
+                  "waiting for a plugin of \"%s\" that checks data"
                       .formatted(backup.getSpec().type())));
     }
     GrpcCallStatus status = checker.get().getStatus();
     if (status == null || !status.ended()) {
       String message = status == null || status.message() == null ? "" : status.message();
       return again(
-          Step.NONE, trial.now(Phase.CHECKING, message.isEmpty() ? "is checked" : message));
+          Step.NONE,
+          trial.now(Phase.CHECKING, message.isEmpty() ? "checking the restored data" : message));
     }
     String message = Objects.requireNonNullElse(status.message(), "");
     return status.phase() == GrpcCallStatus.Phase.SUCCEEDED
-        ? judged(trial, true, status.values(), "came back and is sound: " + message)
-        : judged(trial, false, status.values(), "came back, but: " + message);
+        ? judged(trial, true, status.values(), "restored and verified: " + message)
+        : judged(trial, false, status.values(), "restored, but the check failed: " + message);
   }
 
   private TrialDecision failed(TrialStatus trial, String why) {
@@ -257,7 +267,7 @@ final class DecideTrial {
     return Optional.ofNullable(spec.verify()).map(VerifySpec::limit).orElse(Duration.ZERO);
   }
 
-  /** Seconds that a trial still has. */
+  /** Returns the seconds until the test restore times out. */
   static long left(TrialStatus trial, BackupSpec spec, Instant now) {
     Instant began = trial.startTime() == null ? now : Instant.parse(trial.startTime());
     return Duration.between(now, began.plus(limit(spec))).toSeconds();

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which Unit does the work. Pure. Only those that serve and have current data; of them a replica,
- * as a backup costs its server time, and of those the one with the highest number, which is the
- * least likely to become the source. One whose last backup of that kind failed comes after all
- * others: it may lack what the backup needs.
+ * Chooses the Unit that runs a backup. Pure. Only ready Units with current data qualify. A replica
+ * is preferred, because a backup adds load, and among replicas the highest ordinal, which is least
+ * likely to become the primary. A Unit whose last backup of this kind failed comes last, because it
+ * may lack something that the backup needs.
  */
 final class PickUnit {
   private static final Comparator<Candidate> PREFERRED =
@@ -28,7 +28,7 @@ final class PickUnit {
 
   private PickUnit() {}
 
-  /** The one to back up. */
+  /** Returns the Unit to back up. */
   static Optional<Candidate> toBackUp(Backup backup, List<Candidate> units) {
     return ready(backup.getSpec(), units)
         .filter(unit -> unit.current() || !needsCurrentData(backup))
@@ -43,12 +43,12 @@ final class PickUnit {
     return backup.getSpec().unitSet() != null || ScheduledBackups.isScheduled(backup);
   }
 
-  /** The units that a backup names and that are ready, whatever data they have. */
+  /** Returns the backup's target units that are ready, regardless of their data. */
   static Stream<Candidate> ready(BackupSpec spec, List<Candidate> units) {
     return units.stream().filter(Candidate::ready).filter(unit -> isMeant(spec, unit));
   }
 
-  /** Names of the units beside which the last backup of the same set and action failed. */
+  /** Returns the names of the units on which the last backup of the same set and action failed. */
   static Set<String> failedLast(BackupSpec spec, Stream<Backup> backups) {
     var last = new HashMap<String, Phase>();
     backups
@@ -69,7 +69,10 @@ final class PickUnit {
         && Objects.equals(one.action(), other.action());
   }
 
-  /** The one to remove a backup: any of the engine, as the backup may outlive its database. */
+  /**
+   * Returns the Unit that deletes a backup. Any Unit of the engine qualifies, because a backup may
+   * outlive its database.
+   */
   static Optional<Candidate> toRemove(BackupSpec spec, List<Candidate> units) {
     return units.stream()
         .filter(Candidate::ready)

@@ -19,11 +19,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which backups of a schedule go. Pure. The last that succeeded never does, whatever the rules say:
- * when backups fail for long, or the clock is wrong, an old one is better than none.
+ * Decides which backups of a schedule expire. Pure. The last successful one never does: if backups
+ * fail for a long time, or the clock is wrong, an old backup is better than none.
  *
- * <p>A backup whose test restore failed, or has yet to end, doesn't replace a good one. The rules
- * are applied to the good backups alone and to all backups, and what either keeps is kept.
+ * <p>A backup whose test restore failed, or has not finished, doesn't replace a good one. The rules
+ * are applied to the good backups alone and to all backups, and a backup is kept if either keeps
+ * it.
  *
  * <p>A set on new volumes may be empty, so its backups never replace the last one of the previous
  * volumes. That one stays until the user discards it.
@@ -36,7 +37,7 @@ final class Retention {
 
   private Retention() {}
 
-  /** Those that are kept no longer. */
+  /** Returns the backups that have expired. */
   static List<Backup> expired(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     RetentionSpec rule = spec.retention();
     if (rule == null) {
@@ -52,8 +53,8 @@ final class Retention {
   }
 
   /**
-   * Those that a rule keeps. With {@code keepFor} that includes the newest from before that time,
-   * because a restore to the beginning of that time starts from it.
+   * Returns the backups that a rule keeps. With {@code keepFor}, that includes the newest one
+   * before the window, because a restore to the start of the window needs it.
    */
   private static Stream<Backup> covered(List<Backup> newestFirst, RetentionSpec rule, Instant now) {
     long byCount = Math.max(1, Objects.requireNonNullElse(rule.keepLast(), 1));
@@ -69,7 +70,7 @@ final class Retention {
         .mapToObj(newestFirst::get);
   }
 
-  /** The older backup may have no time of its own, if an earlier release has created it. */
+  /** The older backup may have no volume creation time, if an older release created it. */
   private static boolean volumesReplacedBetween(Backup older, Backup newer) {
     Optional<Instant> created = volumesCreated(newer);
     return !created.equals(volumesCreated(older))
@@ -82,7 +83,7 @@ final class Retention {
         .map(Instant::parse);
   }
 
-  /** Whether it passed its test restore, or is to have none. */
+  /** Returns whether it passed its test restore, or needs none. */
   private static boolean isGood(Backup backup) {
     BackupStatus status = backup.getStatus();
     TrialStatus trial = status == null ? null : status.trial();
@@ -90,10 +91,10 @@ final class Retention {
   }
 
   /**
-   * Those that no other one goes on from. Where each goes on from the one before, the last goes
-   * first: so all of them stay until none is needed, and every time in between can be restored.
+   * Returns the backups that are not the base of another. A chain of incremental backups is deleted
+   * from its end, so it stays complete and restorable until none of it is needed.
    *
-   * @param bases places that others go on from
+   * @param bases locations that other backups are based on
    */
   static List<Backup> free(List<Backup> backups, Set<String> bases) {
     return backups.stream()
@@ -104,7 +105,7 @@ final class Retention {
         .toList();
   }
 
-  /** Places that these go on from, as long as they are there. */
+  /** Returns the locations that these backups are based on. */
   static Set<String> bases(Stream<Backup> backups) {
     return backups
         .map(Backup::getStatus)
@@ -113,7 +114,7 @@ final class Retention {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** When the next one goes because of its age; empty when none does. */
+  /** Returns the time until the next backup expires by age, if any will. */
   static Optional<Duration> untilNext(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     RetentionSpec rule = spec.retention();
     return rule == null
@@ -126,17 +127,17 @@ final class Retention {
                     .min(Comparator.naturalOrder()));
   }
 
-  /** Failed ones beyond those that are kept for their messages. */
+  /** Returns the failed backups beyond the history limit. */
   static List<Backup> forgotten(List<Backup> backups, BackupScheduleSpec spec) {
     return inPhase(backups, Phase.FAILED).stream().skip(spec.failedHistory()).toList();
   }
 
-  /** The last that succeeded and is there. */
+  /** Returns the last successful backup that is not discarded. */
   static Optional<Backup> lastSuccess(List<Backup> backups) {
     return inPhase(backups, Phase.SUCCEEDED).stream().findFirst();
   }
 
-  /** The last that ended, well or not. */
+  /** Returns the last backup that finished, successfully or not. */
   static Optional<Backup> lastEnded(List<Backup> backups) {
     return backups.stream()
         .filter(backup -> isIn(backup, Phase.SUCCEEDED) || isIn(backup, Phase.FAILED))

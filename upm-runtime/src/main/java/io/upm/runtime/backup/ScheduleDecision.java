@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done about a schedule.
+ * The decision for a BackupSchedule.
  *
- * @param due time that a backup is begun for now; empty for none
- * @param expired backups that are to be removed, with what is stored
- * @param forgotten objects of backups that failed, of which there are enough
- * @param last time that a backup was begun for last, this one included
+ * @param due the scheduled time for which a backup starts now, if any
+ * @param expired backups to delete together with their stored data
+ * @param excessFailed failed Backup objects beyond the history limit
+ * @param last the last scheduled time for which a backup was started, including this one
  * @param next when the next one is due
- * @param recheck when to look again though nothing happened
+ * @param recheck when to reconcile again without an event
  */
 record ScheduleDecision(
     Optional<Instant> due,

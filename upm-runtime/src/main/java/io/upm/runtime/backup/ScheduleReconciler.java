@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has backups made when they are due, and removed when they are kept no longer. */
+/**
+ * Reconciles BackupSchedules: creates Backups when they are due, and discards expired ones. {@link
+ * DecideSchedule} has the rules.
+ */
 @ControllerConfiguration(
     name = "backupschedule",
     fieldManager = ScheduleReconciler.FIELD_MANAGER,
@@ -80,7 +83,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
       EventSourceContext<BackupSchedule> context) {
     IndexerResourceCache<BackupSchedule> cache = context.getPrimaryCache();
     schedules = cache;
-    // A plugin that comes or goes decides whether a spec is sound.
+    // Adding or removing a plugin can change whether a spec is valid.
     engines.onChange(type -> cache.list(one -> isOf(one, type)).forEach(nudges::nudge));
     var backups =
         new InformerEventSource<>(
@@ -104,12 +107,15 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
         "BackupSchedule", () -> Guard.contain(schedule, () -> look(schedule, context)));
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because their caches look empty afterwards. */
   public void stop() {
     stopping = true;
   }
 
-  /** How old the last good backup of each schedule is, and since when there should be another. */
+  /**
+   * Returns, for each schedule, the time of its last successful backup and when the next one was
+   * due.
+   */
   public List<BackupAge> ages() {
     IndexerResourceCache<BackupSchedule> cache = schedules;
     Instant now = clock.instant();
@@ -157,7 +163,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
         now);
   }
 
-  /** Backups of one schedule go on from those of another. */
+  /** A backup may be based on a backup of another schedule. */
   private Set<String> bases(String namespace) {
     InformerEventSource<Backup, BackupSchedule> all = scheduled;
     return all == null ? Set.of() : Retention.bases(all.list(namespace, backup -> true));
@@ -166,7 +172,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   private void act(BackupSchedule schedule, ScheduleDecision decision) {
     decision.due().ifPresent(time -> applier.create(ScheduledBackups.backup(schedule, time)));
     for (Backup backup : decision.expired()) {
-      LOG.info("{} is kept no longer", backup.getMetadata().getName());
+      LOG.info("discarding the expired backup {}", backup.getMetadata().getName());
       discard(backup);
     }
     decision.forgotten().forEach(backup -> client.resource(backup).delete());

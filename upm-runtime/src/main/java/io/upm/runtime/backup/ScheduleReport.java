@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a schedule. Pure. */
+/** Builds the status of a BackupSchedule. Pure. */
 final class ScheduleReport {
   static final String READY = ConditionTypes.READY;
   static final String LAST_SUCCEEDED = ConditionTypes.LAST_BACKUP_SUCCEEDED;
 
   private ScheduleReport() {}
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the conditions whose changes produce an Event. */
   static Set<String> told() {
     return Set.of(READY, LAST_SUCCEEDED);
   }
@@ -75,8 +75,8 @@ final class ScheduleReport {
           view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
     return view.spec().suspended()
-        ? Wanted.is(READY, "Suspended", "spec.suspend is true: no backup is begun")
-        : Wanted.is(READY, "Scheduled", "backups are begun when they are due");
+        ? Wanted.is(READY, "Suspended", "spec.suspend is true: no backup is started")
+        : Wanted.is(READY, "Scheduled", "backups are started when they are due");
   }
 
   private static Wanted lastSucceeded(Backup backup) {

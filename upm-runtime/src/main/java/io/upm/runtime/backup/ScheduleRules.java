@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What can be wrong with a schedule. */
+/** Validates BackupSchedules. */
 public final class ScheduleRules {
   private static final String ALLOWED =
       "five fields, minute, hour, day of the month, month and day of the week, such as \"0 2 * * *\","
@@ -18,7 +18,7 @@ public final class ScheduleRules {
 
   private ScheduleRules() {}
 
-  /** Everything that is wrong, as far as the installed plugins can tell. */
+  /** Returns all problems that the installed plugins can detect. */
   public static List<Problem> check(BackupScheduleSpec spec, EngineRegistry engines, Instant now) {
     var problems = new ArrayList<>(checkTimes(spec, now));
     BackupRules.check(spec.backup(), engines).stream()
@@ -31,14 +31,14 @@ public final class ScheduleRules {
     return problems;
   }
 
-  /** What is wrong with when it is due. */
+  /** Returns the problems of the schedule and the time zone. */
   public static List<Problem> checkTimes(BackupScheduleSpec spec, Instant now) {
     var problems = new ArrayList<Problem>();
     timing(spec, now, problems);
     return problems;
   }
 
-  /** When it is due; empty when its spec doesn't say that properly. */
+  /** Returns the parsed schedule, or empty if it is invalid. */
   static Optional<CronTimes> times(BackupScheduleSpec spec, Instant now) {
     return timing(spec, now, new ArrayList<>());
   }
@@ -49,14 +49,13 @@ public final class ScheduleRules {
     if (zone.isEmpty()) {
       problems.add(
           new Problem(
-              "spec.timeZone",
-              spec.zone(),
-              "a name of the IANA time zones, such as Europe/Berlin"));
+              "spec.timeZone", spec.zone(), "an IANA time zone name, such as Europe/Berlin"));
     }
     try {
       CronTimes times = CronTimes.of(spec.schedule(), zone.orElse(ZoneId.of("Etc/UTC")));
       if (times.next(now).isEmpty()) {
-        problems.add(new Problem("spec.schedule", spec.schedule(), "a time that comes"));
+        problems.add(
+            new Problem("spec.schedule", spec.schedule(), "a schedule that matches a future time"));
         return Optional.empty();
       }
       return zone.map(known -> times);
@@ -66,7 +65,7 @@ public final class ScheduleRules {
     }
   }
 
-  /** Names of places only: an offset knows no summer. */
+  /** Accepts only region names, because a fixed offset has no daylight saving time. */
   private static Optional<ZoneId> zone(String name) {
     try {
       return ZoneId.getAvailableZoneIds().contains(name)

@@ -12,12 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision about a schedule depends on.
+ * The inputs of a decision about a BackupSchedule.
  *
- * @param problems what is wrong with its spec, as far as that can be told
- * @param times when it is due; empty when its spec doesn't say that properly
- * @param backups those that it made, and that are there
- * @param bases places of backups that another one, of whichever schedule, goes on from
+ * @param problems the known validation errors of its spec
+ * @param times the parsed schedule; empty if it is invalid
+ * @param backups its existing Backups
+ * @param bases locations that a backup of any schedule is based on
  */
 record ScheduleView(
     BackupSchedule schedule,

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The backups that a schedule makes. Pure. They don't belong to it: they stay when it is deleted,
- * and one of the same name goes on where it was.
+ * Builds the Backups of a schedule. Pure. The schedule does not own them, so they survive its
+ * deletion, and a new schedule of the same name adopts them.
  */
 final class ScheduledBackups {
   private static final DateTimeFormatter MINUTE =
@@ -22,7 +22,7 @@ final class ScheduledBackups {
 
   private ScheduledBackups() {}
 
-  /** The one for a time; always of the same name. */
+  /** Builds the Backup for a scheduled time. Its name is deterministic. */
   static Backup backup(BackupSchedule schedule, Instant time) {
     var backup = new Backup();
     backup.setMetadata(
@@ -36,13 +36,13 @@ final class ScheduledBackups {
     return backup;
   }
 
-  /** Whether a schedule's retention counts it. */
+  /** Returns whether a schedule's retention applies to the backup. */
   static boolean isScheduled(Backup backup) {
     Map<String, String> labels = backup.getMetadata().getLabels();
     return labels != null && labels.containsKey(Names.LABEL_BACKUP_SCHEDULE);
   }
 
-  /** The time that one was made for. */
+  /** Returns the time that a backup was scheduled for. */
   static Optional<Instant> time(Backup backup) {
     Map<String, String> annotations = backup.getMetadata().getAnnotations();
     try {
@@ -50,7 +50,7 @@ final class ScheduledBackups {
           .map(all -> all.get(Names.ANNOTATION_SCHEDULED))
           .map(Instant::parse);
     } catch (DateTimeException e) {
-      // Somebody edited it; its creation tells about the same.
+      // The annotation was edited. The creation time is a close enough substitute.
       return Optional.empty();
     }
   }

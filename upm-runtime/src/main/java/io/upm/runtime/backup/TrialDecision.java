@@ -5,21 +5,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What is to be done about a trial, and said of it.
+ * The decision for a test restore.
  *
- * @param step what is done now
- * @param status what is said
- * @param recheck when to look again though nothing happened
+ * @param step the step to perform now
+ * @param status the status to report
+ * @param recheck when to reconcile again without an event
  */
 record TrialDecision(Step step, TrialStatus status, Optional<Duration> recheck) {
-  /** What is done. */
+  /** The step to perform. */
   enum Step {
     NONE,
-    /** The UnitSet is made, unless it is there. */
+    /** Create the UnitSet, unless it exists. */
     MAKE_SET,
-    /** The call that checks the data is made, unless it is there. */
+    /** Create the call that checks the data, unless it exists. */
     MAKE_CHECK,
-    /** The UnitSet is deleted. */
+    /** Delete the UnitSet. */
     REMOVE_SET
   }
 }

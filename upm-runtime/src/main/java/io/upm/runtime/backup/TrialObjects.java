@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is made for the trial of a backup. Pure. */
+/** Builds the objects for the test restore of a Backup. Pure. */
 final class TrialObjects {
   private static final int UID_DIGITS = 8;
   private static final int KEPT = 34;
@@ -35,7 +35,10 @@ final class TrialObjects {
 
   private TrialObjects() {}
 
-  /** Another Backup of the same name never has the same; Services can be named after it. */
+  /**
+   * The name differs for a recreated Backup of the same name, and is valid as a prefix of Service
+   * names.
+   */
   static String setName(Backup backup) {
     String name = backup.getMetadata().getName().replace('.', '-');
     String kept = name.substring(0, Math.min(name.length(), KEPT));
@@ -50,7 +53,9 @@ final class TrialObjects {
     return BackupCalls.makerName(backup) + "-check";
   }
 
-  /** One unit as those that the backup is of, that nobody but its agent talks to. */
+  /**
+   * Builds a UnitSet with one unit like those that were backed up. Only its agent connects to it.
+   */
   static UnitSet set(Backup backup, UnitSetSpec original) {
     var set = new UnitSet();
     set.setMetadata(metadata(backup, setName(backup), Names.LABEL_TRIAL));
@@ -106,7 +111,7 @@ final class TrialObjects {
     return new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName());
   }
 
-  /** Whether a volume can be had a second time without touching what others keep in it. */
+  /** Returns whether a volume can be mounted a second time without affecting the data of others. */
   private static boolean isNobodys(ExtraVolumeSpec extra) {
     Volume volume = extra.volume();
     return Stream.of(
@@ -118,7 +123,7 @@ final class TrialObjects {
         .anyMatch(Optional::isPresent);
   }
 
-  /** What checks the data; it gets what the backup told of itself. */
+  /** Builds the call that checks the data. It receives the backup's result values. */
   static GrpcCall checker(Backup backup, TrialStatus trial, DataCheck check, Instant now) {
     ObjectNode parameters = JsonNodeFactory.instance.objectNode();
     Objects.requireNonNull(backup.getStatus()).values().entrySet().stream()

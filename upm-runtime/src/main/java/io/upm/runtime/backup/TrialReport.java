@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The status of a backup that is tried. Pure. */
+/** Builds the status of a Backup during its test restore. Pure. */
 final class TrialReport {
   private TrialReport() {}
 

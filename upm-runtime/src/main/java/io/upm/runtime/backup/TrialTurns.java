@@ -8,20 +8,20 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Whose turn it is to be tried: one backup in each namespace, as a trial takes room and memory.
- * What other threads have decided counts before it is seen; what another process has, is seen when
- * this one begins.
+ * Allows one test restore per namespace at a time, because each needs disk space and memory.
+ * Decisions of other threads count before they reach the cache. Those of a previous process are
+ * read from the Backups' statuses.
  */
 final class TrialTurns {
-  /** Name of the Backup that has its turn, by namespace. */
+  /** The name of the Backup that holds the slot, by namespace. */
   private final Map<String, String> holders = new HashMap<>();
 
   private final Function<Backup, Stream<Backup>> known;
   private final Function<String, Function<String, Optional<Backup>>> live;
 
   /**
-   * @param known the Backups of the namespace of one, as they were seen last
-   * @param live the Backup of a namespace and a name as it is
+   * @param cached the cached Backups in a Backup's namespace
+   * @param live reads a Backup by namespace and name from the API server
    */
   TrialTurns(
       Function<Backup, Stream<Backup>> known,
@@ -31,9 +31,9 @@ final class TrialTurns {
   }
 
   /**
-   * Takes the turn if nobody has it.
+   * Acquires the slot if it is free.
    *
-   * @return the Backup whose turn it is instead
+   * @return the other Backup that holds it, if any
    */
   synchronized Optional<String> take(Backup backup) {
     String namespace = backup.getMetadata().getNamespace();

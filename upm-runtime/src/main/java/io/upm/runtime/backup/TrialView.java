@@ -12,13 +12,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision about the trial of a backup depends on.
+ * The inputs of a decision about a test restore.
  *
- * @param pluginThere whether there is a plugin for its engine
- * @param check how its plugin checks data; empty when it can't
- * @param original the UnitSet that it is of
- * @param before Backup whose trial is under way in the same namespace
- * @param made what is there of what was made for the trial
+ * @param pluginAvailable whether there is a plugin for the backup's engine
+ * @param check the plugin's action that checks data, if it has one
+ * @param original the UnitSet that was backed up
+ * @param blockedBy the Backup whose test restore is running in the same namespace
+ * @param created the existing objects of this test restore
  */
 record TrialView(
     Backup backup,
@@ -30,13 +30,13 @@ record TrialView(
     Instant now) {
 
   /**
-   * What was made for a trial.
+   * The objects of a test restore.
    *
    * @param set the UnitSet
    * @param unit its only Unit
-   * @param restores calls that restore to that
-   * @param checker the call that checks the data
-   * @param claims names of volume claims
+   * @param restores the calls that restore into that Unit
+   * @param checkCall the call that checks the data
+   * @param pvcs names of its PVCs
    */
   record Made(
       Optional<UnitSet> set,

@@ -30,13 +30,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at what trials depend on, and does what was decided. Trials are few, so all is read from
- * the API server; each write is idempotent.
+ * Observes the inputs of a test restore and performs the decided step. Test restores are rare, so
+ * everything is read from the API server. Each write is idempotent.
  */
 final class Trials {
   private static final Logger LOG = LoggerFactory.getLogger(Trials.class);
 
-  /** What another try won't change. */
+  /** HTTP status codes that a retry will not change. */
   private static final Set<Integer> FINAL = Set.of(400, 403, 422);
 
   private final KubernetesClient client;
@@ -46,7 +46,7 @@ final class Trials {
   private final TrialTurns turns;
 
   /**
-   * @param backups those of a namespace, as they were seen last
+   * @param backups returns the cached Backups of a namespace
    */
   Trials(
       ReconcilerEnvironment environment,
@@ -119,9 +119,9 @@ final class Trials {
   }
 
   /**
-   * Acts.
+   * Performs the decided step.
    *
-   * @return what to say of it
+   * @return the decision to report
    */
   TrialDecision act(TrialView view, TrialDecision decision) {
     Backup backup = view.backup();
@@ -131,8 +131,7 @@ final class Trials {
           view.original()
               .map(original -> make(view, decision, TrialObjects.set(backup, original.getSpec())))
               .orElseGet(() ->
-                  DecideTrial.refused(
-                      view, decision.status(), "the UnitSet that it is of was deleted"));
+                  DecideTrial.refused(view, decision.status(), "the backup's UnitSet was deleted"));
       case MAKE_CHECK ->
           make(
               view,
@@ -149,7 +148,10 @@ final class Trials {
   private TrialDecision make(TrialView view, TrialDecision decision, HasMetadata object) {
     checkSeen(view.backup());
     String what = object.getKind() + " " + object.getMetadata().getName();
-    LOG.info("making {} to try Backup {}", what, view.backup().getMetadata().getName());
+    LOG.info(
+        "creating {} for the test restore of Backup {}",
+        what,
+        view.backup().getMetadata().getName());
     try {
       applier.create(object);
       return decision;
@@ -162,7 +164,7 @@ final class Trials {
     }
   }
 
-  /** Nothing is made because the cache is behind. */
+  /** Prevents creating an object on the basis of a stale cache. */
   private void checkSeen(Backup backup) {
     TrialStatus seen = Objects.requireNonNull(backup.getStatus()).trial();
     Optional<TrialStatus> now =
@@ -172,12 +174,13 @@ final class Trials {
             .map(BackupStatus::trial);
     if (!now.equals(Optional.ofNullable(seen))) {
       throw new IllegalStateException(
-          "Backup %s has changed: looking again".formatted(backup.getMetadata().getName()));
+          "Backup %s has changed and is reconciled again"
+              .formatted(backup.getMetadata().getName()));
     }
   }
 
   private void remove(UnitSet set) {
-    LOG.info("removing UnitSet {}: its trial is over", set.getMetadata().getName());
+    LOG.info("deleting UnitSet {}: its test restore has finished", set.getMetadata().getName());
     client.resource(set).delete();
   }
 }

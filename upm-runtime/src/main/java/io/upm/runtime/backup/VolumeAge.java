@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out since when a set's volumes exist, so that {@link Retention} notices a set that has
- * started again on empty ones. Pure.
+ * Determines since when a set's volumes have existed, so that {@link Retention} notices a set that
+ * has restarted on empty ones. Pure.
  *
- * <p>The UnitSet's uid would not do: it changes when a set is recreated on its retained PVCs, and
- * stays when a set loses all of them.
+ * <p>The UnitSet's uid is not suitable: it changes when a set is recreated on its retained PVCs,
+ * and stays when a set loses all of them.
  */
 final class VolumeAge {
   private VolumeAge() {}

@@ -1,3 +1,3 @@
-/** Backups: made by calls, kept in sight of when those and their database are gone, removed. */
+/** Reconciles Backups and BackupSchedules, including retention and test restores. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.backup;

@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What is to be done about a call, and said of it.
+ * The decision for a GrpcCall.
  *
- * @param step what is done now
- * @param phase where it is
- * @param message what is said
- * @param attempt which attempt that is about
- * @param report what its agent said last
- * @param lacking what it waits for
- * @param recheck when to look again though nothing happened
+ * @param step the step to perform now
+ * @param phase the phase to report
+ * @param message the message to report
+ * @param attempt the attempt that this refers to
+ * @param report the agent's last report
+ * @param blocker what the call is waiting for
+ * @param recheck when to reconcile again without an event
  */
 record CallDecision(
     Step step,
@@ -24,17 +24,17 @@ record CallDecision(
     Optional<Report> report,
     Optional<CallView.Lacking> lacking,
     Optional<Duration> recheck) {
-  /** What is done. */
+  /** The step to perform. */
   enum Step {
     NONE,
-    /** Its agent is asked to begin the operation, unless it knows it, and followed. */
+    /** Ask the agent to start the operation, unless it has already, and watch it. */
     BEGIN,
-    /** Its agent is followed; nothing is begun. */
+    /** Watch the operation without starting it. */
     FOLLOW,
     CANCEL,
-    /** It has ended: what is known of the operation is let go, and others have their turn. */
+    /** The call has ended. Stop watching it, and let the next call in the queue run. */
     FORGET,
-    /** The object itself is deleted: its time is over. */
+    /** Delete the object, because its time to live has expired. */
     DELETE
   }
 }

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Calls that have not ended, by Unit: one at a time, the oldest first.
+ * Orders the unfinished calls of each Unit: one at a time, oldest first.
  *
- * <p>While the oldest can't begin, a topology's calls pass it and those behind it, because they may
- * be what starts the engine that it waits for. They pass no call that can begin: that may be a
- * backup of data which the topology is about to replace. A call that waits for current data holds
- * up no other, because that may be the one that repairs the unit.
+ * <p>While the oldest call is blocked, a topology's calls overtake it and those behind it, because
+ * they may start the engine that it is waiting for. They never overtake a call that can start,
+ * which may be a backup of data that the topology is about to replace. A call that waits for
+ * current data blocks no other call, because the other one may repair the unit.
  */
 final class CallQueue {
   private static final String OPEN = "open";
@@ -30,7 +30,7 @@ final class CallQueue {
   private final Predicate<GrpcCall> cannotBegin;
 
   /**
-   * @param cannotBegin whether a call can't begin although it is its turn
+   * @param isBlocked whether a call cannot start although it is next
    */
   CallQueue(IndexerResourceCache<GrpcCall> calls, Predicate<GrpcCall> cannotBegin) {
     this.cannotBegin = cannotBegin;
@@ -38,14 +38,14 @@ final class CallQueue {
     calls.addIndexer(OPEN, CallQueue::openFor);
   }
 
-  /** Those for a Unit. One that is being updated may be missing. */
+  /** Returns a Unit's unfinished calls. A call that is being updated may be missing. */
   List<GrpcCall> of(UnitKey unit) {
     return calls.byIndex(OPEN, unit.toString()).stream().sorted(OLDEST_FIRST).toList();
   }
 
   /**
-   * The call that another one has to wait for. That there is none is only believed when it isn't
-   * among all calls either, as an index may miss one for a moment (fabric8's issue 7265).
+   * Returns the call that this one must wait for. An empty result is confirmed against all calls,
+   * because an index can briefly miss one (fabric8 issue 7265).
    */
   Optional<GrpcCall> before(GrpcCall call) {
     UnitKey unit = unitOf(call);
@@ -90,7 +90,10 @@ final class CallQueue {
     return labels != null && labels.containsKey(Names.LABEL_TOPOLOGY_KIND);
   }
 
-  /** The Unit that a call is for, unless it has ended: agents tell often, and calls may be many. */
+  /**
+   * Indexes an unfinished call by its Unit, because agents report often and there may be many
+   * calls.
+   */
   private static List<String> openFor(GrpcCall call) {
     boolean open =
         call.getSpec() != null

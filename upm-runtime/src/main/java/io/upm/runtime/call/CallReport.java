@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a call. Pure. */
+/** Builds the status of a GrpcCall. Pure. */
 final class CallReport {
   static final String COMPLETE = "Complete";
   static final String FAILED = "Failed";
@@ -32,7 +32,7 @@ final class CallReport {
     this.last = view.status();
   }
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the conditions whose changes produce an Event. */
   static Set<String> told() {
     return Set.of(COMPLETE, FAILED);
   }
@@ -66,7 +66,7 @@ final class CallReport {
         conditions(phase, generation));
   }
 
-  /** What was said before, if that was about the same attempt. */
+  /** Returns the previous status if it refers to the same attempt. */
   private @Nullable GrpcCallStatus before() {
     return last != null && Objects.equals(last.attempt(), decision.attempt()) ? last : null;
   }
@@ -110,7 +110,7 @@ final class CallReport {
         lacking.predicate(), since, lacking.unblock().isEmpty() ? null : lacking.unblock());
   }
 
-  /** None before the end, as with a Job: nobody waits for what isn't so. */
+  /** Like a Job, a call has no conditions until it has finished. */
   private List<Condition> conditions(Phase phase, @Nullable Long generation) {
     if (!phase.isLast()) {
       return List.of();

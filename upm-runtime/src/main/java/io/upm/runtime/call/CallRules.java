@@ -9,11 +9,11 @@ import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;
 
-/** What can be wrong with a call. */
+/** Validates GrpcCalls. */
 public final class CallRules {
   private CallRules() {}
 
-  /** Everything that is wrong, as far as the installed plugins can tell. */
+  /** Returns all problems that the installed plugins can detect. */
   public static List<Problem> check(GrpcCallSpec spec, EngineRegistry engines) {
     Optional<Engine> engine = engines.find(spec.type());
     if (engine.isEmpty()) {
@@ -25,17 +25,17 @@ public final class CallRules {
   }
 
   /**
-   * What can't be changed any more; the schema's own rules look after the other fields, and know
-   * nothing of what is in this one.
+   * Checks that the parameters are unchanged. The schema's rules cover the other fields, but cannot
+   * see into this one.
    */
   public static List<Problem> checkChange(GrpcCallSpec before, GrpcCallSpec after) {
     return sameParameters(before, after, "GrpcCall");
   }
 
   /**
-   * As {@link #checkChange}, of a kind that holds what a call is made of.
+   * Like {@link #checkChange}, for a kind that embeds a call's fields.
    *
-   * @param kind of which another object has to be made
+   * @param kind the kind that the user must create another object of
    */
   public static List<Problem> sameParameters(GrpcCallSpec before, GrpcCallSpec after, String kind) {
     return before.parameterTree().equals(after.parameterTree())
@@ -44,6 +44,6 @@ public final class CallRules {
             new Problem(
                 "spec.parameters",
                 after.parameterTree().toString(),
-                "they can't be changed: make another " + kind));
+                "they can't be changed: create another " + kind));
   }
 }

@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision about a call depends on.
+ * The inputs of a decision about a GrpcCall.
  *
- * @param problems what is wrong with its spec, as far as that can be told
- * @param lacking what it has to wait for before it can begin; empty when there is nothing
- * @param connected whether its agent is heard
- * @param heard what its follower knows; empty without one
+ * @param problems the known validation errors of its spec
+ * @param blocker what it must wait for before it can start, if anything
+ * @param connected whether its agent is connected
+ * @param watch the state of its operation's watch, if there is one
  */
 record CallView(
     GrpcCall call,
@@ -26,16 +26,16 @@ record CallView(
     Instant now) {
 
   /**
-   * What is missing, as a sentence of what has to come true.
+   * The awaited state, as a clause.
    *
-   * @param unblock what the user can do; empty when nothing
+   * @param unblock what the user can do; empty if nothing
    */
   record Lacking(String predicate, String unblock) {}
 
   /**
-   * What a follower knows.
+   * The state of a watch.
    *
-   * @param since when it knows that
+   * @param since when the watch was started
    */
   record Word(Heard heard, Instant since) {}
 
@@ -47,7 +47,7 @@ record CallView(
     return attempt(call);
   }
 
-  /** The attempt that a call is at, from 1. */
+  /** Returns the call's current attempt, starting at 1. */
   static int attempt(GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     return status == null || status.attempt() == null ? 1 : status.attempt();
@@ -57,7 +57,9 @@ record CallView(
     return operation(call, attempt());
   }
 
-  /** Never the same for two attempts, however often the runtime begins anew. */
+  /**
+   * Returns an operation id that is unique per attempt and stable across restarts of the runtime.
+   */
   static String operation(GrpcCall call, int attempt) {
     return call.getMetadata().getUid() + "-" + attempt;
   }

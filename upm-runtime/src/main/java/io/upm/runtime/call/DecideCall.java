@@ -15,19 +15,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides about a call. Pure. The rules:
+ * Decides the next step for a GrpcCall. Pure.
  *
  * <ol>
- *   <li>An operation has its name from the call and the attempt, and an agent runs no name twice:
- *       it may be begun as often as the runtime does not know whether it was.
- *   <li>Once it is known to have begun it is only followed. If its agent does not know it then, as
- *       on a volume that is gone, the call has failed: nobody knows how far it came.
- *   <li>A failed attempt is followed by another one only if the plugin says that this may help.
- *   <li>What has not begun can be cancelled at once; what runs, when its action allows that.
+ *   <li>The operation id is derived from the call and the attempt, and an agent never runs an id
+ *       twice. Starting an operation is therefore idempotent.
+ *   <li>Once the operation is known to have started, it is only watched. If the agent then does not
+ *       know it, for example after losing its volume, the call fails with an unknown outcome.
+ *   <li>A failed attempt is retried only if the plugin marks the failure as retryable.
+ *   <li>A call that has not started is cancelled immediately. A running one is cancelled only if
+ *       its action allows that.
  * </ol>
  */
 final class DecideCall {
-  /** Before an agent that has something else to do, or a broken connection, is tried again. */
+  /** The delay before a busy agent or a broken connection is retried. */
   static final Duration PAUSE = Duration.ofSeconds(5);
 
   private final CallView view;
@@ -57,7 +58,7 @@ final class DecideCall {
     if (begun && end == End.UNKNOWN) {
       return finish(
           Phase.FAILED,
-          "the agent does not know operation %s any more: how far it came is not known"
+          "the agent no longer knows operation %s, so its progress is unknown"
               .formatted(view.operation()),
           report);
     }
@@ -121,7 +122,7 @@ final class DecideCall {
         view.connected() || followed
             ? Optional.empty()
             : Optional.of(
-                new Lacking("the agent of Unit %s is heard".formatted(spec.targetUnit()), ""));
+                new Lacking("the agent of Unit %s is connected".formatted(spec.targetUnit()), ""));
     return new CallDecision(
         step,
         Phase.RUNNING,
@@ -132,17 +133,17 @@ final class DecideCall {
         soonest(step == Step.NONE && !followed ? Optional.of(PAUSE) : Optional.empty()));
   }
 
-  /** What the agent says when its action can't be cancelled. */
+  /** Prefers the agent's message if the action cannot be cancelled. */
   private String notCancelled() {
     return view.heard()
         .map(word -> word.heard().problem())
         .filter(problem -> !problem.isEmpty())
-        .orElse("is being cancelled");
+        .orElse("cancelling");
   }
 
   private CallDecision pending(Optional<Following.Heard> heard, End end) {
     if (spec.cancelled()) {
-      return finish(Phase.CANCELLED, "cancelled before it began", Optional.empty());
+      return finish(Phase.CANCELLED, "cancelled before it started", Optional.empty());
     }
     if (end == End.REFUSED) {
       return finish(Phase.FAILED, heard.orElseThrow().problem(), Optional.empty());
@@ -159,12 +160,11 @@ final class DecideCall {
                 heard
                     .map(Following.Heard::problem)
                     .filter(problem -> !problem.isEmpty())
-                    .map(problem -> new Lacking("the agent can begin it: " + problem, "")));
+                    .map(problem -> new Lacking("the agent can start it: " + problem, "")));
     if (isOverdue()) {
       return finish(
           Phase.FAILED,
-          overdue()
-              + lacking.map(one -> ", and it still waited that " + one.predicate()).orElse(""),
+          overdue() + lacking.map(one -> " while waiting until " + one.predicate()).orElse(""),
           Optional.empty());
     }
     boolean free = view.heard().isEmpty() || (end != End.NONE && isDue());
@@ -172,21 +172,21 @@ final class DecideCall {
     return new CallDecision(
         begins ? Step.BEGIN : Step.NONE,
         Phase.PENDING,
-        lacking.map(one -> "waits that " + one.predicate()).orElse("is begun"),
+        lacking.map(one -> "waiting until " + one.predicate()).orElse("starting"),
         view.attempt(),
         Optional.empty(),
         lacking,
         soonest(begins && end == End.NONE ? Optional.empty() : Optional.of(PAUSE)));
   }
 
-  /** Whether a follower that has ended did so long enough ago for another one. */
+  /** Returns whether the last watch was started long enough ago to start another. */
   private boolean isDue() {
     return view.heard().map(word -> !view.now().isBefore(word.since().plus(PAUSE))).orElse(true);
   }
 
   /**
-   * The end, to be written; what is known of the operation is let go by the next look, which sees
-   * that it was. Otherwise a look in between would follow it anew.
+   * Returns the final status. The watch is released only by the next reconciliation, which sees
+   * that status. Otherwise a reconciliation in between would start a new watch.
    */
   private CallDecision finish(Phase phase, String message, Optional<Report> report) {
     return new CallDecision(
@@ -209,7 +209,7 @@ final class DecideCall {
   }
 
   private String overdue() {
-    return "its deadline of %d s is over".formatted(spec.deadline().orElseThrow().toSeconds());
+    return "its deadline of %d s has expired".formatted(spec.deadline().orElseThrow().toSeconds());
   }
 
   private Optional<Duration> soonest(Optional<Duration> wanted) {

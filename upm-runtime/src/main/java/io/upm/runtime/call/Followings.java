@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Who follows which operation, by its name. */
+/** The watches of running operations, by operation id. */
 final class Followings {
   private final Agents agents;
   private final InstantSource clock;
@@ -28,7 +28,7 @@ final class Followings {
         .map(one -> new CallView.Word(one.following().heard(), one.since()));
   }
 
-  /** Follows from now on, in place of a follower that has ended. */
+  /** Starts a watch, replacing any previous one of the operation. */
   void follow(UnitKey unit, OperationOrder order, Runnable onChange) {
     forget(order.id());
     agents
@@ -37,7 +37,7 @@ final class Followings {
             following -> followed.put(order.id(), new Followed(following, clock.instant(), false)));
   }
 
-  /** Asks once. */
+  /** Requests cancellation, once per watch. */
   void cancel(String operation) {
     followed.computeIfPresent(
         operation,

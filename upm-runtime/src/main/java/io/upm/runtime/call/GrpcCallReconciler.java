@@ -46,7 +46,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has what a call says done by the agent of its Unit, and tells how it goes. */
+/**
+ * Reconciles GrpcCalls: has the target Unit's agent run the action, one call per Unit at a time,
+ * and copies the progress into the status. {@link DecideCall} has the rules, and {@link CallQueue}
+ * the order.
+ */
 @ControllerConfiguration(
     name = "grpccall",
     fieldManager = "upm-grpccall",
@@ -108,7 +112,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     return metrics.reconciliation("GrpcCall", () -> Guard.contain(call, () -> look(call, context)));
   }
 
-  /** To be called before the informers stop. */
+  /** Must be called before the informers stop. */
   public void stop() {
     stopping = true;
   }
@@ -175,7 +179,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
           new Problem(
               "spec.type",
               spec.type(),
-              "\"%s\", which Unit %s is".formatted(type.get(), spec.targetUnit())));
+              "\"%s\", the type of Unit %s".formatted(type.get(), spec.targetUnit())));
     }
     return engine.map(is -> ActionRules.check(is, spec)).orElse(List.of());
   }
@@ -193,13 +197,13 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     Optional<GrpcCall> ahead = known == null ? Optional.empty() : known.before(call);
     if (ahead.isPresent()) {
       return lacks(
-          "GrpcCall %s has ended: one at a time for each Unit"
+          "GrpcCall %s has ended: a Unit runs one call at a time"
               .formatted(ahead.get().getMetadata().getName()),
           "");
     }
     if (!connected) {
       return lacks(
-          "the agent of Unit %s is heard".formatted(spec.targetUnit()),
+          "the agent of Unit %s is connected".formatted(spec.targetUnit()),
           "kubectl get unit %s".formatted(spec.targetUnit()));
     }
     if (lacksCurrentData(call)) {
@@ -210,7 +214,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
               .formatted(call.getMetadata().getName(), call.getMetadata().getNamespace()));
     }
     return missingSecret(call)
-        .flatMap(name -> lacks("there is a Secret %s".formatted(name), "make it"));
+        .flatMap(name -> lacks("there is a Secret %s".formatted(name), "create it"));
   }
 
   private boolean lacksCurrentData(GrpcCall call) {
@@ -220,7 +224,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         && topologies.fitness(unit.namespace()).get(unit.name()) == NodeFitness.UNFIT;
   }
 
-  /** One that was there is read once more when the call begins. */
+  /** Uses a cache. The Secret is read again when the call starts. */
   private Optional<String> missingSecret(GrpcCall call) {
     String namespace = call.getMetadata().getNamespace();
     return call.getSpec()
@@ -228,7 +232,10 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         .filter(name -> secrets.of(namespace, name, SecretKeys.LONG).isEmpty());
   }
 
-  /** Its agent has put it off, as when it needs a running engine, or it lacks something. */
+  /**
+   * Returns whether the agent has deferred the call, for example until the engine runs, or the call
+   * lacks current data or its Secret.
+   */
   private boolean cannotBegin(GrpcCall call) {
     boolean putOff =
         followings
@@ -261,11 +268,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         open(CallQueue.unitOf(call)).forEach(nudges::nudge);
       }
       case DELETE -> {
-        LOG.info("deleting {}: its time is over", call.getMetadata().getName());
+        LOG.info("deleting {}: its time to live has expired", call.getMetadata().getName());
         client.resource(call).delete();
       }
       case NONE -> {
-        // It goes on, or waits.
+        // The call is running or waiting.
       }
     }
   }
@@ -302,7 +309,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         .orElse(given);
   }
 
-  /** Those for a Unit that have not ended. */
+  /** Returns a Unit's unfinished calls. */
   private List<GrpcCall> open(UnitKey unit) {
     CallQueue known = queue;
     return known == null ? List.of() : known.of(unit);

@@ -1,3 +1,3 @@
-/** Calls: what a user wants done beside a database, once; from the wish to the agent and back. */
+/** Reconciles GrpcCalls, each of which runs one action through a Unit's agent. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.call;

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What users may know of an action.
+ * The user-facing description of an action.
  *
- * @param description one sentence; empty when the plugin has none
- * @param parameters names of those that have to be given, then the others in brackets
- * @param engine state of the engine that it needs, such as {@code running}
+ * @param description one sentence; empty if the plugin has none
+ * @param parameters names of the required parameters, then the optional ones in brackets
+ * @param engine the engine state that it needs, such as {@code running}
  * @param destructive whether it may lose data
  */
 public record ActionSummary(

@@ -3,7 +3,7 @@ package io.upm.runtime.engine;
 import java.util.Set;
 
 /**
- * How an engine's backups are removed.
+ * The action that deletes an engine's backups.
  *
  * @param action name of the action
  * @param parameters names of its parameters

@@ -7,15 +7,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How the last calls of a build ended, operation by operation. Trips when half of an operation's
- * last calls failed, and some did; so neither one object that is odd nor one bad moment trips it.
- * Safe for concurrent use.
+ * A circuit breaker for one plugin build. It trips when five of an operation's last ten calls have
+ * failed, so a single bad object or a brief outage does not trip it. Thread-safe.
  */
 public final class Breaker {
-  /** Calls of an operation that are remembered. */
+  /** The number of recent calls that are tracked per operation. */
   static final int LAST = 10;
 
-  /** That many of them have to fail. */
+  /** The number of failures in the window that trips the breaker. */
   static final int TOO_MANY = 5;
 
   private final Runnable onTrip;
@@ -23,16 +22,16 @@ public final class Breaker {
   private long calls;
   private long faults;
 
-  /** What failed too often. */
+  /** An operation that failed too often. */
   public record Trip(String operation, int faults, int of, String last) {
-    /** Without the plugin's name, which the reader knows. */
+    /** Returns the message, without the plugin's name. */
     public String sentence() {
-      return "%s failed in %d of its last %d calls; the last time: %s"
+      return "%s failed in %d of its last %d calls; last error: %s"
           .formatted(operation, faults, of, last);
     }
   }
 
-  /** Calls since the build began to serve, and how many of them failed. */
+  /** The calls since the build became active, and how many of them failed. */
   public record Tally(long calls, long faults) {
     public static final Tally NONE = new Tally(0, 0);
   }
@@ -54,7 +53,7 @@ public final class Breaker {
   }
 
   /**
-   * @param onTrip called when it trips, by whoever made the call
+   * @param onTrip called on the failing call's thread when the breaker trips
    */
   Breaker(Runnable onTrip) {
     this.onTrip = onTrip;
@@ -81,14 +80,14 @@ public final class Breaker {
     }
   }
 
-  /** Forgets everything, when the build is given another chance. */
+  /** Clears all counts, when the build is activated again. */
   synchronized void reset() {
     operations.clear();
     calls = 0;
     faults = 0;
   }
 
-  /** The first operation that fails too often; empty while none does. */
+  /** Returns the first operation that fails too often, if any. */
   public synchronized Optional<Trip> trip() {
     return operations.entrySet().stream()
         .filter(entry -> entry.getValue().faults() >= TOO_MANY)

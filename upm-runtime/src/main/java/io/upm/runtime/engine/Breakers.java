@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** The breaker of each build. */
+/** Holds the circuit breaker of each plugin build. */
 final class Breakers {
   private final Map<PluginKey, Breaker> breakers = new ConcurrentHashMap<>();
   private final List<Consumer<PluginKey>> listeners = new CopyOnWriteArrayList<>();

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The zips that came with the runtime.
+ * The plugin archives that are bundled with the runtime.
  *
- * @param byId those that can be read, by id of their plugin
- * @param refused what is wrong with the others
+ * @param byId the readable ones, by plugin id
+ * @param refused the problems of the others
  */
 record BuiltInPlugins(Map<String, List<Candidate>> byId, List<PluginState> refused) {
   static final BuiltInPlugins NONE = new BuiltInPlugins(Map.of(), List.of());
 
-  /** Reads a directory; one that does not exist holds none. */
+  /** Reads a directory. A missing directory counts as empty. */
   static BuiltInPlugins read(Path directory) throws IOException {
     var candidates = new TreeMap<String, List<Candidate>>();
     var refused = new ArrayList<PluginState>();

@@ -2,5 +2,5 @@ package io.upm.runtime.engine;
 
 import io.upm.host.plugin.PluginKey;
 
-/** A build that serves some UnitSets, so that it is seen whether it is fit to serve all. */
+/** A build that is active for some UnitSets only, as a test before it is rolled out to all. */
 public record Canary(PluginKey key, CanaryRule rule) {}

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.zip.CRC32;
 
 /**
- * Which UnitSets a new version of a plugin serves first. Pure, and the same in every process: a set
- * that was chosen for some percent is chosen for more, too.
+ * Selects the UnitSets that get a new plugin version first. The result is the same in every
+ * process, and a set that is selected at some percentage is also selected at a higher one.
  *
- * @param percent share of all sets; used when there are no labels
- * @param labels labels that chosen sets have; empty for a share of all
+ * @param percent share of all sets; used if there are no labels
+ * @param labels labels that selected sets must have; empty to select by percentage
  */
 public record CanaryRule(int percent, Map<String, String> labels) {
   private static final int ALL = 100;
@@ -18,12 +18,12 @@ public record CanaryRule(int percent, Map<String, String> labels) {
     labels = Map.copyOf(labels);
   }
 
-  /** Whether a set with these labels is among them. */
+  /** Returns whether the set with these labels is selected. */
   public boolean takes(SetRef set, Map<String, String> own) {
     return labels.isEmpty() ? share(set) < percent : own.entrySet().containsAll(labels.entrySet());
   }
 
-  /** From 0 to 99, spread evenly. */
+  /** Hashes the set's name uniformly to a number from 0 to 99. */
   private static int share(SetRef set) {
     var sum = new CRC32();
     sum.update(set.fullName().getBytes(StandardCharsets.UTF_8));

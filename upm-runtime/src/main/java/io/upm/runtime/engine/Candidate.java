@@ -6,9 +6,9 @@ import io.upm.host.plugin.PluginPhase;
 import java.util.Optional;
 
 /**
- * A build that may serve.
+ * A build that may become active.
  *
- * @param file name of its zip
+ * @param file name of its archive
  */
 record Candidate(String file, PluginArchive archive) {
   PluginKey key() {

@@ -3,7 +3,7 @@ package io.upm.runtime.engine;
 import java.util.Set;
 
 /**
- * How data that were restored for trial are checked.
+ * The action that checks the data of a test restore.
  *
  * @param action name of the action
  * @param parameters names of its parameters

@@ -17,135 +17,147 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One engine, served by one loaded plugin. Calls cross into the plugin and are counted and
- * contained; a fault arrives as {@link io.upm.host.plugin.PluginFault}.
+ * One engine, provided by one loaded plugin. Calls go into the plugin, and are counted and
+ * contained. A fault is thrown as {@link io.upm.host.plugin.PluginFault}.
  */
 public interface Engine {
   PluginKey plugin();
 
-  /** Versions of the plugin that are there, newest first. */
+  /** Returns the available versions of the plugin, newest first. */
   default List<String> versions() {
     return List.of(plugin().version());
   }
 
-  /** The engine as another version of its plugin serves it; empty when that one isn't there. */
+  /**
+   * Returns the engine as provided by another version of its plugin, if that version is available.
+   */
   default Optional<Engine> inVersion(String pluginVersion) {
     return pluginVersion.equals(plugin().version()) ? Optional.of(this) : Optional.empty();
   }
 
-  /** The plugin's zip, to be pushed to agents. */
+  /** Returns the plugin's archive, which is pushed to agents. */
   Path archive();
 
   EngineDescriptor descriptor();
 
   ParameterCatalog parameters(EngineVersion version);
 
-  /** As {@link io.upm.spi.EnginePlugin#edition}. */
+  /** See {@link io.upm.spi.EnginePlugin#edition}. */
   default Optional<String> edition(EngineVersion version) {
     return Optional.empty();
   }
 
-  /** As {@link io.upm.spi.EnginePlugin#proxy}. */
+  /** See {@link io.upm.spi.EnginePlugin#proxy}. */
   default Optional<ProxyDescriptor> proxy() {
     return Optional.empty();
   }
 
-  /** As {@link io.upm.spi.EnginePlugin#group}. */
+  /** See {@link io.upm.spi.EnginePlugin#group}. */
   default Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
     return Optional.empty();
   }
 
   /**
-   * Other units of a set that hold the same data as one of them, by their numbers.
+   * Returns the ordinals of the other units that hold the same data as the given one.
    *
    * @param mode {@code spec.topology.mode}
    */
   Set<Integer> copies(String mode, int ordinal, int units);
 
   /**
-   * Whether an instance tells clients and the others of its set one port number.
+   * Returns whether an instance advertises the same port to clients and to its peers.
    *
    * @param mode {@code spec.topology.mode}
    */
   boolean announcesOnePort(String mode);
 
-  /** Whether a set of several units has to stay in this mode, as they count on their votes. */
+  /**
+   * Returns whether a set of several units must stay in this mode, because its members form a
+   * quorum.
+   */
   default boolean membersVote(String mode) {
     return false;
   }
 
-  /** Whether the two accounts with these purposes may be one user. */
+  /** Returns whether the two accounts with these purposes may be the same user. */
   default boolean sharesUser(Set<String> purposes) {
     return false;
   }
 
-  /**
-   * What to do instead of setting a parameter that isn't known; empty when the engine can't say.
-   */
+  /** Returns the alternative to an unknown parameter, if the plugin knows one. */
   default Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return Optional.empty();
   }
 
   /**
-   * Why data that one version served can't be served by another, as what is allowed instead; empty
-   * when it can be tried.
+   * Returns what is allowed instead, if data of one version cannot be used by another. Returns
+   * empty if the change may be attempted.
    */
   default Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return Optional.empty();
   }
 
-  /** What stands in the way of rendering a configuration, such as too little memory. */
+  /** Returns the problems that prevent rendering a configuration, such as too little memory. */
   List<Problem> checkConfig(ConfigInput input);
 
-  /** Values that are allowed but likely to cause an outage; the size is 0 when it is unknown. */
+  /**
+   * Returns warnings about values that are allowed but likely to cause an outage. The size is 0 if
+   * it is unknown.
+   */
   default List<String> configWarnings(ConfigInput input, long dataVolumeBytes) {
     return List.of();
   }
 
-  /** Whether an instance has its data again after a restart. */
+  /** Returns whether an instance keeps its data across a restart. */
   default boolean keepsData(ConfigInput input) {
     return true;
   }
 
   /**
-   * What is wrong with an action's name or parameters.
+   * Validates an action's name and parameters.
    *
    * @param parameters JSON object
    */
   List<Problem> checkAction(String action, JsonNode parameters);
 
   /**
-   * Parameters of an action in the form that agents of every build take.
+   * Coerces an action's parameters to the types that agents of every version accept.
    *
-   * @param parameters JSON object with nothing wrong
+   * @param parameters a valid JSON object
    */
   default JsonNode exactParameters(String action, JsonNode parameters) {
     return parameters;
   }
 
-  /** What can be done beside it. */
+  /** Returns the engine's actions. */
   default List<ActionSummary> actions() {
     return List.of();
   }
 
-  /** How backups are removed, by the name of each action that makes some. */
+  /** Returns, for each backup action, the action that deletes its backups. */
   Map<String, BackupRemoval> backups();
 
-  /** How backups are proven, by the name of each action that makes such. */
+  /**
+   * Returns, for each backup action that supports test restores, the action that checks the data.
+   */
   Map<String, DataCheck> checks();
 
-  /** The actions for databases and users that objects declare; without those it has none for. */
+  /** Returns the actions for declared databases and users. Unsupported subjects are absent. */
   Map<Subject, Provision> provisions();
 
-  /**
-   * The actions that fill an empty data volume: names of their parameters by that of the action.
-   */
+  /** Returns the parameter names of each action that restores into an empty data volume. */
   Map<String, Set<String>> restorers();
 
-  /** Image of an engine version: the runtime's override if there is one, else the plugin's. */
+  /**
+   * Returns the image of an engine version: the runtime's override if there is one, or else the
+   * plugin's.
+   */
   String image(EngineVersion version);
 
-  /** The same image as earlier builds of the runtime named it, in Pods that run on. */
+  /**
+   * Returns the image name without a default registry, as Pods that an older runtime created still
+   * have it.
+   */
   default String formerImage(EngineVersion version) {
     return image(version);
   }

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What users may know of an engine, in plain words.
+ * The user-facing reference of an engine.
  *
  * @param type value of {@code spec.type}
  * @param name such as {@code ACME}
- * @param plugin id and version of the plugin that says so
- * @param series versions, oldest first
- * @param parameters those of all series
+ * @param plugin id and version of the plugin that provides it
+ * @param series release series, oldest first
+ * @param parameters the parameters of all release series
  */
 public record EngineManual(
     String type,
@@ -32,21 +32,21 @@ public record EngineManual(
     List<ActionSummary> actions,
     List<Setting> parameters) {
 
-  /** Stands for the last release of a series, whichever that is. */
+  /** A patch number that stands for the last release of a series. */
   private static final int LAST = 9999;
 
   /**
-   * Versions of a name.
+   * A release series.
    *
-   * @param since first one
-   * @param until first one that isn't of it
+   * @param since its first version
+   * @param until the first version after it
    */
   public record Series(String name, String since, String until) {
     private boolean holds(EngineVersion version) {
       return version.atLeast(since) && version.before(until);
     }
 
-    /** Its last release. */
+    /** Returns a version that stands for its last release. */
     private EngineVersion last() {
       var numbers = new ArrayList<>(EngineVersion.parse(until).numbers());
       while (numbers.size() > 1 && numbers.getLast() == 0) {
@@ -62,12 +62,12 @@ public record EngineManual(
   public record ModeEntry(String name, int units, String kind, String description) {}
 
   /**
-   * A name in {@code spec.parameters}.
+   * An entry of {@code spec.parameters}.
    *
-   * @param inForce when a change is in force
-   * @param since first version that has it; empty for the first of all
-   * @param until first version without it; empty when none is known
-   * @param series names of the series that have it
+   * @param inForce when a change takes effect
+   * @param since first version that has it; empty if all have it
+   * @param until first version without it; empty if none is known
+   * @param series names of the release series that have it
    */
   public record Setting(
       String name,
@@ -96,7 +96,7 @@ public record EngineManual(
     parameters = List.copyOf(parameters);
   }
 
-  /** What a plugin says of its engine. */
+  /** Builds the reference from an engine's plugin. */
   public static EngineManual of(Engine engine) {
     var descriptor = engine.descriptor();
     List<Series> series = descriptor.series().stream().map(EngineManual::series).toList();
@@ -110,7 +110,7 @@ public record EngineManual(
         settings(engine, series));
   }
 
-  /** The series that a user names: by its name, by a version, or by a version's first numbers. */
+  /** Finds a release series by its name, by a version, or by a version prefix. */
   public Optional<Series> seriesOf(String text) {
     return series.stream()
         .filter(one -> one.name().equals(text))
@@ -125,9 +125,9 @@ public record EngineManual(
   }
 
   /**
-   * What can be set in a version, by name.
+   * Returns the parameters of a version, by name.
    *
-   * @param text what {@link #seriesOf} knows; a series stands for its last release
+   * @param text anything that {@link #seriesOf} accepts; a series stands for its last release
    */
   public Map<String, Setting> settings(String text) {
     var settings = new TreeMap<String, Setting>();
@@ -150,7 +150,7 @@ public record EngineManual(
     return new ModeEntry(mode.name(), mode.minimumUnits(), mode.topologyKind(), mode.description());
   }
 
-  /** A plugin is asked for the first and the last release of each series. */
+  /** Queries the plugin for the first and the last release of each series. */
   private static List<Setting> settings(Engine engine, List<Series> all) {
     var series = new LinkedHashMap<Parameter, Set<String>>();
     for (Series one : all) {
@@ -178,7 +178,7 @@ public record EngineManual(
         series);
   }
 
-  /** When a changed value is in force. */
+  /** Describes when a changed value takes effect. */
   public static String inForce(Parameter parameter) {
     return switch (parameter.impact()) {
       case DYNAMIC -> "at once";

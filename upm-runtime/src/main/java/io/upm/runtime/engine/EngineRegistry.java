@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The engines that can be served right now. Readers never see half a plugin. */
+/** The engines that are currently available. Readers never see a partially loaded plugin. */
 public interface EngineRegistry {
-  /** The engine of a {@code spec.type}; empty while no plugin brings it. */
+  /** Returns the engine of a {@code spec.type}, or empty while no plugin provides it. */
   Optional<Engine> find(String type);
 
   /**
-   * The engine of a type in a version of its plugin.
+   * Returns the engine of a type from one version of its plugin.
    *
-   * @param pluginVersion empty for the version that serves
+   * @param pluginVersion empty for the active version
    */
   default Optional<Engine> find(String type, String pluginVersion) {
     return find(type)
@@ -21,25 +21,25 @@ public interface EngineRegistry {
   }
 
   /**
-   * The engine of a type for one UnitSet: a version that it doesn't name may be a new one, which is
-   * tried on some sets first.
+   * Returns the engine of a type for one UnitSet. A set that pins no plugin version may get a
+   * canary version.
    */
   default Optional<Engine> find(String type, String pluginVersion, SetRef set) {
     return find(type, pluginVersion);
   }
 
-  /** As above; without that version the one that serves, which tells so. */
+  /** Like {@link #find(String, String, SetRef)}, but falls back to the active version. */
   default Optional<Engine> findOrServing(String type, String pluginVersion, SetRef set) {
     return find(type, pluginVersion, set).or(() -> find(type));
   }
 
-  /** As {@link #find(String, String)}; without that version the one that serves, which tells so. */
+  /** Like {@link #find(String, String)}, but falls back to the active version. */
   default Optional<Engine> findOrServing(String type, String pluginVersion) {
     return find(type, pluginVersion).or(() -> find(type));
   }
 
   List<Engine> all();
 
-  /** Calls the listener with the engine's name whenever a plugin comes, changes or goes. */
+  /** Calls the listener with the engine's name whenever a plugin is added, changed or removed. */
   void onChange(Consumer<String> listener);
 }

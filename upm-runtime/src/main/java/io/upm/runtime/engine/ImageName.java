@@ -1,14 +1,14 @@
 package io.upm.runtime.engine;
 
-/** How images are named. Pure. */
+/** Normalizes image names. */
 final class ImageName {
   private static final String HUB = "docker.io/";
 
   private ImageName() {}
 
   /**
-   * The name with its registry. One without is Docker Hub's, where Docker and containerd look for
-   * it by themselves; CRI-O refuses it as ambiguous as soon as it knows several registries.
+   * Prefixes Docker Hub to a name without a registry. Docker and containerd assume Docker Hub, but
+   * CRI-O rejects such a name as ambiguous if it knows several registries.
    */
   static String inFull(String image) {
     int slash = image.indexOf('/');

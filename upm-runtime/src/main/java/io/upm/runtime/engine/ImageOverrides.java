@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Images that an installation uses instead of the plugins' own, such as those of a mirror.
+ * Images that an installation uses instead of the plugins' defaults, such as those of a mirror.
  *
- * @param images image by engine, then by version or by name of a series; in an image named by
- *     series {@code {version}} stands for the version
+ * @param images image by engine, then by version or release series; in an image for a series,
+ *     {@code {version}} is replaced with the version
  */
 public record ImageOverrides(Map<String, Map<String, String>> images) {
   public static final ImageOverrides NONE = new ImageOverrides(Map.of());
@@ -27,10 +27,10 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
   }
 
   /**
-   * Reads {@code {"<engine>": {"<version or series>": "<image>"}}}; a file that does not exist
-   * overrides nothing.
+   * Reads {@code {"<engine>": {"<version or series>": "<image>"}}}. A missing file overrides
+   * nothing.
    *
-   * @throws IllegalArgumentException when the file holds something else
+   * @throws IllegalArgumentException if the file has another format
    */
   public static ImageOverrides read(Path file) {
     if (!Files.exists(file)) {
@@ -41,13 +41,14 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
           new JsonMapper().readValue(Files.readString(file), new TypeReference<>() {}));
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "%s does not hold image overrides: %s".formatted(file, e.getOriginalMessage()), e);
+          "%s does not contain valid image overrides: %s".formatted(file, e.getOriginalMessage()),
+          e);
     } catch (IOException e) {
-      throw new UncheckedIOException("image overrides can't be read: " + file, e);
+      throw new UncheckedIOException("cannot read the image overrides in " + file, e);
     }
   }
 
-  /** These, with some that come before them for one engine. */
+  /** Returns a copy with additional overrides for one engine, which take precedence. */
   public ImageOverrides with(String engine, Map<String, String> first) {
     if (first.isEmpty()) {
       return this;
@@ -59,7 +60,7 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
     return new ImageOverrides(all);
   }
 
-  /** The image of a version: the exact version first, then its series. */
+  /** Returns the override for the exact version, or else for its release series. */
   public Optional<String> find(EngineDescriptor engine, EngineVersion version) {
     Map<String, String> ofEngine = images.getOrDefault(engine.engine(), Map.of());
     String exact = ofEngine.get(version.toString());

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a Plugin object puts in the place of the zips that came with the runtime.
+ * The builds that a Plugin object installs in place of the bundled ones.
  *
- * @param serving build that serves; empty while its zip isn't here, and then nothing does: another
- *     version is no stand-in for it
- * @param archives builds that are here, the one that serves included
- * @param images images by engine version or name of a series, before those of the installation
- * @param canary one of them that serves some UnitSets already; empty for none
+ * @param serving the active build; empty while its archive is missing, and then no other version
+ *     replaces it
+ * @param archives the available builds, including the active one
+ * @param images images by engine version or release series, which take precedence over the global
+ *     overrides
+ * @param canary the build that is active for some UnitSets only, if any
  */
 public record Installation(
     Optional<PluginKey> serving,

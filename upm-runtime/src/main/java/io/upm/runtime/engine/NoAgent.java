@@ -7,12 +7,13 @@ import io.upm.spi.instance.ProcessRunner;
 import java.time.Clock;
 import java.util.Optional;
 
-/** What a plugin is lent that is asked away from any database. */
+/** The agent context for plugin calls in the runtime, where there is no database and no agent. */
 final class NoAgent implements AgentContext {
   @Override
   public ProcessRunner processes() {
     return (spec, input, limit) -> {
-      throw PluginException.retryable("there is no database here, and no program to run", null);
+      throw PluginException.retryable(
+          "programs cannot be run here, outside of a database's Pod", null);
     };
   }
 

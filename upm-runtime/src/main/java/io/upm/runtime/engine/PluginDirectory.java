@@ -31,17 +31,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engines of the plugins that came with the runtime, as zips in a directory, and of those that
- * Plugin objects install; {@link ServingRule} says which build serves. A zip that is refused stops
- * no other, and is told about in {@link #states()}.
+ * The registry of engines from the bundled plugin archives and from those that Plugin objects
+ * install. {@link ActivationOrder} decides which build is active. A rejected archive does not
+ * affect the others, and is reported in {@link #states()}.
  */
 public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginDirectory.class);
 
-  /** Garbage is collected several times in it. */
+  /** Long enough for several garbage collections. */
   private static final Duration RECLAIM = Duration.ofSeconds(60);
 
-  /** What readers see: always whole. */
+  /** The immutable state that readers see. */
   private record Snapshot(Map<String, PluginEngine> engines, List<PluginState> states) {}
 
   private final Path directory;
@@ -57,10 +57,10 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private volatile Snapshot snapshot = new Snapshot(Map.of(), List.of());
 
   /**
-   * Loads what is in the directory.
+   * Loads the plugins in the directory.
    *
-   * @param directory holds the zips; one that does not exist holds none
-   * @param work where zips are expanded; belongs to this object alone
+   * @param directory contains the archives; a missing directory counts as empty
+   * @param work where archives are unpacked; used only by this object
    */
   public PluginDirectory(Path directory, Path work, ImageOverrides images) {
     this.directory = directory;
@@ -71,8 +71,8 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   }
 
   /**
-   * Looks at the directory again: new plugins serve, missing ones are retired, and calls that are
-   * inside those end in peace. When the directory can't be read, everything stays as it is.
+   * Reads the directory again. New plugins become active, and missing ones are retired once their
+   * running calls have finished. If the directory cannot be read, nothing changes.
    */
   public void rescan() {
     scanning.lock();
@@ -82,23 +82,23 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
       changed = apply();
       if (snapshot.engines().isEmpty()) {
         LOG.warn(
-            "no plugin in {}: no engine is served unless \"upm plugin install\" brings one",
+            "no plugin in {}: no engine is available until \"upm plugin install\" adds one",
             directory);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the plugin directory can't be read: " + directory, e);
+      throw new UncheckedIOException("cannot read the plugin directory " + directory, e);
     } finally {
       scanning.unlock();
     }
     tell(changed);
   }
 
-  /** Has a Plugin object's builds of a plugin serve; does nothing when they do. */
+  /** Activates the builds of a Plugin object. Does nothing if they are active already. */
   public void install(String id, Installation installation) {
     replace(id, Optional.of(installation));
   }
 
-  /** Has what came with the runtime serve again, if there is something. */
+  /** Reactivates the bundled build of a plugin, if there is one. */
   public void uninstall(String id) {
     replace(id, Optional.empty());
   }
@@ -128,7 +128,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     changed.forEach(engine -> listeners.forEach(listener -> listener.accept(engine)));
   }
 
-  /** Lets the rule decide anew; returns the engines that are others now. */
+  /** Recomputes the active builds, and returns the engines that have changed. */
   private Set<String> apply() {
     Snapshot before = snapshot;
     Snapshot after = decide(before);
@@ -136,7 +136,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     after.states().stream()
         .filter(state -> !state.problem().isEmpty())
         .filter(state -> !before.states().contains(state))
-        .forEach(state -> LOG.warn("plugin {} does not serve: {}", state.file(), state.problem()));
+        .forEach(state -> LOG.warn("plugin {} is not active: {}", state.file(), state.problem()));
     Retirement.between(before.engines().values(), after.engines().values()).forEach(retired::add);
     return changes(before, after);
   }
@@ -157,7 +157,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     return tried.or(() -> find(type, pluginVersion));
   }
 
-  /** Whether a new version of the plugin is tried on a set. */
+  /** Returns whether a set gets the canary version of its plugin. */
   public boolean tries(String type, SetRef set) {
     return Optional.ofNullable(snapshot.engines().get(type))
         .flatMap(PluginEngine::canary)
@@ -167,8 +167,8 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   }
 
   /**
-   * Tells where the labels of UnitSets are known, of which some may be tried new versions on; empty
-   * for a set that isn't there or names a version.
+   * Sets the function that looks up a UnitSet's labels for canary selection. It returns empty for a
+   * set that does not exist or pins a plugin version.
    */
   public void labelsOfSets(Function<SetRef, Optional<Map<String, String>>> source) {
     labels = source;
@@ -184,27 +184,27 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     listeners.add(listener);
   }
 
-  /** Calls the listener when a retired plugin came further on its way out of memory. */
+  /** Calls the listener when a retired plugin enters a new phase. */
   public void onRetirement(Consumer<PluginKey> listener) {
     retired.onChange(listener);
   }
 
-  /** Calls the listener when what a plugin does that it should not may have changed. */
+  /** Calls the listener when a plugin's misbehavior may have changed. */
   public void onTrouble(Consumer<PluginKey> listener) {
     host.onTrouble(listener);
   }
 
-  /** Calls the listener when calls of a build began to fail too often. */
+  /** Calls the listener when a build's circuit breaker trips. */
   public void onTrip(Consumer<PluginKey> listener) {
     breakers.onTrip(listener);
   }
 
-  /** How calls of a build end. */
+  /** Returns a build's circuit breaker. */
   public Breaker breaker(PluginKey key) {
     return breakers.of(key);
   }
 
-  /** The build of a plugin that came with the runtime and would serve without an object. */
+  /** Returns the bundled build of a plugin that would be active without a Plugin object. */
   public Optional<PluginKey> builtIn(String id) {
     scanning.lock();
     try {
@@ -214,17 +214,17 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     }
   }
 
-  /** The engines with their plugins. */
+  /** Returns the engines with their plugins. */
   public List<PluginEngine> engines() {
     return List.copyOf(snapshot.engines().values());
   }
 
-  /** What became of each zip, by file name. */
+  /** Returns the state of each archive, sorted by file name. */
   public List<PluginState> states() {
     return snapshot.states();
   }
 
-  /** A build as it is in memory; empty when it never was. */
+  /** Returns a loaded or retired build, or empty if it was never loaded. */
   public Optional<LoadedPlugin> inMemory(PluginKey key) {
     return host.loaded().stream()
         .filter(plugin -> plugin.key().equals(key))
@@ -233,7 +233,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
         .or(() -> retired.last(key));
   }
 
-  /** Unloads every plugin; waits a little for calls that are inside. */
+  /** Unloads every plugin, after a short wait for running calls. */
   @Override
   public void close() {
     snapshot = new Snapshot(Map.of(), List.of());
@@ -275,15 +275,21 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
       String problem = serve(new Serving(candidate, ask, named), engines, before);
       if (problem.isEmpty()) {
         states.add(candidate.state(PluginPhase.ACTIVE, ""));
-        idle(id, left, key + " serves instead", states);
+        idle(id, left, key + " is active instead", states);
         return;
       }
       states.add(candidate.state(PluginPhase.VERIFIED, problem));
     }
-    idle(id, left, "Plugin %s names another version, which isn't there".formatted(id), states);
+    idle(
+        id,
+        left,
+        "Plugin %s selects another version, which is not available".formatted(id),
+        states);
   }
 
-  /** Tells about zips of the directory; what an object installs is told about in its status. */
+  /**
+   * Reports the inactive bundled archives. Installed builds are reported in their Plugin's status.
+   */
   private void idle(
       String id, Map<PluginKey, Candidate> left, String why, List<PluginState> states) {
     builtIn.of(id).stream()
@@ -292,7 +298,10 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
         .forEach(states::add);
   }
 
-  /** All builds of a plugin that are here; of the same build the one that an object names. */
+  /**
+   * Returns all available builds of a plugin. If a build is both bundled and installed, the
+   * installed one is used.
+   */
   private Map<PluginKey, Candidate> candidates(String id, Optional<Installation> named) {
     var candidates = new LinkedHashMap<PluginKey, Candidate>();
     builtIn.of(id).forEach(one -> candidates.put(one.key(), one));
@@ -305,14 +314,14 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     return candidates;
   }
 
-  /** A build that is to serve, and what else a Plugin object says. */
+  /** A build to activate, with the other settings of its Plugin object. */
   private record Serving(
       Candidate candidate, List<PluginArchive> ask, Optional<Installation> named) {
     private Map<String, String> images() {
       return named.map(Installation::images).orElse(Map.of());
     }
 
-    /** Only when its zip is here. */
+    /** Returns the canary only if its archive is available. */
     private Optional<Canary> canary() {
       return named
           .flatMap(Installation::canary)
@@ -321,7 +330,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     }
   }
 
-  /** Loads one plugin and adds its engine; says what was in the way. */
+  /** Loads one plugin and adds its engine. Returns the problem, or an empty string on success. */
   private String serve(Serving wanted, Map<String, PluginEngine> engines, Snapshot before) {
     LoadedPlugin loaded;
     try {
@@ -333,7 +342,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     PluginEngine other = engines.get(name);
     if (other != null) {
       retired.add(loaded);
-      return "engine %s is served by plugin %s already".formatted(name, other.plugin());
+      return "engine %s is already provided by plugin %s".formatted(name, other.plugin());
     }
     PluginEngine known = before.engines().get(name);
     ImageOverrides overrides = images.with(name, wanted.images());
@@ -361,7 +370,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     return "";
   }
 
-  /** What builds did before they began to serve, or to be tried, is forgotten. */
+  /** Resets the circuit breaker of a build that becomes active or a canary. */
   private void giveAnotherChance(
       @Nullable PluginEngine known, PluginKey serving, Optional<Canary> canary) {
     if (known == null || !known.plugin().equals(serving)) {

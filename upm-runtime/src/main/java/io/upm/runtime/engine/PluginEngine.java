@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An engine and the loaded plugin that serves it. */
+/** An engine, backed by its loaded plugin. */
 public final class PluginEngine implements Engine {
   private static final int MOST_CATALOGS = 32;
 
@@ -47,7 +47,7 @@ public final class PluginEngine implements Engine {
   private final Optional<Canary> canary;
   private final LongAdder faults = new LongAdder();
 
-  /** Each look at a unit or a set asks several times. */
+  /** Cached, because each reconciliation of a Unit or UnitSet needs the catalog several times. */
   private final Map<EngineVersion, ParameterCatalog> catalogs = new ConcurrentHashMap<>();
 
   PluginEngine(
@@ -322,18 +322,18 @@ public final class PluginEngine implements Engine {
     return images.find(descriptor(), version).orElseGet(() -> ownImage(version));
   }
 
-  /** As the plugin writes it. */
+  /** Returns the image name exactly as the plugin declares it. */
   private String ownImage(EngineVersion version) {
     return descriptor()
         .seriesOf(version)
         .map(series -> series.imageOf(version))
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "%s %s is not served by plugin %s"
+                "%s %s is not supported by plugin %s"
                     .formatted(descriptor().engine(), version, plugin())));
   }
 
-  /** Way into the plugin for other parts of the runtime. */
+  /** Returns the plugin's handle, for other parts of the runtime. */
   public LoadedPlugin loaded() {
     return loaded;
   }
@@ -342,7 +342,7 @@ public final class PluginEngine implements Engine {
     return canary;
   }
 
-  /** The engine as the build serves it that is tried on some UnitSets; empty while none is. */
+  /** Returns the engine of the canary build, if there is one. */
   public Optional<PluginEngine> tried() {
     return canary.flatMap(one -> siblings.find(descriptor().engine(), one.key().version()));
   }
@@ -355,17 +355,17 @@ public final class PluginEngine implements Engine {
     return siblings;
   }
 
-  /** The resource kinds that the plugin brings, as YAML. */
+  /** Returns the plugin's CRDs as YAML. */
   public List<String> crds() {
     return archive.crds();
   }
 
-  /** Faults since the plugin was loaded. */
+  /** Returns the number of faults since the plugin was loaded. */
   public long faults() {
     return faults.sum();
   }
 
-  /** Notes a call that failed outside of {@link #counted}. */
+  /** Records a call that failed outside of {@link #counted}. */
   public void failed(String operation, PluginFault fault) {
     faults.increment();
     breaker.failed(operation, String.valueOf(fault.getMessage()));
@@ -375,7 +375,7 @@ public final class PluginEngine implements Engine {
     return counted(operation, () -> loaded.call(operation, question::apply));
   }
 
-  /** Notes how a call ends, for the plugin's metric and its breaker. */
+  /** Runs a call and records its outcome in the plugin's metric and circuit breaker. */
   public <T> T counted(String operation, Supplier<T> call) {
     try {
       T result = call.get();

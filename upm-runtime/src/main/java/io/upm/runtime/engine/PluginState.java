@@ -5,12 +5,12 @@ import io.upm.host.plugin.PluginPhase;
 import java.util.Optional;
 
 /**
- * What became of one zip in the plugin directory.
+ * The state of one archive in the plugin directory.
  *
- * @param file its name
- * @param key which build it is; empty when it could not be read
- * @param phase how far it came
- * @param problem why it came no further, one sentence; empty when it serves
+ * @param file its file name
+ * @param key its build; empty if it could not be read
+ * @param phase the phase that it reached
+ * @param problem why it is not active, in one sentence; empty if it is
  */
 public record PluginState(String file, Optional<PluginKey> key, PluginPhase phase, String problem) {
   public boolean serves() {

@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Loads a build in a host of its own, asks it what every engine has to answer, and lets it go
- * again. What serves isn't touched, whatever comes of it.
+ * Loads a build into a separate host, makes the calls that every plugin must support, and unloads
+ * it. Active plugins are never affected.
  */
 public final class PluginTrial {
   private static final Duration LAST_CALLS = Duration.ofSeconds(10);
@@ -37,18 +37,18 @@ public final class PluginTrial {
   private final Path work;
 
   /**
-   * @param work where zips are expanded; belongs to this object alone
+   * @param work where archives are unpacked; used only by this object
    */
   public PluginTrial(Path work) {
     this.work = work;
   }
 
   /**
-   * What a build said of itself.
+   * What a build declares.
    *
-   * @param requires SPI versions that it works with
-   * @param definitions of the kinds that it brings
-   * @param capabilities what it can do
+   * @param requires the SPI versions that it supports
+   * @param definitions its CRDs
+   * @param capabilities its capabilities
    */
   public record Findings(
       String engine,
@@ -63,7 +63,7 @@ public final class PluginTrial {
     }
   }
 
-  /** A build that must not serve. The message is one sentence that says why. */
+  /** Thrown for a build that must not become active. The message is one sentence that says why. */
   public static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -74,13 +74,13 @@ public final class PluginTrial {
       this.incompatible = incompatible;
     }
 
-    /** Whether it is made for another SPI, rather than broken. */
+    /** Returns whether the build needs another SPI version, rather than being broken. */
     public boolean incompatible() {
       return incompatible;
     }
   }
 
-  /** Tries a build; one at a time. */
+  /** Checks a build. Checks run one at a time. */
   public synchronized Findings run(PluginArchive archive) throws Failure, InterruptedException {
     try (var host =
         new PluginHost(work, EnginePlugin.SPI_VERSION, Optional.of(Containment.SHARED))) {
@@ -110,10 +110,10 @@ public final class PluginTrial {
     answer(
         plugin,
         "config",
-        "what makes its configuration",
+        "its configuration renderer",
         one -> Objects.requireNonNull(one.config(), "it returned null"));
     List<JsonNode> definitions = definitions(plugin, archive);
-    // What it manages is copied out of its own classes, which are let go of.
+    // Copy the names out of the plugin's objects, which are released at unload.
     List<String> kinds =
         answer(
             plugin,
@@ -126,8 +126,7 @@ public final class PluginTrial {
     for (String kind : kinds) {
       if (definitions.stream().noneMatch(one -> Narrowing.name(one).equals(kind))) {
         throw new Failure(
-            "plugin %s manages %s and has no definition of it in crds/"
-                .formatted(plugin.key(), kind),
+            "plugin %s manages %s but has no CRD for it in crds/".formatted(plugin.key(), kind),
             false);
       }
     }
@@ -173,7 +172,7 @@ public final class PluginTrial {
         definitions.add(Definitions.tree(Definitions.read(yaml)));
       } catch (IllegalArgumentException e) {
         throw new Failure(
-            "plugin %s holds a file in crds/ that can't be used: %s"
+            "plugin %s contains an invalid file in crds/: %s"
                 .formatted(plugin.key(), e.getMessage()),
             false);
       }

@@ -12,9 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Versions of a plugin that are there; those that don't serve are loaded when they are asked for.
- */
+/** The available versions of a plugin. Inactive ones are loaded on demand. */
 final class PluginVersions {
   private static final Logger LOG = LoggerFactory.getLogger(PluginVersions.class);
 
@@ -25,9 +23,7 @@ final class PluginVersions {
   private final Map<String, Optional<PluginEngine>> asked = new ConcurrentHashMap<>();
 
   /**
-   * Those versions.
-   *
-   * @param archives newest first
+   * @param archives the versions' archives, newest first
    */
   PluginVersions(
       PluginHost host, ImageOverrides images, Breakers breakers, List<PluginArchive> archives) {
@@ -41,17 +37,17 @@ final class PluginVersions {
     return archives;
   }
 
-  /** Newest first. */
+  /** Returns the versions, newest first. */
   List<String> versions() {
     return archives.stream().map(archive -> archive.key().version()).distinct().toList();
   }
 
-  /** Plugins that were loaded because somebody asked for them. */
+  /** Returns the plugins that were loaded on demand. */
   List<LoadedPlugin> loaded() {
     return asked.values().stream().flatMap(Optional::stream).map(PluginEngine::loaded).toList();
   }
 
-  /** The engine as a version serves it; empty when it isn't there or can't be loaded. */
+  /** Returns the engine of a version, or empty if that version is missing or cannot be loaded. */
   Optional<PluginEngine> find(String engine, String version) {
     return archives.stream()
         .filter(archive -> archive.key().version().equals(version))
@@ -62,7 +58,7 @@ final class PluginVersions {
                 (key, known) -> known != null && serves(known) ? known : load(engine, archive)));
   }
 
-  /** What can't be loaded once can't be loaded later; what was retired meanwhile can. */
+  /** A failed load is not retried, but a build that has been retired is loaded again. */
   private static boolean serves(Optional<PluginEngine> known) {
     return known.isEmpty() || known.get().loaded().phase() == PluginPhase.ACTIVE;
   }
@@ -76,7 +72,7 @@ final class PluginVersions {
               new PluginEngine(
                   archive, plugin, images, this, breakers.of(plugin.key()), Optional.empty()));
     } catch (PluginLoadException e) {
-      LOG.warn("plugin {} was asked for and can't be loaded: {}", archive.key(), e.getMessage());
+      LOG.warn("cannot load the requested plugin {}: {}", archive.key(), e.getMessage());
       return Optional.empty();
     }
   }

@@ -4,14 +4,13 @@ import io.upm.spi.action.ProvisionDescriptor;
 import java.util.Set;
 
 /**
- * How an engine is given what an object declares.
+ * The actions that provision a declared database or user.
  *
- * @param apply name of the action that makes it so
+ * @param apply name of the action that creates or updates it
  * @param drop name of the action that removes it
- * @param anywhere where a user may come from of whom that isn't said, as the engine writes it;
- *     empty when it doesn't say
- * @param everywhere whether each Unit has its own, which the others don't get by replication
- * @param parameters what the first action takes, by name
+ * @param anywhere the engine's default host pattern for a user; empty if it has none
+ * @param everywhere whether it must be applied on every Unit, because it is not replicated
+ * @param parameters parameter names of the apply action
  */
 public record Provision(
     String apply, String drop, String anywhere, boolean everywhere, Set<String> parameters) {
@@ -28,7 +27,10 @@ public record Provision(
     parameters = Set.copyOf(parameters);
   }
 
-  /** Of what Units get from the one that takes writes, by an action that takes all there is. */
+  /**
+   * Creates the actions for something that is replicated from the primary, with all standard
+   * parameters.
+   */
   public Provision(String apply, String drop, String anywhere) {
     this(apply, drop, anywhere, false, ALL);
   }

@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees plugins off that serve no longer: calls inside them end, then they are unloaded. */
+/** Drains and unloads plugins that are no longer active. */
 final class RetiredPlugins implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RetiredPlugins.class);
 
-  /** How long between two looks at a plugin that is still busy. */
+  /** Interval between checks of a plugin that still has calls in flight. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final PluginHost host;
@@ -31,21 +31,24 @@ final class RetiredPlugins implements AutoCloseable {
   private final List<Consumer<PluginKey>> listeners = new CopyOnWriteArrayList<>();
 
   /**
-   * Sees off what a host loaded.
+   * Retires the plugins of a host.
    *
-   * @param patience how long its memory may take to be free
+   * @param reclaimTimeout how long a plugin's class loader may take to be garbage collected
    */
   RetiredPlugins(PluginHost host, Duration patience) {
     this.host = host;
     this.patience = patience;
   }
 
-  /** Calls the listener when a plugin came further on its way. */
+  /** Calls the listener when a plugin enters a new phase. */
   void onChange(Consumer<PluginKey> listener) {
     listeners.add(listener);
   }
 
-  /** A build as it was retired last; its code is gone from it once it is unloaded. */
+  /**
+   * Returns the last retired instance of a build. After unload, it no longer refers to the plugin's
+   * code.
+   */
   Optional<LoadedPlugin> last(PluginKey key) {
     return Optional.ofNullable(last.get(key));
   }
@@ -73,7 +76,7 @@ final class RetiredPlugins implements AutoCloseable {
       host.prune();
       tell(plugin);
       if (plugin.reclaimed(patience)) {
-        LOG.info("plugin {} is gone", plugin.key());
+        LOG.info("plugin {} was garbage collected", plugin.key());
       } else {
         LOG.warn(
             "Plugin {} is unloaded, but is still in memory. Its Plugin status says how to find the cause.",

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which builds go when others serve: those that serve no longer, those that were tried on some sets
- * and no longer are, and those that nobody can ask for. One of the former that is asked for is
- * loaded again then. Pure.
+ * Computes which loaded builds to retire after a change: those that are no longer active, those
+ * that are no longer a canary, and those that can no longer be selected. A retired build that is
+ * requested later is loaded again.
  */
 final class Retirement {
   private Retirement() {}

@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells everybody which engines there are: the ConfigMap {@code upm-engines} in the runtime's
- * namespace, with a line for each. Plugin objects don't say what came with the runtime, nor that
- * nothing did.
+ * Publishes the available engines in the ConfigMap {@code upm-engines} in the runtime's namespace,
+ * one entry each. Plugin objects alone do not show which plugins are bundled.
  */
 public final class ServedEngines {
   private static final Logger LOG = LoggerFactory.getLogger(ServedEngines.class);
@@ -35,7 +34,7 @@ public final class ServedEngines {
     this.namespace = namespace;
   }
 
-  /** Writes what is served, unless that is what stands there. A failure is logged. */
+  /** Writes the ConfigMap if it is out of date. A failure is logged. */
   public void tell() {
     Map<String, String> data =
         engines.all().stream()
@@ -61,13 +60,13 @@ public final class ServedEngines {
             .serverSideApply();
       }
     } catch (KubernetesClientException e) {
-      LOG.warn("ConfigMap {}/{} can't be brought up to date", namespace, NAME, e);
+      LOG.warn("cannot update ConfigMap {}/{}", namespace, NAME, e);
     }
   }
 
   /**
-   * The engines of a cluster, each with the plugin that serves it; empty when no runtime has told,
-   * or who asks may not know.
+   * Returns a cluster's engines, each with its active plugin. Returns empty if no runtime has
+   * published them, or the caller may not read them.
    */
   public static Optional<SortedMap<String, String>> of(KubernetesClient client) {
     List<ConfigMap> told;

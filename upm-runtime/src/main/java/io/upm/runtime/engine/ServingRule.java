@@ -9,20 +9,19 @@ import org.pf4j.DefaultVersionManager;
 import org.pf4j.VersionManager;
 
 /**
- * Which build of a plugin serves. Pure. The rules:
+ * Decides which build of a plugin is active.
  *
  * <ol>
- *   <li>Of the zips that came with the runtime the newest version that loads serves.
- *   <li>What a Plugin object says comes before them: exactly the build that it names serves, older
- *       or newer, and while that isn't here, none does.
- *   <li>Who asks for a version gets the Plugin object's build of it before one that came with the
- *       runtime.
+ *   <li>Of the bundled archives, the newest version that loads is active.
+ *   <li>A Plugin object takes precedence. Exactly the build that it names is active, whether older
+ *       or newer. While that build is missing, none is.
+ *   <li>A request for a version gets the Plugin object's build of it rather than a bundled one.
  * </ol>
  */
 final class ServingRule {
   private static final VersionManager VERSIONS = new DefaultVersionManager();
 
-  /** Newest version first; of one version in a fixed order. */
+  /** Newest version first. Builds of the same version are ordered by digest. */
   static final Comparator<PluginKey> NEWEST_FIRST =
       ((Comparator<PluginKey>) (one, two) -> VERSIONS.compareVersions(one.version(), two.version()))
           .thenComparing(PluginKey::digest)
@@ -31,14 +30,14 @@ final class ServingRule {
   private ServingRule() {}
 
   /**
-   * What a plugin's builds are used for.
+   * How a plugin's builds are used.
    *
-   * @param serve builds to try one after the other until one loads
-   * @param ask builds that can be asked for by version; the first of a version is given
+   * @param candidates builds to try in order until one loads
+   * @param selectable builds that can be requested by version; the first one of a version is used
    */
   record Order(List<PluginKey> serve, List<PluginKey> ask) {}
 
-  /** What a Plugin object says, as keys. */
+  /** The keys of the builds that a Plugin object installs. */
   record Named(Optional<PluginKey> serving, List<PluginKey> here) {}
 
   static Order order(List<PluginKey> builtIn, Optional<Named> named) {
@@ -50,7 +49,7 @@ final class ServingRule {
     named.get().serving().ifPresent(ask::add);
     named.get().here().stream().sorted(NEWEST_FIRST).forEach(ask::add);
     ask.addAll(own);
-    // A stable sort by version alone, so that the order of builds of one version stays.
+    // A stable sort by version keeps the order of builds of the same version.
     List<PluginKey> sorted =
         ask.stream()
             .sorted((one, two) -> VERSIONS.compareVersions(two.version(), one.version()))

@@ -3,7 +3,7 @@ package io.upm.runtime.engine;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 
-/** A UnitSet, as far as it matters for which build of a plugin serves it. */
+/** Identifies a UnitSet, for choosing its plugin build. */
 public record SetRef(String namespace, String name) {
   /** The UnitSet of a Unit. The name is empty for a Unit that was created by hand. */
   public static SetRef of(Unit unit) {

@@ -1,3 +1,3 @@
-/** The engines that plugins bring, as the rest of the runtime sees them. */
+/** The engines that plugins provide, as the rest of the runtime sees them. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.engine;

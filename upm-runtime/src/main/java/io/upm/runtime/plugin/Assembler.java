@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches exactly the plugins that a file names, and leaves them as a folder, as an OCI layout, and
- * as a lock: which versions, from where, with which digests. The same plugins give the same bytes,
- * whenever and wherever that is done. No plugin's code is run.
+ * Fetches exactly the plugins that a file lists, and writes them as a directory, an OCI layout, and
+ * a lock file with versions, sources and digests. The output is reproducible. No plugin code is
+ * run.
  */
 public final class Assembler {
-  /** Name of the lock in an assembly. */
+  /** The name of the lock file in an assembly. */
   public static final String LOCK = "upm.lock";
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -39,8 +39,8 @@ public final class Assembler {
   private final InstantSource clock;
 
   /**
-   * @param dockerConfig text of a Docker configuration file with what registries and web servers
-   *     ask for; {@code {}} for none
+   * @param dockerConfig text of a Docker configuration file with credentials for registries and web
+   *     servers; {@code {}} for none
    */
   public Assembler(String dockerConfig, InstantSource clock) {
     this.dockerConfig = dockerConfig;
@@ -48,16 +48,16 @@ public final class Assembler {
   }
 
   /**
-   * A plugin of an assembly.
+   * A plugin in an assembly.
    *
-   * @param source where runtimes get it from
+   * @param source where runtimes fetch it from
    * @param digest SHA-256, as {@code sha256:…}
-   * @param signedBy name of the trusted key that its signature is of; empty for none
+   * @param signedBy name of the trusted key that signed it; empty for none
    */
   public record Assembled(
       String id, String version, String source, String digest, long bytes, String signedBy) {}
 
-  /** What can't be assembled. The message is one sentence that says why. */
+  /** Thrown when the assembly fails. The message is one sentence that says why. */
   public static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -79,12 +79,12 @@ public final class Assembler {
       @JsonProperty("plugins") List<Locked> plugins) {}
 
   /**
-   * Assembles.
+   * Builds the assembly.
    *
    * @param file text of {@code upm.yaml}
-   * @param locked text of an earlier lock, whose digests are the only ones that are taken
-   * @param out a folder that isn't there, is empty, or holds an earlier assembly, which is replaced
-   *     as a whole when all is well
+   * @param locked text of an existing lock file; only its digests are accepted
+   * @param out a directory that is missing, empty, or holds a previous assembly, which is replaced
+   *     completely on success
    */
   public List<Assembled> assemble(String file, Optional<String> locked, Path out)
       throws Failure, InterruptedException {
@@ -103,7 +103,7 @@ public final class Assembler {
         delete(draft);
       }
     } catch (IOException e) {
-      throw new Failure("the assembly can't be written: " + describe(e));
+      throw new Failure("cannot write the assembly: " + describe(e));
     }
   }
 
@@ -165,7 +165,7 @@ public final class Assembler {
     }
   }
 
-  /** Generation 0: one that isn't tried, since that would run its code here. */
+  /** Uses generation 0 to skip the load check, which would run the plugin's code here. */
   private static Staged stage(Staging staging, AssemblyFile wanted, AssemblyFile.Entry entry)
       throws Failure, InterruptedException {
     var wish =
@@ -197,7 +197,7 @@ public final class Assembler {
       AssemblyFile.Entry entry, String digest, Map<String, String> locked) throws Failure {
     if (entry.digest().isPresent() && !entry.digest().get().equals(digest)) {
       throw new Failure(
-          "%s %s: %s is sha256:%s, and its digest in the file allows sha256:%s only"
+          "%s %s: %s is sha256:%s, but the file requires sha256:%s"
               .formatted(
                   entry.id(),
                   entry.version(),
@@ -208,12 +208,12 @@ public final class Assembler {
     String before = locked.get(entry.id() + " " + entry.version());
     if (before != null && !before.equals("sha256:" + digest)) {
       throw new Failure(
-          "%s %s: %s is sha256:%s, and was %s when the lock was made"
+          "%s %s: %s is sha256:%s, but the lock file has %s"
               .formatted(entry.id(), entry.version(), entry.source().text(), digest, before));
     }
     if (!locked.isEmpty() && before == null) {
       throw new Failure(
-          "%s %s is not in the lock: make a new one, without --locked"
+          "%s %s is not in the lock file: create a new one, without --locked"
               .formatted(entry.id(), entry.version()));
     }
   }
@@ -225,7 +225,7 @@ public final class Assembler {
         Lock lock = JSON.readValue(locked.get(), Lock.class);
         lock.plugins().forEach(one -> digests.put(one.id() + " " + one.version(), one.digest()));
       } catch (JsonProcessingException e) {
-        throw new Failure("the lock can't be read: " + e.getOriginalMessage());
+        throw new Failure("cannot read the lock file: " + e.getOriginalMessage());
       }
     }
     return digests;
@@ -242,7 +242,7 @@ public final class Assembler {
         row.put("signedBy", one.signedBy());
       }
     }
-    // The same end of line on every machine.
+    // Use the same line ending on every platform.
     var indenter = new DefaultIndenter("  ", "\n");
     var printer =
         new DefaultPrettyPrinter().withArrayIndenter(indenter).withObjectIndenter(indenter);
@@ -256,11 +256,11 @@ public final class Assembler {
     try (Stream<Path> files = Files.list(out)) {
       if (files.findAny().isPresent()) {
         throw new Failure(
-            "%s holds something that is no assembly: name another folder, or empty it"
+            "%s is not empty and is not an assembly: choose another directory, or empty it"
                 .formatted(out));
       }
     } catch (IOException e) {
-      throw new Failure("%s is no folder that can be written: %s".formatted(out, describe(e)));
+      throw new Failure("%s is not a writable directory: %s".formatted(out, describe(e)));
     }
   }
 

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an assembly is made from: {@code upm.yaml}.
+ * The content of {@code upm.yaml}, the input of an assembly.
  *
- * @param plugins by id
- * @param publish where runtimes get them from; empty when that is where they are now
- * @param trust whose plugins are taken
+ * @param plugins sorted by id
+ * @param publish where runtimes will fetch them from; empty to keep their current sources
+ * @param trust which signatures are trusted
  */
 record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust trust) {
   private static final YAMLMapper YAML = new YAMLMapper();
@@ -31,9 +31,9 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
       Pattern.compile("(oci://[^/]+/.*[^/]|https://[^/]+/.*[^/]|file:///.*[^/])");
 
   /**
-   * A plugin that is wanted.
+   * A requested plugin.
    *
-   * @param digest lower-case hexadecimal SHA-256 that it must have
+   * @param digest the lower-case hexadecimal SHA-256 that it must have
    */
   record Entry(String id, String version, PluginSource source, Optional<String> digest) {}
 
@@ -49,7 +49,7 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
       @JsonProperty("digest") @Nullable String digest) {}
 
   /**
-   * Reads it.
+   * Parses the file.
    *
    * @throws IllegalArgumentException with the field, its value and what is allowed
    */
@@ -59,7 +59,7 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
       document = YAML.readValue(text.isBlank() ? "{}" : text, Document.class);
     } catch (UnrecognizedPropertyException e) {
       throw new IllegalArgumentException(
-          "%s: there is no such field; there are %s"
+          "%s: there is no such field; known fields: %s"
               .formatted(
                   path(e),
                   Objects.requireNonNullElse(e.getKnownPropertyIds(), List.of()).stream()
@@ -67,7 +67,8 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
                       .sorted()
                       .collect(Collectors.joining(", "))));
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("it is no YAML as wanted: " + e.getOriginalMessage());
+      throw new IllegalArgumentException(
+          "it is not valid YAML of the expected form: " + e.getOriginalMessage());
     }
     if (document.plugins() == null) {
       throw new IllegalArgumentException(
@@ -77,13 +78,13 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
     for (int index = 0; index < document.plugins().size(); index++) {
       Entry entry = entry("plugins[" + index + "]", document.plugins().get(index));
       if (entries.put(entry.id(), entry) != null) {
-        throw wrong("plugins[" + index + "].id", entry.id(), "an id that no other has");
+        throw wrong("plugins[" + index + "].id", entry.id(), "a unique id");
       }
     }
     return new AssemblyFile(List.copyOf(entries.values()), publish(document), trust(document));
   }
 
-  /** Where a runtime gets a plugin from. */
+  /** Returns the source from which a runtime fetches a plugin. */
   String sourceOf(Entry entry) {
     if (publish.isEmpty()) {
       return entry.source().text();
@@ -94,7 +95,12 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
   }
 
   private static Entry entry(String field, Row row) {
-    String id = given(field + ".id", row.id(), ID, "a lower-case letter, then those, digits and -");
+    String id =
+        given(
+            field + ".id",
+            row.id(),
+            ID,
+            "a lower-case letter, followed by lower-case letters, digits and -");
     String version = given(field + ".version", row.version(), VERSION, "such as 1.1.0");
     String digest = row.digest();
     if (digest != null && !DIGEST.matcher(digest).matches()) {
@@ -102,7 +108,8 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
     }
     String source = row.source();
     if (source == null) {
-      throw wrong(field + ".source", "", "oci://, https:// or file:/// and where the plugin is");
+      throw wrong(
+          field + ".source", "", "a location that starts with oci://, https:// or file:///");
     }
     try {
       return new Entry(
@@ -119,7 +126,9 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
     String publish = document.publish();
     if (publish != null && !PUBLISH.matcher(publish).matches()) {
       throw wrong(
-          "publish", publish, "oci://, https:// or file:/// and a folder, without / behind");
+          "publish",
+          publish,
+          "a directory that starts with oci://, https:// or file:///, without a trailing /");
     }
     return Optional.ofNullable(publish);
   }

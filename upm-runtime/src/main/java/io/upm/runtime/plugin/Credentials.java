@@ -10,27 +10,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a host asks for, out of a Docker configuration file.
+ * The credentials for a host, from a Docker configuration file.
  *
- * @param basic value of an {@code Authorization} header; empty when the file has none for the host
+ * @param basic value of an {@code Authorization} header; empty if the file has none for the host
  */
 record Credentials(Optional<String> basic) {
   static final Credentials NONE = new Credentials(Optional.empty());
 
   /**
-   * Finds those of a host, or of a repository there: of several entries that hold it the most
-   * exact.
+   * Finds the most specific entry for a host or a repository.
    *
    * @param where such as {@code ghcr.io} or {@code ghcr.io/acme/mysql}
-   * @throws IllegalArgumentException when the text is no Docker configuration file
+   * @throws IllegalArgumentException if the text is not a Docker configuration file
    */
   static Credentials find(String dockerConfig, String where) {
     JsonNode auths;
     try {
       auths = new JsonMapper().readTree(dockerConfig).path("auths");
     } catch (JsonProcessingException e) {
-      // Without the parser's own words: they quote the text.
-      throw new IllegalArgumentException("is no JSON");
+      // The parser's message is omitted, because it quotes the text.
+      throw new IllegalArgumentException("is not JSON");
     }
     RegistryName wanted = RegistryName.of(where);
     return auths.properties().stream()
@@ -55,7 +54,7 @@ record Credentials(Optional<String> basic) {
     return Optional.empty();
   }
 
-  /** A record's own would tell the password. */
+  /** The generated method would reveal the password. */
   @Override
   public String toString() {
     return basic.isPresent() ? "Credentials[given]" : "Credentials[none]";

@@ -16,13 +16,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides how far a build goes that is to serve some UnitSets before all. Pure. The rules:
+ * Decides the progress of a canary rollout, in which a build is active for some UnitSets before
+ * all. Pure.
  *
  * <ol>
- *   <li>Only a version that is new here is tried so, and only when another one serves meanwhile.
- *   <li>It is taken back when its breaker trips, or more of its calls fail than may.
- *   <li>When the pause is over it serves all. Without any UnitSet that tries it that would prove
- *       nothing, so the pause begins with the first one.
+ *   <li>Only a version that is new to this Plugin gets a canary, and only while another version is
+ *       active.
+ *   <li>It is rolled back if its circuit breaker trips or its failed calls exceed the budget.
+ *   <li>After the pause, it is promoted to all UnitSets. A canary without UnitSets proves nothing,
+ *       so the pause starts with the first one.
  * </ol>
  */
 final class DecideCanary {
@@ -31,7 +33,9 @@ final class DecideCanary {
 
   private DecideCanary() {}
 
-  /** What follows for a build that is in order; empty when it may serve all at once. */
+  /**
+   * Returns the decision for a verified build, or empty if it may be activated for all UnitSets.
+   */
   static Optional<PluginDecision> decide(PluginView view, Staged staged) {
     if (!isTried(view, staged)) {
       return Optional.empty();
@@ -40,7 +44,7 @@ final class DecideCanary {
     String digest = Wishes.prefixed(staged.archive().key().digest());
     if (rollout == null || !isOn(view.plugin()) || !rollout.digest().equals(digest)) {
       return Optional.of(
-          waiting(view, "version %s is about to serve some UnitSets".formatted(version(view)))
+          waiting(view, "the canary of version %s is starting".formatted(version(view)))
               .trying(staged));
     }
     Optional<String> failure = failure(view, Wishes.bare(digest));
@@ -50,7 +54,7 @@ final class DecideCanary {
     return goesOn(view, since(view, rollout));
   }
 
-  /** Whether the spec has a version tried at the moment. */
+  /** Returns whether a canary of the spec's version is in progress. */
   static boolean isOn(Plugin plugin) {
     Rollout rollout = DecideRollback.rollout(plugin);
     PluginPackageSpec spec = plugin.getSpec();
@@ -60,13 +64,13 @@ final class DecideCanary {
         && (spec.digest() == null || spec.digest().equals(rollout.digest()));
   }
 
-  /** Since when it is tried. */
+  /** Returns when the canary's pause started. */
   static Instant since(PluginView view, Rollout rollout) {
     boolean first = Integer.valueOf(0).equals(rollout.unitSets()) && sets(view) > 0;
     return first ? view.now() : Instant.parse(rollout.since());
   }
 
-  /** How long the pause lasts from now on; nothing when it is over or no version is tried. */
+  /** Returns the rest of the pause; zero if it is over or there is no canary. */
   static Duration left(PluginView view) {
     Rollout rollout = DecideRollback.rollout(view.plugin());
     if (rollout == null || !isOn(view.plugin())) {
@@ -77,14 +81,14 @@ final class DecideCanary {
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  /** Which UnitSets are first; empty when none is. */
+  /** Returns the rule that selects the canary's UnitSets, or empty if the spec has no canary. */
   static Optional<CanaryRule> rule(PluginPackageSpec spec) {
     return Optional.ofNullable(spec.rollout())
         .filter(RolloutSpec::inSteps)
         .map(one -> new CanaryRule(one.percent() == null ? 0 : one.percent(), one.selector()));
   }
 
-  /** Whether a UnitSet is served by what is tried. */
+  /** Returns whether a UnitSet uses the canary build. */
   static boolean tries(Plugin plugin, UnitSetUse use) {
     return use.follows()
         && isOn(plugin)
@@ -93,7 +97,7 @@ final class DecideCanary {
             .isPresent();
   }
 
-  /** UnitSets that are served by what is tried. */
+  /** Counts the UnitSets that use the canary build. */
   static int sets(PluginView view) {
     String engine =
         Wishes.entries(view.plugin()).stream()
@@ -129,7 +133,7 @@ final class DecideCanary {
         .map(Breaker.Trip::sentence)
         .or(() ->
             Optional.of(
-                    "%d of its %d calls failed, and %d percent may"
+                    "%d of its %d calls failed, and the budget is %d percent"
                         .formatted(tally.faults(), tally.calls(), budget))
                 .filter(sentence -> tally.faults() * ALL > budget * tally.calls()));
   }
@@ -147,12 +151,12 @@ final class DecideCanary {
     }
     return Optional.of(
         over
-            ? waiting(view, "no UnitSet tries version %s".formatted(version(view)))
+            ? waiting(view, "no UnitSet uses the canary version %s".formatted(version(view)))
                 .awaiting(
-                    "a UnitSet tries it",
-                    "change spec.rollout so that it chooses some, or leave it out")
-            : waiting(view, "version %s serves %d UnitSets first".formatted(version(view), sets))
-                .awaiting("it is " + Conditions.time(end), ""));
+                    "a UnitSet uses the canary version",
+                    "change spec.rollout so that it selects some UnitSets, or remove it")
+            : waiting(view, "version %s is a canary on %d UnitSets".formatted(version(view), sets))
+                .awaiting("the canary pause ends at " + Conditions.time(end), ""));
   }
 
   private static PluginDecision waiting(PluginView view, String message) {

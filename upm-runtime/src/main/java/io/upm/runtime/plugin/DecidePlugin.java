@@ -16,24 +16,25 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides which build of a plugin is to serve. Pure. The rules:
+ * Decides which build of a plugin becomes active. Pure.
  *
  * <ol>
- *   <li>A spec that can't be carried out changes nothing, and neither does one that is suspended.
- *   <li>What fails soon after it began to serve is taken back, see {@link DecideRollback}.
- *   <li>What serves goes on until the wanted build is here, in order and allowed.
- *   <li>An engine is served by one plugin: the first one stays.
- *   <li>A build that doesn't serve the version of a UnitSet that follows the plugin isn't allowed.
- *   <li>Nor is one that takes less in an object of one of its kinds than was taken before; but one
- *       that served here before is, and the definition stays as it is.
- *   <li>What is to be tried on some UnitSets first is, see {@link DecideCanary}.
+ *   <li>An invalid or suspended spec changes nothing.
+ *   <li>A build that fails soon after its activation is rolled back; see {@link DecideRollback}.
+ *   <li>The active build stays until the desired one is downloaded, verified and allowed.
+ *   <li>Only one plugin may provide an engine, and the first one stays.
+ *   <li>A build is not allowed if it does not support the engine version of a UnitSet that follows
+ *       the plugin.
+ *   <li>A build is not allowed if it narrows one of its CRDs. The exception is a build that was
+ *       active before; the CRD then stays unchanged.
+ *   <li>If the spec asks for a canary, that comes first; see {@link DecideCanary}.
  * </ol>
  */
 final class DecidePlugin {
   static final String FETCHING = "Fetching";
   static final String IN_USE = "EngineVersionInUse";
 
-  /** Things that are named in one sentence. */
+  /** The maximum number of items that one message lists. */
   private static final int NAMED = 3;
 
   private static final int MIB = 1 << 20;
@@ -68,7 +69,7 @@ final class DecidePlugin {
     }
     if (spec.suspended()) {
       return not(
-          "Suspended", "spec.suspend is true: version %s isn't fetched".formatted(spec.version()));
+          "Suspended", "spec.suspend is true: version %s is not fetched".formatted(spec.version()));
     }
     return switch (view.wanted().orElseThrow()) {
       case Stages.State.Running running -> running(running);
@@ -77,13 +78,13 @@ final class DecidePlugin {
     };
   }
 
-  /** The status names the wanted build; whether it serves is another question. */
+  /** The status already names the desired build, which may not be active yet. */
   private PluginDecision fulfilled() {
     PluginPackageStatus status = view.plugin().getStatus();
     String digest = Wishes.bare(String.valueOf(status.digest()));
     if (view.serves(digest)) {
       return PluginDecision.of(
-          Conditions.TRUE, "Serving", "version %s serves".formatted(spec.version()));
+          Conditions.TRUE, "Serving", "version %s is active".formatted(spec.version()));
     }
     return view.serving()
         .map(state ->
@@ -99,8 +100,8 @@ final class DecidePlugin {
     return PluginDecision.of(
             Conditions.UNKNOWN,
             "Activating",
-            "version %s is about to serve".formatted(spec.version()))
-        .awaiting("version %s serves".formatted(spec.version()), "");
+            "version %s is being activated".formatted(spec.version()))
+        .awaiting("version %s is active".formatted(spec.version()), "");
   }
 
   private PluginDecision running(Stages.State.Running running) {
@@ -108,8 +109,7 @@ final class DecidePlugin {
     if (running.trouble().isPresent()) {
       return not(
               "FetchFailed", "%s can't be fetched: %s".formatted(source, running.trouble().get()))
-          .awaiting(
-              "%s can be read".formatted(source), "see to the source, or correct spec.source");
+          .awaiting("%s can be read".formatted(source), "check the source, or correct spec.source");
     }
     String arrived =
         running.bytes() == 0
@@ -119,7 +119,7 @@ final class DecidePlugin {
                 : ": %d MiB".formatted(mebi(running.bytes()));
     return PluginDecision.of(
             Conditions.UNKNOWN, FETCHING, "%s is being fetched%s".formatted(source, arrived))
-        .awaiting("%s is here".formatted(source), "");
+        .awaiting("%s is downloaded".formatted(source), "");
   }
 
   private static long mebi(long bytes) {
@@ -134,9 +134,10 @@ final class DecidePlugin {
     if (other.isPresent()) {
       return not(
               "EngineTaken",
-              "engine %s is served by plugin %s already".formatted(findings.engine(), other.get()))
+              "engine %s is already provided by plugin %s"
+                  .formatted(findings.engine(), other.get()))
           .awaiting(
-              "no other plugin serves engine %s".formatted(findings.engine()),
+              "no other plugin provides engine %s".formatted(findings.engine()),
               "remove plugin %s, or this one".formatted(other.get().id()));
     }
     List<UnitSetUse> dropped =
@@ -168,7 +169,7 @@ final class DecidePlugin {
               .filter(one -> Narrowing.name(one).equals(Narrowing.name(live)))
               .findFirst();
       if (next.isEmpty()) {
-        found.add("kind %s is gone".formatted(kind));
+        found.add("kind %s is removed".formatted(kind));
       } else {
         Narrowing.between(live, next.get())
             .forEach(what -> found.add("%s: %s".formatted(kind, what)));
@@ -180,11 +181,14 @@ final class DecidePlugin {
   private PluginDecision narrower(List<String> narrower) {
     return not(
             "NarrowsKind",
-            "version %s of the plugin takes less than objects may hold that are there: %s"
+            ("version %s of the plugin narrows its CRDs, so existing objects may become"
+                    + " invalid: %s")
                 .formatted(spec.version(), some(narrower, "; ")))
         .awaiting(
-            "a version of the plugin is wanted that takes all that is taken now",
-            "name another version in spec.version; its author can bring one that narrows nothing");
+            "the spec selects a version of the plugin that accepts everything that is"
+                + " accepted now",
+            "set another version in spec.version, or ask the plugin's author for one"
+                + " that narrows no CRD");
   }
 
   private static String some(List<String> all, String between) {
@@ -192,7 +196,7 @@ final class DecidePlugin {
     return all.size() > NAMED ? "%s and %d more".formatted(named, all.size() - NAMED) : named;
   }
 
-  /** What a UnitSet can't be parsed as is its own problem, and no plugin's. */
+  /** An invalid engine version is the UnitSet's problem, not the plugin's. */
   private static boolean serves(Findings findings, String version) {
     try {
       EngineVersion parsed = EngineVersion.parse(version);
@@ -209,12 +213,12 @@ final class DecidePlugin {
             .toList();
     return not(
             IN_USE,
-            "version %s of the plugin doesn't serve the %s version of UnitSets %s"
+            "version %s of the plugin doesn't support the %s version of UnitSets %s"
                 .formatted(spec.version(), findings.engine(), some(sets, ", ")))
         .awaiting(
-            "no UnitSet that follows the plugin has a version that it doesn't serve",
-            "upgrade those databases first, or name the plugin's present version in their"
-                + " spec.plugin.version");
+            "the plugin supports the engine version of every UnitSet that follows it",
+            "upgrade those databases first, or pin the plugin's current version in"
+                + " their spec.plugin.version");
   }
 
   private static PluginDecision not(String reason, String message) {

@@ -13,13 +13,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the version that serves makes room for the one before it. Pure. The rules:
+ * Decides whether the active version is rolled back to the previous one. Pure.
  *
  * <ol>
- *   <li>Only a version that is new here is taken back: one that served before isn't worse than
- *       itself, and who went back to it did so on purpose.
- *   <li>Only within an hour. What fails later fails for another reason.
- *   <li>It is not tried again until the spec changes.
+ *   <li>Only a version that is new to this Plugin is rolled back. A user who returned to an earlier
+ *       version did so deliberately.
+ *   <li>A rollback happens only within an hour of the activation. Later failures probably have
+ *       another cause.
+ *   <li>The version is not retried until the spec changes.
  * </ol>
  */
 final class DecideRollback {
@@ -28,10 +29,10 @@ final class DecideRollback {
   private DecideRollback() {}
 
   /**
-   * What serves instead.
+   * A rollback.
    *
-   * @param to the version before; empty for what came with the runtime
-   * @param why as a sentence
+   * @param to the previous version; empty for the bundled one
+   * @param reason why, as a sentence
    */
   record Retreat(Optional<VersionStatus> to, String why) {}
 
@@ -60,7 +61,7 @@ final class DecideRollback {
         && view.now().isBefore(Instant.parse(rollout.since()).plus(PROBATION));
   }
 
-  /** Whether what the spec wants was taken back, and the spec is still the same. */
+  /** Returns whether the spec's version was rolled back and the spec has not changed since. */
   static boolean tookBack(Plugin plugin) {
     Rollout rollout = rollout(plugin);
     return rollout != null
@@ -68,24 +69,23 @@ final class DecideRollback {
         && Long.valueOf(rollout.generation()).equals(plugin.getMetadata().getGeneration());
   }
 
-  /** What is said of the version that the spec wants, and what serves instead. */
+  /** Returns the decision that performs a rollback. */
   static PluginDecision tookBack(PluginView view, Retreat retreat) {
     return tookBack(view.plugin(), retreat.why()).retreating(retreat);
   }
 
-  /** As above, when it was done already. */
+  /** Returns the decision that reports a completed rollback. */
   static PluginDecision tookBack(Plugin plugin, String why) {
     return PluginDecision.of(
             Conditions.FALSE,
             "RolledBack",
-            "version %s was taken back: %s".formatted(plugin.getSpec().version(), why))
+            "version %s was rolled back: %s".formatted(plugin.getSpec().version(), why))
         .awaiting(
             "the spec changes",
-            "name a version that is mended in spec.version; to try this one again, change anything"
-                + " in spec");
+            "set a fixed version in spec.version; to retry this one, change anything in spec");
   }
 
-  /** Why the version that was rolled out last was taken back. */
+  /** Returns why the last rollout was rolled back. */
   static String reason(Plugin plugin) {
     Rollout rollout = rollout(plugin);
     return rollout == null || rollout.reason() == null ? "it failed" : rollout.reason();

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proxies as the environment names them for programs of all kinds: {@code HTTPS_PROXY}, {@code
- * HTTP_PROXY}, and {@code NO_PROXY} for hosts, domains and ports that need none. Java itself reads
- * only properties, which go on counting where there is no such variable.
+ * Selects proxies from the conventional variables {@code HTTPS_PROXY}, {@code HTTP_PROXY} and
+ * {@code NO_PROXY} (hosts, domains and ports). Java itself reads only system properties, which
+ * still apply if no proxy variable is set.
  */
 final class EnvironmentProxies extends ProxySelector {
   private static final Logger LOG = LoggerFactory.getLogger(EnvironmentProxies.class);
@@ -48,7 +48,7 @@ final class EnvironmentProxies extends ProxySelector {
         : value(scheme + "_PROXY").map(EnvironmentProxies::proxy).orElse(DIRECTLY);
   }
 
-  /** In capitals or not: both are usual. */
+  /** Reads a variable in upper or lower case, because both are common. */
   private Optional<String> value(String name) {
     return Optional.ofNullable(environment.get(name))
         .or(() -> Optional.ofNullable(environment.get(name.toLowerCase(Locale.ROOT))))
@@ -77,14 +77,17 @@ final class EnvironmentProxies extends ProxySelector {
   }
 
   /**
-   * Whether a host is a domain or below it; {@code example.com}, {@code .example.com}, {@code *.…}.
+   * Returns whether a host is in a domain, given as {@code example.com}, {@code .example.com} or
+   * {@code *.example.com}.
    */
   private static boolean isWithin(String host, String name) {
     String domain = name.startsWith("*") ? name.substring(1) : name;
     return host.equals(domain) || host.endsWith(domain.startsWith(".") ? domain : "." + domain);
   }
 
-  /** Whether an address is in a network such as {@code 10.0.0.0/8}; no name is looked up. */
+  /**
+   * Returns whether an IP address is in a network such as {@code 10.0.0.0/8}. No name is resolved.
+   */
   private static boolean isIn(String host, String network) {
     int slash = network.indexOf('/');
     if (slash < 0) {

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Measures how builds come here. */
+/** Records metrics of plugin downloads. */
 final class FetchMeters {
   private final MeterRegistry registry;
 
@@ -13,7 +13,7 @@ final class FetchMeters {
     this.registry = registry;
   }
 
-  /** Something that brings a build here. */
+  /** Downloads and verifies a build. */
   interface Work {
     Staged run() throws IOException, Refusal, InterruptedException;
   }
@@ -30,7 +30,7 @@ final class FetchMeters {
       throw e;
     } finally {
       Timer.builder("upm_plugin_fetch")
-          .description("Attempts to bring a build of a plugin here and to verify it")
+          .description("Attempts to download and verify a plugin build")
           .tag("outcome", outcome)
           .register(registry)
           .record(Duration.ofNanos(System.nanoTime() - began));

@@ -4,23 +4,23 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/** Reads plugins from where they are. */
+/** Downloads plugin archives from their sources. */
 interface Fetcher {
-  /** Largest zip that is read, as the plugin host has it. */
+  /** The maximum size of an archive, the same as in the plugin host. */
   long MAX_BYTES = 128L << 20;
 
-  /** Told how much has arrived, and of how much; 0 while that isn't known. */
+  /** Receives the downloaded and the total bytes. The total is 0 while it is unknown. */
   interface Progress {
     void arrived(long bytes, long of);
   }
 
   /**
-   * Reads a zip.
+   * Downloads an archive.
    *
-   * @param into where its bytes go
-   * @return the signature beside it, if there is one
-   * @throws IOException when it may be there later; the message says what is awaited
-   * @throws Refusal when it never will be
+   * @param into receives its bytes
+   * @return its detached signature, if there is one
+   * @throws IOException if a retry may succeed; the message says what failed
+   * @throws PluginRejectedException if a retry cannot succeed
    */
   Optional<byte[]> fetch(Wish wish, OutputStream into, Progress progress)
       throws IOException, Refusal, InterruptedException;

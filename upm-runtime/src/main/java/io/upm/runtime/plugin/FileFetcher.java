@@ -7,7 +7,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Zips in the runtime's container, such as on a volume; the signature is {@code <zip>.sig}. */
+/**
+ * Reads archives from the runtime's file system, such as a volume. The signature is {@code
+ * <zip>.sig}.
+ */
 final class FileFetcher {
   private static final int MAX_SIGNATURE = 64 << 10;
 

@@ -6,7 +6,9 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
-/** Zips on web servers; the signature is at the same address with {@code .sig} behind its path. */
+/**
+ * Downloads archives from web servers. The signature's URL has {@code .sig} appended to the path.
+ */
 final class HttpsFetcher {
   private static final int MAX_SIGNATURE = 64 << 10;
   private static final int OK = 200;
@@ -24,7 +26,7 @@ final class HttpsFetcher {
       throws IOException, Refusal, InterruptedException {
     try (WebClient.Answer answer = web.get(source.uri(), headers)) {
       if (answer.status() != OK) {
-        throw new IOException("%s answers %d".formatted(source.text(), answer.status()));
+        throw new IOException("%s returned HTTP %d".formatted(source.text(), answer.status()));
       }
       web.copy(answer, into, progress);
     }
@@ -33,7 +35,7 @@ final class HttpsFetcher {
       return switch (answer.status()) {
         case OK -> Optional.of(WebClient.small(answer, MAX_SIGNATURE));
         case 403, 404, 410 -> Optional.empty();
-        default -> throw new IOException("%s answers %d".formatted(beside, answer.status()));
+        default -> throw new IOException("%s returned HTTP %d".formatted(beside, answer.status()));
       };
     }
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Everything about Plugin objects, put together. */
+/** Creates and connects the components that handle Plugin objects. */
 public final class InstalledPlugins implements AutoCloseable {
   private final KubernetesClient client;
   private final RuntimeMetrics metrics;
@@ -56,26 +56,30 @@ public final class InstalledPlugins implements AutoCloseable {
     this.follower = new PluginFollower(client, plugins, stages, cache, wishes, metrics::noPlugin);
   }
 
-  /** Whether the API server knows the kind; Helm upgrades no CRDs. */
+  /**
+   * Returns whether the Plugin CRD is installed. It may be missing, because Helm does not upgrade
+   * CRDs.
+   */
   public static boolean isServed(KubernetesClient client) {
     return ServedKinds.has(client, Names.PLUGIN_VERSION, "plugins");
   }
 
-  /** Serves what was served before, and follows the objects from then on. */
+  /** Activates the builds that were active before, and then watches the Plugin objects. */
   public void start() throws InterruptedException {
     follower.start();
   }
 
   /**
-   * Waits, up to a few seconds, until this process has what any other replica says that it serves.
+   * Waits a few seconds at most until this process has activated the builds that the Plugins'
+   * statuses name.
    *
-   * @return names of the plugins that it hasn't after that
+   * @return names of the plugins that are still not active
    */
   public Set<String> catchUp() {
     return follower.catchUp();
   }
 
-  /** Decides, in the process that leads. */
+  /** Creates the reconciler, which runs only in the leader. */
   public PluginReconciler reconciler(Events events, Supplier<List<UnitSetUse>> uses) {
     return new PluginReconciler(
         new ReconcilerEnvironment(client, events, metrics, clock), plugins, stages, wishes, uses);

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Artifacts in registries, as {@code oras push} makes them: a manifest whose one layer is the zip;
- * a second one, whose title ends with {@code .sig}, is its signature. By the GETs of the OCI
- * distribution specification.
+ * Downloads OCI artifacts as {@code oras push} creates them, with the GET requests of the OCI
+ * distribution specification. One layer is the archive. An optional second layer, whose title ends
+ * with {@code .sig}, is its signature.
  */
 final class OciFetcher {
   private static final String TITLE = "org.opencontainers.image.title";
@@ -33,7 +33,7 @@ final class OciFetcher {
   private final Registry registry;
 
   /**
-   * @param registry knows how to be let in
+   * @param registry handles authentication
    */
   OciFetcher(WebClient web, Registry registry) {
     this.web = web;
@@ -70,7 +70,7 @@ final class OciFetcher {
     try (WebClient.Answer answer = registry.get(source, uri, MANIFESTS)) {
       if (answer.status() != OK) {
         throw new IOException(
-            "%s: the registry answers %d".formatted(source.text(), answer.status()));
+            "%s: the registry returned HTTP %d".formatted(source.text(), answer.status()));
       }
       body = WebClient.small(answer, MAX_MANIFEST);
     }
@@ -78,7 +78,7 @@ final class OciFetcher {
     if (source.reference().startsWith("sha256:") && !source.reference().equals(digest)) {
       throw new Refusal(
           Refusal.Reason.DIGEST_MISMATCH,
-          "%s: the registry answers with manifest %s".formatted(source.text(), digest));
+          "%s: the registry returned manifest %s".formatted(source.text(), digest));
     }
     return layers(source, body);
   }
@@ -89,7 +89,7 @@ final class OciFetcher {
     try {
       manifest = new JsonMapper().readTree(body);
     } catch (JsonProcessingException e) {
-      throw notAPlugin(source, "has a manifest that is no JSON");
+      throw notAPlugin(source, "has a manifest that is not JSON");
     }
     if (manifest.has("manifests")) {
       throw notAPlugin(source, "is an index of several artifacts: name one of them");
@@ -113,7 +113,7 @@ final class OciFetcher {
     try (WebClient.Answer answer = registry.get(source, uri, "*/*")) {
       if (answer.status() != OK) {
         throw new IOException(
-            "%s: the registry answers %d for layer %s"
+            "%s: the registry returned HTTP %d for layer %s"
                 .formatted(source.text(), answer.status(), layer.title()));
       }
       if (layer.title().endsWith(".sig")) {
@@ -125,7 +125,8 @@ final class OciFetcher {
     String arrived = "sha256:" + HexFormat.of().formatHex(digest.digest());
     if (!arrived.equals(layer.digest())) {
       throw new IOException(
-          "%s: layer %s arrived as %s".formatted(source.text(), layer.digest(), arrived));
+          "%s: layer %s was downloaded with digest %s"
+              .formatted(source.text(), layer.digest(), arrived));
     }
   }
 
@@ -142,7 +143,7 @@ final class OciFetcher {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM supports SHA-256", e);
     }
   }
 }

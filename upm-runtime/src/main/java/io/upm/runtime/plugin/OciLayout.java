@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 
 /**
- * A folder as the OCI image specification lays it out, with one artifact for each plugin: what
- * {@code oras push} would have sent to a registry. The same plugins give the same bytes.
+ * Writes an OCI image layout with one artifact per plugin, equal to what {@code oras push} would
+ * send to a registry. The output is reproducible.
  */
 final class OciLayout {
   private static final JsonMapper JSON = new JsonMapper();
@@ -30,7 +30,7 @@ final class OciLayout {
     write(root.resolve("oci-layout"), JSON.createObjectNode().put("imageLayoutVersion", "1.0.0"));
   }
 
-  /** Adds a file, and its signature if there is one beside it, tagged {@code id-version}. */
+  /** Adds an archive, and its signature if that file exists, with the tag {@code id-version}. */
   void add(String id, String version, Path zip, Path signature) throws IOException {
     ObjectNode manifest = JSON.createObjectNode();
     manifest.put("schemaVersion", 2).put("mediaType", MANIFEST).put("artifactType", ARTIFACT);
@@ -43,12 +43,12 @@ final class OciLayout {
     }
     ObjectNode entry =
         blob(MANIFEST, JSON.writeValueAsBytes(manifest)).put("artifactType", ARTIFACT);
-    // Tags can't hold a plus.
+    // Tags cannot contain a plus sign.
     entry.putObject("annotations").put(TAG, id + "-" + version.replace('+', '_'));
     manifests.add(entry);
   }
 
-  /** Writes what leads to all that was added. */
+  /** Writes the index of all added artifacts. */
   void close() throws IOException {
     ObjectNode index = JSON.createObjectNode().put("schemaVersion", 2);
     index.put("mediaType", "application/vnd.oci.image.index.v1+json").set("manifests", manifests);

@@ -11,8 +11,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Builds of a plugin that is installed, read from where its object says, for who wants to look at
- * them before they serve.
+ * Fetches builds of an installed plugin from its object's source, so that they can be inspected
+ * before an upgrade.
  */
 public final class PluginBuilds {
   private final Staging staging;
@@ -30,9 +30,9 @@ public final class PluginBuilds {
   }
 
   /**
-   * The build that serves; empty when none does.
+   * Returns the active build, if there is one.
    *
-   * @throws IOException when it can't be had; the message says why
+   * @throws IOException if it cannot be fetched; the message says why
    */
   public Optional<PluginArchive> serving(Plugin plugin) throws IOException, InterruptedException {
     Optional<Wish> wish = new Wishes(SignaturePolicy.NONE).serving(plugin);
@@ -40,9 +40,9 @@ public final class PluginBuilds {
   }
 
   /**
-   * A version as the object would get it: fetched, checked and tried.
+   * Fetches, verifies and load-checks a version as the Plugin object would.
    *
-   * @throws IOException when it can't be had, or would be refused; the message says why
+   * @throws IOException if it cannot be fetched or would be rejected; the message says why
    */
   public PluginArchive version(Plugin plugin, String version)
       throws IOException, InterruptedException {

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Zips by what is in them, {@code sha256/<digest>.zip}, with their signatures beside them. A file
- * appears whole or not at all, and is checked each time it is asked for, so several processes may
- * share a cache, and a damaged one heals.
+ * A content-addressed cache of archives, {@code sha256/<digest>.zip}, and their signatures. Files
+ * appear atomically and are verified on each lookup, so several processes may share a cache, and
+ * corrupt entries are replaced.
  */
 public final class PluginCache {
   private static final Logger LOG = LoggerFactory.getLogger(PluginCache.class);
@@ -32,21 +32,21 @@ public final class PluginCache {
   private static final String INCOMPLETE = ".incomplete-";
   private static final int MAX_SIGNATURE = 64 << 10;
 
-  /** What another process fetched just now may be unknown to this one. */
+  /** Recent files are kept, because another process may have just fetched them. */
   private static final Duration GRACE = Duration.ofHours(1);
 
   private final Path directory;
   private final InstantSource clock;
 
   /**
-   * @param root may be written; is made when it isn't there
+   * @param root a writable directory; created if it is missing
    */
   public PluginCache(Path root, InstantSource clock) {
     this.directory = root.resolve("sha256");
     this.clock = clock;
   }
 
-  /** A zip that has this digest; one that is damaged is deleted. */
+  /** Returns the archive with this digest. Deletes it if it is corrupt. */
   Optional<Path> find(String digest) throws IOException {
     Path zip = directory.resolve(digest + ZIP);
     if (!Files.isRegularFile(zip)) {
@@ -55,17 +55,17 @@ public final class PluginCache {
     if (digest(zip).equals(digest)) {
       return Optional.of(zip);
     }
-    LOG.warn("{} is damaged: it is deleted, and fetched again when it is needed", zip);
+    LOG.warn("deleting the corrupt archive {}; it is fetched again when it is needed", zip);
     Files.deleteIfExists(zip);
     return Optional.empty();
   }
 
-  /** Whether there is a zip that should have this digest. */
+  /** Returns whether an archive is stored under this digest, without verifying it. */
   boolean has(String digest) {
     return Files.isRegularFile(directory.resolve(digest + ZIP));
   }
 
-  /** The signature that was kept with a zip. */
+  /** Returns the signature that was stored with an archive. */
   Optional<byte[]> signature(String digest) throws IOException {
     Path file = directory.resolve(digest + SIGNATURE);
     return Files.isRegularFile(file) && Files.size(file) <= MAX_SIGNATURE
@@ -73,7 +73,7 @@ public final class PluginCache {
         : Optional.empty();
   }
 
-  /** A zip on its way into the cache. */
+  /** An archive that is being written to the cache. */
   final class Incoming implements AutoCloseable {
     private final Path file;
     private String digest = "";
@@ -83,7 +83,7 @@ public final class PluginCache {
       file = Files.createTempFile(directory, INCOMPLETE, ZIP);
     }
 
-    /** Where its bytes go. */
+    /** Opens the stream for its bytes. */
     OutputStream open() throws IOException {
       return new DigestOutputStream(Files.newOutputStream(file), sha256()) {
         @Override
@@ -98,12 +98,15 @@ public final class PluginCache {
       return file;
     }
 
-    /** Lower-case hexadecimal SHA-256 of what was written. */
+    /** Returns the lower-case hexadecimal SHA-256 of what was written. */
     String digest() {
       return digest;
     }
 
-    /** Puts it into its place; signature first, so that a zip is never without the one it had. */
+    /**
+     * Moves the archive into place. The signature goes first, so that a signed archive never
+     * appears without it.
+     */
     Path keep(Optional<byte[]> signature) throws IOException {
       if (signature.isPresent()) {
         Path part = Files.createTempFile(directory, INCOMPLETE, SIGNATURE);
@@ -123,7 +126,7 @@ public final class PluginCache {
     return new Incoming();
   }
 
-  /** Deletes what nobody refers to any more, what a crash left half-written included. */
+  /** Deletes unreferenced files, including incomplete ones left by a crash. */
   void keepOnly(Set<String> digests) {
     if (!Files.isDirectory(directory)) {
       return;
@@ -137,7 +140,7 @@ public final class PluginCache {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the plugin cache can't be cleaned: " + directory, e);
+      throw new UncheckedIOException("cannot clean the plugin cache " + directory, e);
     }
   }
 
@@ -160,7 +163,7 @@ public final class PluginCache {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM supports SHA-256", e);
     }
   }
 }

@@ -4,16 +4,16 @@ import io.upm.runtime.plugin.DecideRollback.Retreat;
 import java.util.Optional;
 
 /**
- * What follows for a Plugin.
+ * The decision for a Plugin.
  *
- * @param serve build that is to serve from now on; empty when that stays as it is
- * @param tried build that serves some UnitSets from now on; empty when that stays as it is
- * @param retreat what serves instead of a build that fails; empty when none does
- * @param ready whether the wanted version serves: True, False or Unknown
- * @param reason why, as one word
- * @param message why, as a sentence
- * @param unblock what the user can do; empty when nothing has to be done
- * @param awaited what has to come true; empty while nothing is awaited
+ * @param activate the build to activate; empty for no change
+ * @param canary the build to start as a canary; empty for no change
+ * @param rollback the rollback of a failing build, if any
+ * @param ready whether the desired version is active: True, False or Unknown
+ * @param reason the condition's reason
+ * @param message the condition's message
+ * @param unblock what the user can do; empty if nothing is needed
+ * @param awaited the awaited state; empty if there is none
  */
 record PluginDecision(
     Optional<Staged> serve,

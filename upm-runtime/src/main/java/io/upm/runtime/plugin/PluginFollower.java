@@ -31,17 +31,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has exactly the builds serve that the status of Plugin objects names. Works in every replica: the
- * leader decides by writing a status, and all of them, it too, follow what was written. So a
- * runtime that starts serves what the one before it served.
+ * Activates exactly the builds that the statuses of the Plugin objects name. It runs in every
+ * replica: the leader decides by writing a status, and all replicas, including the leader, follow
+ * that status. A restarted runtime therefore activates the same builds as its predecessor.
  */
 final class PluginFollower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginFollower.class);
 
-  /** How long a start waits for builds that aren't in the cache. */
+  /** How long startup waits for builds that are not in the cache. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** How long it may take to serve what another replica serves; a webhook waits 5 s. */
+  /**
+   * How long to wait for a build that another replica has activated. A webhook times out after 5 s.
+   */
   private static final Duration CATCHING_UP = Duration.ofSeconds(3);
 
   private final KubernetesClient client;
@@ -53,28 +55,30 @@ final class PluginFollower implements AutoCloseable {
   private final ExecutorService mailbox =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("plugin-follower").factory());
 
-  /** The objects as they were seen last; only the mailbox's thread uses them. */
+  /** The last seen Plugin objects. Confined to the mailbox thread. */
   private final Map<String, Plugin> objects = new HashMap<>();
 
-  /** What served last of each object; only the mailbox's thread uses it, too. */
+  /** The last active archive of each object. Confined to the mailbox thread. */
   private final Map<String, PluginArchive> served = new HashMap<>();
 
-  /** Plugins of which an object decides what serves; only the mailbox's thread uses it, too. */
+  /** The plugins whose active build is decided by an object. Confined to the mailbox thread. */
   private final Set<String> decided = new HashSet<>();
 
-  /** Who waits for what is about to serve; only the mailbox's thread uses it, too. */
+  /** The callers that wait for builds to become active. Confined to the mailbox thread. */
   private final List<Awaited> awaited = new ArrayList<>();
 
-  /** Whether what came with the runtime may serve; only the mailbox's thread uses it, too. */
+  /**
+   * Whether startup is over, so that bundled builds may be active. Confined to the mailbox thread.
+   */
   private boolean started;
 
   private volatile @Nullable SharedIndexInformer<Plugin> informer;
 
   /**
-   * Builds that somebody waits for.
+   * A caller that waits for builds.
    *
-   * @param digests of those that don't serve yet, by their object's name; safe for concurrent use
-   * @param over counted down when all of them serve, or nobody waits any more
+   * @param digests digests of the builds that are not active yet, by object name; thread-safe
+   * @param done counted down when all are active, or the caller gives up
    */
   private record Awaited(Map<String, String> digests, CountDownLatch over) {
     Set<String> late() {
@@ -83,7 +87,7 @@ final class PluginFollower implements AutoCloseable {
   }
 
   /**
-   * @param gone told the id of an object that was deleted
+   * @param onDeleted receives the id of a deleted object
    */
   PluginFollower(
       KubernetesClient client,
@@ -102,12 +106,14 @@ final class PluginFollower implements AutoCloseable {
   }
 
   /**
-   * Serves what was served before, then follows. Returns when what the cache has serves, and waits
-   * a little for the rest.
+   * Activates the previously active builds, and then starts watching. Returns when the cached
+   * builds are active, after a limited wait for the others.
    */
   void start() throws InterruptedException {
     if (!InstalledPlugins.isServed(client)) {
-      LOG.warn("there is no kind Plugin: install its CRD and restart the runtime to have it");
+      LOG.warn(
+          "the Plugin CRD is not installed: install it and restart the runtime to use"
+              + " Plugin objects");
       return;
     }
     List<Plugin> there = client.resources(Plugin.class).list().getItems();
@@ -119,17 +125,17 @@ final class PluginFollower implements AutoCloseable {
         stages.await(wish, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
       }
     }
-    // What arrived meanwhile is installed by now: the mailbox is served in order.
+    // The mailbox runs in order, so everything downloaded so far is installed before this task.
     post(() -> started = true);
     awaitMailbox();
     informer = client.resources(Plugin.class).inform(new Handler());
   }
 
   /**
-   * Waits until what serves as the API server says now does serve here, where another replica may
-   * have said so a moment ago; not for long, as a build may be long in coming.
+   * Waits briefly until the builds that the API server currently lists as active are active here.
+   * Another replica may have just activated them.
    *
-   * @return names of the Plugin objects whose build didn't come in that time
+   * @return names of the Plugin objects whose build did not become active in time
    */
   Set<String> catchUp() {
     try {
@@ -145,11 +151,11 @@ final class PluginFollower implements AutoCloseable {
       if (!waiter.over().await(CATCHING_UP.toMillis(), TimeUnit.MILLISECONDS)) {
         waiter.over().countDown();
         Set<String> late = waiter.late();
-        LOG.warn("{} of other replicas don't serve here yet", late);
+        LOG.warn("plugins {} are active in other replicas, but not here yet", late);
         return late;
       }
     } catch (KubernetesClientException e) {
-      LOG.warn("it isn't known whether other plugins serve by now: {}", e.getMessage());
+      LOG.warn("cannot check which plugins are active in other replicas: {}", e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -211,11 +217,11 @@ final class PluginFollower implements AutoCloseable {
           work.run();
           release();
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
-          LOG.error("a Plugin object could not be followed", e);
+          LOG.error("cannot apply a Plugin object", e);
         }
       });
     } catch (RejectedExecutionException e) {
-      LOG.debug("the runtime ends", e);
+      LOG.debug("the runtime is shutting down", e);
     }
   }
 
@@ -232,7 +238,7 @@ final class PluginFollower implements AutoCloseable {
     stages.keepOnly(id, Set.of());
     leave(id);
     gone.accept(id);
-    LOG.info("Plugin {} is gone", id);
+    LOG.info("Plugin {} was deleted", id);
   }
 
   private void seen(Plugin plugin) {
@@ -270,7 +276,7 @@ final class PluginFollower implements AutoCloseable {
     clean();
   }
 
-  /** Has what came with the runtime serve. */
+  /** Reactivates the bundled build. */
   private void leave(String id) {
     served.remove(id);
     decided.remove(id);
@@ -278,9 +284,9 @@ final class PluginFollower implements AutoCloseable {
   }
 
   /**
-   * Whether an object has its say before its build is here. While the runtime starts it does:
-   * something else served before, and what came with the runtime is no stand-in for it. Later what
-   * came with the runtime serves already, and goes on until the build is here.
+   * Returns whether an object disables the bundled build before its own is available. During
+   * startup it does, because the bundled build is no substitute for the one that was active before.
+   * Later, the bundled build is already active and stays so until the download finishes.
    */
   private boolean decides(String id) {
     return !started || decided.contains(id);
@@ -299,8 +305,8 @@ final class PluginFollower implements AutoCloseable {
   }
 
   /**
-   * The build that serves. It was tried already when the status names it, but is looked at once
-   * more before it is used; until then the one before goes on, so that there is always one.
+   * Returns the active build's archive. A build is verified again before use, and the previous one
+   * stays active until then, so there is no gap.
    */
   private Optional<PluginArchive> first(String id, Wish serving) {
     Optional<PluginArchive> arrived = arrived(serving);
@@ -308,7 +314,7 @@ final class PluginFollower implements AutoCloseable {
     return arrived.or(() -> Optional.ofNullable(served.get(id)));
   }
 
-  /** Those that nobody uses aren't fetched again once they are gone from the cache. */
+  /** Returns the other builds. Unused ones are not fetched again once they have left the cache. */
   private List<Wish> others(Plugin plugin) {
     Set<String> used = new HashSet<>();
     Wishes.entries(plugin).stream()
@@ -320,7 +326,10 @@ final class PluginFollower implements AutoCloseable {
         .toList();
   }
 
-  /** What the leader's reconciler is at; it isn't to be given up here. */
+  /**
+   * Returns the build that the leader's reconciler is fetching, so that its download is not
+   * cancelled here.
+   */
   private Optional<Wish> wanted(Plugin plugin) {
     try {
       return Optional.of(wishes.wanted(plugin));

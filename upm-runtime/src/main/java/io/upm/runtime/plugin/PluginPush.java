@@ -22,9 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Puts a plugin's zip into a registry, as the artifact that {@link OciFetcher} reads and that
- * {@code oras push} would make: each blob in one upload, unless the registry has it, and then the
- * manifest.
+ * Pushes a plugin archive to a registry, as the artifact that {@link OciFetcher} reads and {@code
+ * oras push} would create. Each missing blob is sent in one upload, followed by the manifest.
  */
 public final class PluginPush {
   private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
@@ -47,13 +46,13 @@ public final class PluginPush {
   }
 
   /**
-   * Where a plugin goes.
+   * The destination of a push.
    *
-   * @param text {@code oci://registry/repository}, and a tag if it isn't the version
-   * @param dockerConfig text of a Docker configuration file, for the registry's password; {@code
+   * @param text {@code oci://registry/repository}, with a tag if it differs from the version
+   * @param dockerConfig text of a Docker configuration file with the registry's credentials; {@code
    *     {}} for none
-   * @param unencrypted whether the registry is asked without TLS
-   * @param authorities whose servers are trusted beside those that Java trusts
+   * @param unencrypted whether to connect without TLS
+   * @param authorities CAs to trust in addition to the JVM's
    */
   public record Target(
       String text, String dockerConfig, boolean unencrypted, List<Certificate> authorities) {
@@ -61,7 +60,7 @@ public final class PluginPush {
       authorities = List.copyOf(authorities);
     }
 
-    /** A record's own would tell the password. */
+    /** The generated method would reveal the password. */
     @Override
     public String toString() {
       return "Target[%s]".formatted(text);
@@ -69,17 +68,17 @@ public final class PluginPush {
   }
 
   /**
-   * Pushes files as layers, the zip first.
+   * Pushes files as layers, the archive first.
    *
-   * @return the artifact with the digest of its manifest, such as {@code oci://host/a@sha256:…}
-   * @throws IllegalArgumentException when the target can't be pushed to, with what is allowed
-   * @throws IOException when the registry can't be reached, or refuses
+   * @return the artifact with its manifest's digest, such as {@code oci://host/a@sha256:…}
+   * @throws IllegalArgumentException if the target is invalid; the message says what is allowed
+   * @throws IOException if the registry is unreachable or refuses the push
    */
   public static String push(Target to, String version, List<Path> files)
       throws IOException, InterruptedException {
     if (!(PluginSource.of(to.text(), version) instanceof PluginSource.Oci target)
         || target.reference().startsWith("sha256:")) {
-      throw new IllegalArgumentException("oci://registry/repository, with a :tag if need be");
+      throw new IllegalArgumentException("oci://registry/repository, with an optional :tag");
     }
     var credentials =
         Credentials.find(to.dockerConfig(), target.registry() + "/" + target.repository());
@@ -140,7 +139,7 @@ public final class PluginPush {
 
   private void put(URI uri, String type, BodyPublisher content)
       throws IOException, InterruptedException {
-    // Its time is that of the upload, too.
+    // The timeout includes the upload.
     var request = HttpRequest.newBuilder(uri).timeout(WebClient.WHOLE).PUT(content);
     request.header("Content-Type", type);
     try (WebClient.Answer answer = ask(request)) {
@@ -150,7 +149,7 @@ public final class PluginPush {
 
   private WebClient.Answer ask(HttpRequest.Builder request)
       throws IOException, InterruptedException {
-    // What lets one into this registry is for no other host.
+    // Never send this registry's credentials to another host.
     return WebClient.sameHost(request.copy().build().uri(), registry.uri(target, ""))
         ? registry.ask(target, authorized -> web.send(request.copy(), authorized))
         : web.send(request.copy(), Map.of());
@@ -160,7 +159,7 @@ public final class PluginPush {
     if (answer.status() != status) {
       String said = new String(WebClient.small(answer, MAX_ANSWER), StandardCharsets.UTF_8).strip();
       throw new IOException(
-          "%s: the registry answers %d%s"
+          "%s: the registry returned HTTP %d%s"
               .formatted(target.text(), answer.status(), said.isEmpty() ? "" : ", " + said));
     }
   }

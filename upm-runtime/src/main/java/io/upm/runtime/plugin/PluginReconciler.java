@@ -40,8 +40,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Decides for one Plugin which build serves, and tells how that goes. What it writes into the
- * status is what {@link PluginFollower} carries out.
+ * Reconciles a Plugin: observes its downloads and loaded builds, lets {@link DecidePlugin} choose
+ * the active build, and writes the status. It activates nothing itself. {@link PluginFollower}
+ * applies the status in every replica.
  */
 @ControllerConfiguration(
     name = "plugin",
@@ -50,10 +51,10 @@ import java.util.stream.Collectors;
 public final class PluginReconciler implements Reconciler<Plugin> {
   static final String FIELD_MANAGER = "upm-plugin";
 
-  /** UnitSets come and go without an event here; counting them costs next to nothing. */
+  /** Changes of UnitSets trigger no event here, and counting them periodically is cheap. */
   private static final Duration COUNT_AGAIN = Duration.ofMinutes(1);
 
-  /** As above, while a UnitSet stands in the way. */
+  /** The shorter interval while a UnitSet blocks an upgrade. */
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
 
   private final KubernetesClient client;
@@ -85,7 +86,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     this.stages = stages;
     this.wishes = wishes;
     this.uses = uses;
-    // Events are made of what happens to builds, not of conditions alone.
+    // Events come from changes of builds, not only from conditions.
     this.statuses =
         new StatusWriter<>(
             environment.events(),
@@ -110,7 +111,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     return metrics.reconciliation("Plugin", () -> Guard.contain(plugin, () -> look(plugin)));
   }
 
-  /** To be called before the informers stop. */
+  /** Must be called before the informers stop. */
   public void stop() {
     stopping = true;
   }
@@ -141,8 +142,8 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   }
 
   /**
-   * What arrives while it is fetched isn't worth a write each time. All else is what the replicas
-   * and the user wait for.
+   * Download progress is throttled. Everything else is written immediately, because replicas and
+   * users wait for it.
    */
   private UpdateControl<Plugin> write(
       Plugin plugin, PluginPackageStatus status, PluginDecision decision, Duration again) {
@@ -159,7 +160,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
     };
   }
 
-  /** No UnitSet may try it when the pause is over; one may any time. */
+  /** The canary may have no UnitSet when the pause ends, and may get one at any time. */
   private static Duration untilPauseIsOver(PluginView view) {
     Duration left = DecideCanary.left(view);
     return left.isPositive() && left.compareTo(LOOK_AGAIN) < 0 ? left : LOOK_AGAIN;
@@ -199,7 +200,7 @@ public final class PluginReconciler implements Reconciler<Plugin> {
         clock.instant());
   }
 
-  /** Read for a build that may serve next, which is seldom. */
+  /** Reads the CRDs only for a build that is about to be activated, which is rare. */
   private List<JsonNode> definitions(Plugin plugin, Stages.State state) {
     if (!(state instanceof Stages.State.Ready ready)) {
       return List.of();

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a Plugin. Pure. */
+/** Builds the status of a Plugin. Pure. */
 final class PluginReport {
   static final String READY = ConditionTypes.READY;
   static final String SERVING = "Serving";
@@ -31,7 +31,7 @@ final class PluginReport {
   private static final String HOW_TO_FIND_A_LEAK =
       "To find out what keeps it in memory, test the plugin with Reloads.leaveNothing from upm-testkit.";
 
-  /** Versions that nobody uses and that are kept to go back to. */
+  /** The number of unused versions that are kept for rollbacks. */
   static final int KEPT = 3;
 
   private final PluginView view;
@@ -79,7 +79,7 @@ final class PluginReport {
             view.now()));
   }
 
-  /** The one that is to serve, then the others, of which the unused ones are not kept for ever. */
+  /** Lists the active version first, then the others. Only a few unused ones are kept. */
   private List<VersionStatus> versions(Optional<VersionStatus> next, @Nullable String digest) {
     var all = new ArrayList<VersionStatus>();
     next.ifPresent(all::add);
@@ -151,7 +151,7 @@ final class PluginReport {
         : serves ? Phase.RESOLVED : atRest(entry.phase());
   }
 
-  /** A build that isn't in memory was in another process, which took it along. */
+  /** A build that is not in memory here was loaded by another process, which has since ended. */
   private static Phase atRest(Phase phase) {
     return switch (phase) {
       case RESOLVED, VERIFIED, RECLAIMED -> phase;
@@ -159,7 +159,7 @@ final class PluginReport {
     };
   }
 
-  /** Of two builds of a version the first one is given to who asks for the version. */
+  /** If a version has two builds, UnitSets that pin the version use the first one. */
   private int unitSets(VersionStatus entry, boolean serves, List<VersionStatus> all) {
     boolean first =
         all.stream()
@@ -201,7 +201,7 @@ final class PluginReport {
 
   private Wanted serving(@Nullable String version, @Nullable String digest) {
     if (digest != null && view.serves(Wishes.bare(digest))) {
-      return Wanted.is(SERVING, "Serving", "version %s serves".formatted(version));
+      return Wanted.is(SERVING, "Serving", "version %s is active".formatted(version));
     }
     Optional<String> builtIn =
         view.engines().values().stream()
@@ -210,16 +210,14 @@ final class PluginReport {
             .findFirst();
     if (builtIn.isPresent()) {
       return Wanted.is(
-          SERVING,
-          "BuiltIn",
-          "version %s, which came with the runtime, serves".formatted(builtIn.get()));
+          SERVING, "BuiltIn", "the bundled version %s is active".formatted(builtIn.get()));
     }
     return Wanted.not(
         SERVING,
         "NotServing",
         digest == null
-            ? "no version of the plugin serves"
-            : "version %s isn't here yet; databases go on as they are".formatted(version));
+            ? "no version of the plugin is active"
+            : "version %s is not downloaded yet; databases keep running".formatted(version));
   }
 
   private Wanted healthy(@Nullable String version, @Nullable String digest) {
@@ -229,11 +227,11 @@ final class PluginReport {
             Wanted.not(
                 HEALTHY,
                 "CallsFail",
-                "version %s fails: %s".formatted(version, failure.sentence())))
-        .orElseGet(() -> Wanted.is(HEALTHY, "CallsSucceed", "calls of the plugin succeed"));
+                "version %s is failing: %s".formatted(version, failure.sentence())))
+        .orElseGet(() -> Wanted.is(HEALTHY, "CallsSucceed", "calls to the plugin succeed"));
   }
 
-  /** What is worth an Event: refusals, and builds that came further. */
+  /** Returns the Events to publish: rejections, and phase changes of builds. */
   static List<Note> notes(@Nullable PluginPackageStatus before, PluginPackageStatus after) {
     var notes = new ArrayList<Note>();
     Conditions.find(after.conditions(), READY)
@@ -281,11 +279,11 @@ final class PluginReport {
     String build = "version %s (%s)".formatted(entry.version(), entry.digest());
     return switch (PluginPhase.valueOf(entry.phase().name())) {
       case RESOLVED, UNLOADED -> Optional.empty();
-      case VERIFIED -> Optional.of(new Note(false, "Verified", build + " is here and in order"));
-      case ACTIVE -> Optional.of(new Note(false, "Active", build + " takes calls"));
-      case DRAINING -> Optional.of(new Note(false, "Draining", build + " takes no new call"));
-      case RECLAIMED ->
-          Optional.of(new Note(false, "Reclaimed", "nothing of " + build + " is left in memory"));
+      case VERIFIED ->
+          Optional.of(new Note(false, "Verified", build + " is downloaded and verified"));
+      case ACTIVE -> Optional.of(new Note(false, "Active", build + " accepts calls"));
+      case DRAINING -> Optional.of(new Note(false, "Draining", build + " accepts no new calls"));
+      case RECLAIMED -> Optional.of(new Note(false, "Reclaimed", build + " was garbage collected"));
       case LEAKED ->
           Optional.of(
               new Note(

@@ -4,11 +4,11 @@ import io.upm.api.Plugin;
 import io.upm.spi.Problem;
 import java.util.Optional;
 
-/** What may stand in a Plugin beyond what the CRD checks. Pure. */
+/** Validates a Plugin beyond what its CRD checks. Pure. */
 public final class PluginRules {
   private PluginRules() {}
 
-  /** What is wrong; empty when the Plugin can be carried out. */
+  /** Returns the problem, or empty if the Plugin is valid. */
   public static Optional<Problem> check(Plugin plugin) {
     try {
       PluginSource.of(plugin.getSpec().source(), plugin.getSpec().version());

@@ -3,11 +3,11 @@ package io.upm.runtime.plugin;
 import java.nio.file.Path;
 
 /**
- * How an installation gets its plugins.
+ * The plugin settings of an installation.
  *
- * @param namespace of the runtime, where pull secrets are
- * @param cache where zips are kept
- * @param work where new builds are tried
- * @param trust who is trusted
+ * @param namespace the runtime's namespace, which contains the pull secrets
+ * @param cache where archives are cached
+ * @param work where new builds are unpacked for the load check
+ * @param trust which keys, CAs and registries are trusted
  */
 public record PluginSettings(String namespace, Path cache, Path work, PluginTrust trust) {}

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where a version of a plugin comes from. Pure. */
+/** The location of a plugin version. */
 sealed interface PluginSource {
-  /** What stands for the version in a source. */
+  /** The placeholder for the version in a source. */
   String VERSION = "{version}";
 
-  /** As the user wrote it, with the version in its place. */
+  /** Returns the source as the user wrote it, with the version filled in. */
   String text();
 
   /** A zip in the runtime's container. */
@@ -22,19 +22,19 @@ sealed interface PluginSource {
   /**
    * An artifact in a registry.
    *
-   * @param registry host, with a port where it has one
+   * @param registry host, with an optional port
    * @param reference tag, or digest of the manifest
    */
   record Oci(String text, String registry, String repository, String reference)
       implements PluginSource {
-    /** Host to ask, which for Docker Hub has another name. */
+    /** Returns the host to connect to, which differs from the name for Docker Hub. */
     String host() {
       return RegistryName.isHub(registry) ? RegistryName.HUB_ADDRESS : registry;
     }
   }
 
   /**
-   * Reads a source.
+   * Parses a source.
    *
    * @throws IllegalArgumentException with what is allowed
    */
@@ -49,7 +49,7 @@ sealed interface PluginSource {
     if (text.startsWith("oci://")) {
       return Ocis.parse(text, version);
     }
-    throw new IllegalArgumentException("oci://, https:// or file:/// and where the plugin is");
+    throw new IllegalArgumentException("a location that starts with oci://, https:// or file:///");
   }
 
   private static PluginSource file(String text) {
@@ -70,10 +70,10 @@ sealed interface PluginSource {
       throw new IllegalArgumentException("an address such as https://host/path/a.zip", e);
     }
     throw new IllegalArgumentException(
-        "an address such as https://host/path/a.zip; credentials are for spec.pullSecret");
+        "an address such as https://host/path/a.zip; credentials belong in" + " spec.pullSecret");
   }
 
-  /** References to artifacts, in the grammar of the OCI distribution specification. */
+  /** Parses artifact references in the grammar of the OCI distribution specification. */
   final class Ocis {
     private static final Pattern REFERENCE =
         Pattern.compile(
@@ -92,7 +92,7 @@ sealed interface PluginSource {
       }
       String tag = parts.group("tag");
       String digest = parts.group("digest");
-      // Tags can't hold a plus; an underscore is what others write instead.
+      // Tags cannot contain a plus sign. By convention, it becomes an underscore.
       String reference = digest != null ? digest : tag != null ? tag : version.replace('+', '_');
       String registry = parts.group("registry");
       String repository = parts.group("repository");

@@ -27,13 +27,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom an installation trusts with its plugins.
+ * What an installation trusts when it fetches plugins.
  *
- * @param signaturePolicy what is asked of all signatures at least
- * @param tckPolicy what is asked of TCK reports
- * @param keys keys whose signatures are good, by name
- * @param authorities whose servers are trusted beside those that Java trusts
- * @param unencryptedRegistries host, with port, of registries that are asked without TLS
+ * @param signaturePolicy the minimum policy for signatures
+ * @param tckPolicy the policy for TCK reports
+ * @param keys trusted signing keys, by name
+ * @param authorities CAs to trust in addition to the JVM's
+ * @param unencryptedRegistries host and port of registries that are accessed without TLS
  */
 public record PluginTrust(
     SignaturePolicy signaturePolicy,
@@ -45,7 +45,7 @@ public record PluginTrust(
       new PluginTrust(
           SignaturePolicy.IF_PRESENT, TckPolicy.IF_PRESENT, Map.of(), List.of(), Set.of());
 
-  /** Curve P-256 is the one of this size. */
+  /** The size that identifies curve P-256. */
   private static final int P256_BITS = 256;
 
   public PluginTrust {
@@ -54,7 +54,7 @@ public record PluginTrust(
     unencryptedRegistries = Set.copyOf(unencryptedRegistries);
   }
 
-  /** What stands in the file. */
+  /** The file's format. */
   private record Document(
       @JsonProperty("signaturePolicy") @Nullable SignaturePolicy signaturePolicy,
       @JsonProperty("tckPolicy") @Nullable TckPolicy tckPolicy,
@@ -67,10 +67,10 @@ public record PluginTrust(
 
   /**
    * Reads {@code {"signaturePolicy": "Required", "tckPolicy": "Required", "trustedKeys": [{"name":
-   * "…", "publicKey": "<PEM>"}], "authorities": "<PEM>", "unencryptedRegistries": ["host:port"]}};
-   * a file that does not exist is the default.
+   * "…", "publicKey": "<PEM>"}], "authorities": "<PEM>", "unencryptedRegistries": ["host:port"]}}.
+   * A missing file gives the defaults.
    *
-   * @throws IllegalArgumentException when the file holds something else
+   * @throws IllegalArgumentException if the file has another format
    */
   public static PluginTrust read(Path file) {
     if (!Files.exists(file)) {
@@ -80,13 +80,14 @@ public record PluginTrust(
       return parse(Files.readString(file));
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "%s does not hold settings of plugins: %s".formatted(file, e.getOriginalMessage()), e);
+          "%s does not contain valid plugin settings: %s".formatted(file, e.getOriginalMessage()),
+          e);
     } catch (IOException e) {
-      throw new UncheckedIOException("settings of plugins can't be read: " + file, e);
+      throw new UncheckedIOException("cannot read the plugin settings in " + file, e);
     }
   }
 
-  /** What such a file holds. */
+  /** Parses the content of such a file. */
   static PluginTrust parse(String json) throws JsonProcessingException {
     Document document = new JsonMapper().readValue(json, Document.class);
     var keys = new TreeMap<String, PublicKey>();
@@ -102,9 +103,9 @@ public record PluginTrust(
   }
 
   /**
-   * Reads a public key in PEM.
+   * Parses a public key in PEM.
    *
-   * @throws IllegalArgumentException when it is none of Ed25519, or of ECDSA with P-256
+   * @throws IllegalArgumentException unless it is an Ed25519 or ECDSA P-256 key
    */
   static PublicKey publicKey(String name, String pem) {
     return key("Ed25519", pem)
@@ -114,7 +115,7 @@ public record PluginTrust(
                 .filter(key -> ((ECPublicKey) key).getParams().getOrder().bitLength() == P256_BITS))
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "trusted key \"%s\" is no public key in PEM, of Ed25519 or of ECDSA with P-256"
+                "trusted key \"%s\" is not an Ed25519 or ECDSA P-256 public key in PEM"
                     .formatted(name)));
   }
 
@@ -139,7 +140,7 @@ public record PluginTrust(
               .generateCertificates(
                   new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII))));
     } catch (CertificateException e) {
-      throw new IllegalArgumentException("authorities are no certificates in PEM", e);
+      throw new IllegalArgumentException("authorities must contain certificates in PEM", e);
     }
   }
 }

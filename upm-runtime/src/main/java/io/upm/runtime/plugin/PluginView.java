@@ -12,20 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything that a decision about a Plugin depends on.
+ * The inputs of a decision about a Plugin.
  *
- * @param problems what is wrong with its spec
- * @param fulfilled whether what its status says to serve is what its spec wants
- * @param wanted how far the wanted build came; empty while there is nothing to fetch
- * @param serving how far the build came that the status says to serve; empty when there is none
- * @param engines build that serves each engine now
+ * @param problems validation errors of its spec
+ * @param fulfilled whether the active build in its status matches its spec
+ * @param desired download state of the desired build; empty if there is nothing to fetch
+ * @param active download state of the build that the status names as active, if any
+ * @param engines the active build of each engine
  * @param builds builds that are or were in memory, by digest
- * @param definitions definitions in the cluster of the kinds that the plugin brings, now or with
- *     the wanted build; looked up when that build is about to serve
- * @param calls how calls of builds end, by digest
- * @param builtIn version that came with the runtime and serves without an object; empty when there
- *     is none
- * @param uses UnitSets there are
+ * @param definitions the cluster's CRDs for the kinds of the current and the desired build; read
+ *     only when that build is about to be activated
+ * @param calls call outcomes of the builds, by digest
+ * @param builtIn the bundled version that is active without an object, if any
+ * @param uses the existing UnitSets
  */
 record PluginView(
     Plugin plugin,
@@ -44,14 +43,14 @@ record PluginView(
   /**
    * A build in memory.
    *
-   * @param trouble what it does that it should not
+   * @param misbehavior its stuck calls or excessive logging, if any
    */
   record Build(PluginPhase phase, int inFlight, Optional<String> trouble) {}
 
   /**
-   * How calls of a build end.
+   * The call outcomes of a build.
    *
-   * @param trip what fails too often; empty when nothing does
+   * @param trip the operation that fails too often, if any
    */
   record Calls(Optional<Breaker.Trip> trip, Breaker.Tally tally) {}
 
@@ -67,7 +66,7 @@ record PluginView(
     return Optional.ofNullable(calls.get(digest)).map(Calls::tally).orElse(Breaker.Tally.NONE);
   }
 
-  /** Whether this build serves an engine now. */
+  /** Returns whether this build is active for an engine. */
   boolean serves(String digest) {
     return engines.values().stream()
         .anyMatch(key -> key.id().equals(id()) && key.digest().equals(digest));

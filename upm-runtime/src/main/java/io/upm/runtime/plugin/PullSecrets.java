@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 
-/** Secrets with passwords of registries, in the runtime's namespace. */
+/** Reads registry credentials from Secrets in the runtime's namespace. */
 final class PullSecrets {
   private static final String KEY = ".dockerconfigjson";
 
@@ -19,15 +19,19 @@ final class PullSecrets {
     this.namespace = namespace;
   }
 
-  /** What the Secret that a build names has for a place; nothing for one that names none. */
+  /**
+   * Returns the credentials for a location from the build's pull secret, or none if it has no pull
+   * secret.
+   */
   Credentials ofWish(Wish wish, String where) throws IOException {
     return wish.pullSecret().isPresent() ? find(wish.pullSecret().get(), where) : Credentials.NONE;
   }
 
   /**
-   * What a Secret has for a host, or for a repository there.
+   * Returns a Secret's credentials for a host or a repository.
    *
-   * @throws IOException when it isn't there or isn't of that kind; both can be healed
+   * @throws IOException if the Secret is missing or has the wrong type; both can be fixed, so a
+   *     retry may succeed
    */
   Credentials find(String name, String where) throws IOException {
     Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
@@ -43,7 +47,8 @@ final class PullSecrets {
           new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8), where);
     } catch (IllegalArgumentException e) {
       throw new IOException(
-          "%s of Secret %s/%s is no Docker configuration file".formatted(KEY, namespace, name), e);
+          "%s of Secret %s/%s is not a Docker configuration file".formatted(KEY, namespace, name),
+          e);
     }
   }
 }

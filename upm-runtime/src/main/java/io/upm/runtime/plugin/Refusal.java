@@ -1,10 +1,12 @@
 package io.upm.runtime.plugin;
 
-/** Something about a plugin that only another spec or another zip heals. */
+/**
+ * Thrown for a permanent problem with a plugin, which only another spec or another archive can fix.
+ */
 final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Why, as one word for a condition. */
+  /** The reason in the Plugin's condition. */
   enum Reason {
     DIGEST_MISMATCH("DigestMismatch"),
     NOT_SIGNED("NotSigned"),

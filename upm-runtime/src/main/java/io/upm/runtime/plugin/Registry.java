@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a registry lets one in: anonymously, by a password, or by a token that it sends one for. What
- * it gave is used again as long as this object lives.
+ * Authenticates requests to a registry: anonymously, with a password, or with a bearer token. The
+ * authorization is reused for the lifetime of this object.
  */
 final class Registry {
   private static final int UNAUTHORIZED = 401;
@@ -30,7 +30,7 @@ final class Registry {
   private final Purpose purpose;
   private String authorization = "";
 
-  /** What one wants of a registry: the scope of a token, and where a password is told. */
+  /** The kind of access, which determines the token's scope and the hint about credentials. */
   enum Purpose {
     PULL(
         "pull",
@@ -46,15 +46,15 @@ final class Registry {
     }
   }
 
-  /** A request that may have to be made again, with what the registry wants to see. */
+  /** A request that may be repeated with authorization headers. */
   interface Request {
     WebClient.Answer send(Map<String, String> headers) throws IOException, InterruptedException;
   }
 
   /**
-   * For reading.
+   * Creates a client for pulling.
    *
-   * @param unencrypted registries that are asked without TLS
+   * @param unencrypted registries that are accessed without TLS
    */
   Registry(WebClient web, Credentials credentials, Set<String> unencrypted) {
     this(web, credentials, unencrypted, Purpose.PULL);
@@ -85,13 +85,13 @@ final class Registry {
   }
 
   /**
-   * Makes a request, and once more when the registry wants to know who asks, or no longer takes the
-   * token that it gave: some last a minute.
+   * Sends a request, and repeats it once if the registry asks for authentication or the token has
+   * expired. Some tokens last only a minute.
    */
   WebClient.Answer ask(PluginSource.Oci source, Request request)
       throws IOException, InterruptedException {
     WebClient.Answer first = request.send(authorized());
-    // A password that was refused doesn't get better.
+    // Retrying a refused password is pointless.
     if (first.status() != UNAUTHORIZED || authorization.startsWith("Basic ")) {
       return first;
     }
@@ -104,7 +104,7 @@ final class Registry {
     return authorization.isEmpty() ? Map.of() : Map.of("Authorization", authorization);
   }
 
-  /** What the registry wants to see. */
+  /** Returns the Authorization header that answers a challenge. */
   private String let(PluginSource.Oci source, String challenge)
       throws IOException, InterruptedException {
     if (challenge.regionMatches(true, 0, "Bearer ", 0, 7)) {
@@ -114,7 +114,8 @@ final class Registry {
         .basic()
         .orElseThrow(() ->
             new IOException(
-                "%s: the registry wants a password; %s".formatted(source.text(), purpose.advice)));
+                "%s: the registry requires a password; %s"
+                    .formatted(source.text(), purpose.advice)));
   }
 
   private String token(PluginSource.Oci source, String challenge)
@@ -124,7 +125,7 @@ final class Registry {
     boolean encrypted = realm.startsWith("https://");
     if (!encrypted && !(realm.startsWith("http://") && unencrypted.contains(source.registry()))) {
       throw new IOException(
-          "%s: the registry sends one to \"%s\" for a token, which isn't encrypted"
+          "%s: the registry's token service \"%s\" isn't encrypted"
               .formatted(source.text(), realm));
     }
     String query =
@@ -138,7 +139,7 @@ final class Registry {
         web.get(URI.create(realm + (realm.contains("?") ? "&" : "?") + query), headers)) {
       if (answer.status() != OK) {
         throw new IOException(
-            "%s: the registry's token service answers %d%s"
+            "%s: the registry's token service returned HTTP %d%s"
                 .formatted(
                     source.text(),
                     answer.status(),
@@ -151,7 +152,7 @@ final class Registry {
     }
   }
 
-  /** Who pushes reads first, and the registry asks for no more than that then. */
+  /** A push starts with a read, for which the registry's challenge names only the pull scope. */
   private String scope(PluginSource.Oci source, Map<String, String> parameters) {
     String own = "repository:%s:%s".formatted(source.repository(), purpose.scope);
     return purpose == Purpose.PUSH ? own : parameters.getOrDefault("scope", own);

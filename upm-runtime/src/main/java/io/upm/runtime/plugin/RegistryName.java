@@ -6,19 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A registry or a part of one, as Docker configuration files name them: by host, with a port, with
- * the beginning of repositories, and with stars. They are compared as the kubelet does (Kubernetes,
- * "Images", section "Interpretation of config.json"), so that a pull secret which works for Pods
- * works here. Pure.
+ * A registry key of a Docker configuration file: a host with an optional port, repository prefix
+ * and wildcards. Keys are matched as the kubelet does (Kubernetes, "Images", section
+ * "Interpretation of config.json"), so a pull secret that works for Pods works here.
  *
- * @param host with its port, if it has one
- * @param path beginning of repositories; empty for all
+ * @param host the host, with its port if it has one
+ * @param path the repository prefix; empty for all
  */
 record RegistryName(String host, String path) {
-  /** Where Docker Hub answers, which nobody calls so. */
+  /** The actual API host of Docker Hub. */
   static final String HUB_ADDRESS = "registry-1.docker.io";
 
-  /** The most exact last. */
+  /** Orders the most specific name last. */
   static final Comparator<RegistryName> EXACTNESS =
       Comparator.<RegistryName>comparingInt(name -> name.path().length())
           .thenComparing(name -> !name.host().contains("*"))
@@ -28,14 +27,14 @@ record RegistryName(String host, String path) {
   private static final Set<String> HUBS = Set.of(HUB, "index.docker.io", HUB_ADDRESS);
   private static final Pattern FORM = Pattern.compile("(?:https?://)?([^/]*)(.*)");
 
-  /** Such as {@code ghcr.io/acme}, or {@code https://index.docker.io/v1/}. */
+  /** Parses a name such as {@code ghcr.io/acme} or {@code https://index.docker.io/v1/}. */
   static RegistryName of(String text) {
     Matcher parts = FORM.matcher(text.strip());
     if (!parts.matches()) {
       return new RegistryName(text, "");
     }
     String path = parts.group(2).replaceAll("^/+|/+$", "");
-    // The version of the interface that "docker login" writes.
+    // "docker login" appends the API version.
     boolean version = path.equals("v1") || path.equals("v2");
     return new RegistryName(isHub(parts.group(1)) ? HUB : parts.group(1), version ? "" : path);
   }
@@ -44,7 +43,7 @@ record RegistryName(String host, String path) {
     return HUBS.contains(host);
   }
 
-  /** Whether what this stands for holds another one. */
+  /** Returns whether this name matches another one. */
   boolean covers(RegistryName other) {
     String pattern = "\\Q" + host.replace("*", "\\E[^.:]*\\Q") + "\\E";
     return other.host().matches(pattern)

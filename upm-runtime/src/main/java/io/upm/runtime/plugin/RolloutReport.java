@@ -8,11 +8,11 @@ import io.upm.runtime.kube.Events.Note;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a Plugin's status says of the version that was rolled out last. Pure. */
+/** Builds the part of a Plugin's status that describes the last rollout. Pure. */
 final class RolloutReport {
   private RolloutReport() {}
 
-  /** What it says once a decision is carried out. */
+  /** Returns the rollout status after a decision. */
   static @Nullable Rollout after(PluginView view, PluginDecision decision) {
     Rollout last = DecideRollback.rollout(view.plugin());
     if (decision.serve().isPresent()) {
@@ -35,7 +35,10 @@ final class RolloutReport {
     return last != null && last.phase() == RolloutPhase.CANARY ? canary(view, last) : last;
   }
 
-  /** A version that served here before, unless it was taken back or only tried. */
+  /**
+   * Returns whether a build was active before, excluding one that was rolled back or was only a
+   * canary.
+   */
   static boolean isKnownGood(Plugin plugin, Staged staged) {
     String digest = Wishes.prefixed(staged.archive().key().digest());
     Rollout last = DecideRollback.rollout(plugin);
@@ -56,7 +59,7 @@ final class RolloutReport {
         null);
   }
 
-  /** Ends when the spec wants something else. */
+  /** A canary ends when the spec selects another build. */
   private static @Nullable Rollout canary(PluginView view, Rollout last) {
     return DecideCanary.isOn(view.plugin())
         ? new Rollout(
@@ -70,7 +73,7 @@ final class RolloutReport {
         : null;
   }
 
-  /** An Event for a version that begins to be tried, or has proved itself. */
+  /** Returns the Event for a canary that starts or is promoted. */
   static Optional<Note> note(@Nullable Rollout before, @Nullable Rollout after) {
     if (after == null || (before != null && before.phase() == after.phase())) {
       return Optional.empty();
@@ -81,13 +84,15 @@ final class RolloutReport {
               new Note(
                   false,
                   "Canary",
-                  "version %s serves some UnitSets first".formatted(after.version())));
+                  "version %s started as a canary on some UnitSets".formatted(after.version())));
       case PROMOTED ->
           before == null || before.phase() != RolloutPhase.CANARY
               ? Optional.empty()
               : Optional.of(
                   new Note(
-                      false, "Promoted", "version %s proved itself".formatted(after.version())));
+                      false,
+                      "Promoted",
+                      "version %s passed its canary and is promoted".formatted(after.version())));
       case ROLLED_BACK -> Optional.empty();
     };
   }

@@ -17,23 +17,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Detached signatures of zips: Ed25519, or ECDSA with P-256 and SHA-256, over the zip's bytes; in
- * base64 or as they are.
+ * Verifies detached signatures of archives: Ed25519, or ECDSA with P-256 and SHA-256, in base64 or
+ * raw.
  */
 final class Signatures {
   private final Map<String, PublicKey> trusted;
 
   /**
-   * @param trusted keys by name
+   * @param trusted the trusted keys, by name
    */
   Signatures(Map<String, PublicKey> trusted) {
     this.trusted = new TreeMap<>(trusted);
   }
 
   /**
-   * Checks a zip as its wish asks for.
+   * Verifies an archive according to the build's signature policy.
    *
-   * @return name of the key that the signature is of; empty when there is none
+   * @return name of the key that signed it; empty if no signature was verified
    */
   Optional<String> check(Wish wish, Path zip, Optional<byte[]> signature)
       throws IOException, Refusal {
@@ -60,14 +60,15 @@ final class Signatures {
     }
     throw new Refusal(
         Reason.SIGNATURE_INVALID,
-        "the signature of version %s at %s is of none of the keys that the runtime trusts: %s"
+        ("the signature of version %s at %s matches none of the keys that the"
+                + " runtime trusts: %s")
             .formatted(
                 wish.version(),
                 wish.source().text(),
                 trusted.isEmpty() ? "there are none" : String.join(", ", trusted.keySet())));
   }
 
-  /** Whether a trusted key signed it; without any key there is nobody to ask. */
+  /** Returns whether a trusted key signed the content. Returns true if no key is configured. */
   boolean vouchFor(TckEvidence.Signed signed) {
     byte[] raw = raw(signed.signature());
     return trusted.isEmpty()
@@ -97,7 +98,7 @@ final class Signatures {
       try {
         return Base64.getDecoder().decode(text);
       } catch (IllegalArgumentException e) {
-        // Not base64 after all.
+        // The signature is not base64.
         return signature;
       }
     }
@@ -113,7 +114,7 @@ final class Signatures {
       }
       return verifier.verify(signature);
     } catch (GeneralSecurityException e) {
-      // A signature that isn't even one of this algorithm.
+      // The signature is malformed for this algorithm.
       return false;
     }
   }

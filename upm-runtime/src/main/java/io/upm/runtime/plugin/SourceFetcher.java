@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/** Reads each kind of source its own way. */
+/** Delegates to the fetcher for each kind of source. */
 final class SourceFetcher implements Fetcher {
-  /** Knows what a host asks for. */
+  /** Looks up the credentials for a host. */
   interface Logins {
     /**
-     * @param where host, and for a registry the repository after it
-     * @throws IOException when it isn't to be had now
+     * @param where the host, followed by the repository for a registry
+     * @throws IOException if the credentials are currently unavailable
      */
     Credentials find(Wish wish, String where) throws IOException;
   }

@@ -5,9 +5,9 @@ import io.upm.runtime.engine.PluginTrial.Findings;
 import java.util.Optional;
 
 /**
- * A build that is in the cache and in order.
+ * A build that is cached and verified.
  *
- * @param findings what it said of itself; empty for one that wasn't tried again
- * @param signedBy name of the key that its signature is of; empty for one without signature
+ * @param findings the result of its load check; empty if the check was skipped
+ * @param signedBy name of the key that signed it; empty if it is unsigned
  */
 record Staged(PluginArchive archive, Optional<Findings> findings, Optional<String> signedBy) {}

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds on their way here, each on a virtual thread of its own. What failed for a reason that may
- * pass is tried again, later each time; what was refused is not.
+ * Runs plugin downloads, each on its own virtual thread. Transient failures are retried with
+ * exponential backoff. Rejections are final.
  */
 final class Stages implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Stages.class);
@@ -27,20 +27,20 @@ final class Stages implements AutoCloseable {
   private static final Duration LAST_RETRY = Duration.ofMinutes(5);
   private static final Duration TELL_EVERY = Duration.ofSeconds(5);
 
-  /** How far a build came. */
+  /** The state of a download. */
   sealed interface State {
     /**
-     * On its way.
+     * The download is in progress.
      *
-     * @param of how many bytes there are; 0 while that isn't known
-     * @param trouble why the last attempt failed; empty during the first
+     * @param total the size in bytes; 0 while it is unknown
+     * @param lastError why the last attempt failed; empty during the first
      */
     record Running(Instant since, long bytes, long of, Optional<String> trouble) implements State {}
 
-    /** Here and in order. */
+    /** The build is downloaded and verified. */
     record Ready(Staged staged) implements State {}
 
-    /** Not to be had. */
+    /** The build was rejected. */
     record Refused(Reason reason, String sentence) implements State {}
   }
 
@@ -56,37 +56,37 @@ final class Stages implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Calls the listener with a plugin's id when one of its builds came further. */
+  /** Calls the listener with a plugin's id when one of its downloads makes progress. */
   void onChange(Consumer<String> listener) {
     listeners.add(listener);
   }
 
-  /** How far a build came; sets out when nobody has. */
+  /** Returns the state of a build's download, and starts the download if necessary. */
   State of(Wish wish) {
     return jobs.computeIfAbsent(wish, Job::new).begun().state;
   }
 
-  /** Waits until a build is here or refused, or the time is over. */
+  /** Waits until a build is downloaded or rejected, up to the limit. */
   void await(Wish wish, Duration limit) throws InterruptedException {
     Job job = jobs.get(wish);
     if (job != null && !job.done.await(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-      LOG.warn("plugin {} is not here yet: {}", wish.name(), job.state);
+      LOG.warn("plugin {} is not downloaded yet: {}", wish.name(), job.state);
     }
   }
 
-  /** Gives up all builds of a plugin but these. */
+  /** Cancels all downloads of a plugin except these. */
   void keepOnly(String id, Set<Wish> wishes) {
     jobs.values().stream()
         .filter(job -> job.wish.id().equals(id) && !wishes.contains(job.wish))
         .forEach(job -> {
           jobs.remove(job.wish, job);
           job.thread.interrupt();
-          // Who still wants it asks for it again.
+          // A listener that still needs the build requests it again.
           job.tell();
         });
   }
 
-  /** Digests of the builds that are here. */
+  /** Returns the digests of the downloaded builds. */
   Set<String> digests() {
     var digests = new HashSet<String>();
     for (Job job : jobs.values()) {
@@ -116,7 +116,7 @@ final class Stages implements AutoCloseable {
       this.thread = Thread.ofVirtual().name("plugin-" + wish.id()).unstarted(this::run);
     }
 
-    /** Not in the constructor: the thread must find the job in the map. */
+    /** The thread is not started in the constructor, because it must find the job in the map. */
     synchronized Job begun() {
       if (thread.getState() == Thread.State.NEW) {
         thread.start();
@@ -139,11 +139,11 @@ final class Stages implements AutoCloseable {
       }
     }
 
-    /** Whether there is nothing to try again. */
+    /** Makes one attempt, and returns whether the result is final. */
     private boolean attempted() throws InterruptedException {
       try {
         become(new State.Ready(meters.measure(() -> staging.run(wish, this::arrived))));
-        LOG.info("plugin {} is here", wish.name());
+        LOG.info("plugin {} is downloaded and verified", wish.name());
         return true;
       } catch (Refusal e) {
         LOG.warn("plugin {} is refused: {}", wish.name(), e.sentence());
@@ -151,7 +151,7 @@ final class Stages implements AutoCloseable {
         return true;
       } catch (IOException | RuntimeException e) {
         String why = e.getMessage() == null ? e.toString() : e.getMessage();
-        LOG.warn("plugin {} can't be had yet: {}", wish.name(), why);
+        LOG.warn("cannot fetch plugin {} yet: {}", wish.name(), why);
         become(new State.Running(since, 0, 0, Optional.of(why)));
         return false;
       } catch (LinkageError | StackOverflowError | AssertionError e) {

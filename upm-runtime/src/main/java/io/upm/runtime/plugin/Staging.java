@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Brings a build into the cache and looks at it from all sides, in this order: digest, signature,
- * zip, id and version, loading, what the TCK proved. What serves isn't touched.
+ * Fetches a build into the cache and verifies, in this order, its digest, signature, archive, id
+ * and version, that it loads, and its TCK report. Active plugins are not affected.
  */
 final class Staging {
   private final PluginCache cache;
@@ -32,10 +32,10 @@ final class Staging {
   }
 
   /**
-   * Brings a build here; reads its source only when the cache doesn't have it.
+   * Fetches and verifies a build. The source is read only if the build is not cached.
    *
-   * @throws IOException when it may work later
-   * @throws Refusal when it won't
+   * @throws IOException if a retry may succeed
+   * @throws PluginRejectedException if it cannot
    */
   Staged run(Wish wish, Fetcher.Progress progress)
       throws IOException, Refusal, InterruptedException {
@@ -59,7 +59,7 @@ final class Staging {
       }
       checkDigest(wish, incoming.digest());
       Optional<String> signedBy = signatures.check(wish, incoming.file(), signature);
-      // Looked at before it is kept: what is in the cache was in order once.
+      // Validate before committing, so that the cache never contains an invalid archive.
       archive(wish, incoming.file());
       return inspected(wish, incoming.keep(signature), signedBy);
     }
@@ -72,9 +72,10 @@ final class Staging {
     throw new Refusal(
         Reason.DIGEST_MISMATCH,
         wish.pinned()
-            ? "%s is sha256:%s now and was sha256:%s when version %s was fetched first; name another version, or the new digest in spec.digest"
+            ? ("%s is sha256:%s now but was sha256:%s when version %s was first fetched;"
+                    + " set another version, or the new digest in spec.digest")
                 .formatted(wish.source().text(), digest, wish.digest().get(), wish.version())
-            : "%s is sha256:%s, and spec.digest allows sha256:%s only"
+            : "%s is sha256:%s, but spec.digest requires sha256:%s"
                 .formatted(wish.source().text(), digest, wish.digest().get()));
   }
 
@@ -96,13 +97,14 @@ final class Staging {
     if (!archive.key().id().equals(wish.id())) {
       throw new Refusal(
           Reason.OTHER_PLUGIN,
-          "%s holds plugin \"%s\", and this Plugin is called \"%s\": the two must be the same"
+          ("%s contains plugin \"%s\", but this Plugin is named \"%s\": the two must"
+                  + " be the same")
               .formatted(wish.source().text(), archive.key().id(), wish.id()));
     }
     if (!archive.key().version().equals(wish.version())) {
       throw new Refusal(
           Reason.OTHER_VERSION,
-          "%s holds version %s, and spec.version wants %s"
+          "%s contains version %s, but spec.version is %s"
               .formatted(wish.source().text(), archive.key().version(), wish.version()));
     }
     return archive;

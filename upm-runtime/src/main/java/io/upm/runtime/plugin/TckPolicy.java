@@ -2,13 +2,13 @@ package io.upm.runtime.plugin;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is asked of the TCK reports of plugins that Plugin objects install. */
+/** The policy for the TCK reports of plugins that Plugin objects install. */
 public enum TckPolicy {
-  /** One that is there must prove what the plugin can do. */
+  /** If there is a report, it must cover all of the plugin's capabilities. */
   @JsonProperty("IfPresent")
   IF_PRESENT,
 
-  /** There must be one, and it must prove what the plugin can do. */
+  /** There must be a report, and it must cover all of the plugin's capabilities. */
   @JsonProperty("Required")
   REQUIRED
 }

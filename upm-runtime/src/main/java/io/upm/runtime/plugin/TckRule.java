@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** No build comes to serve with something that it can do and that its TCK report doesn't prove. */
+/** Rejects a build that has a capability that its TCK report does not prove. */
 final class TckRule {
   private final TckPolicy policy;
   private final Signatures signatures;
@@ -19,9 +19,9 @@ final class TckRule {
   }
 
   /**
-   * Looks at what a build brings along.
+   * Checks a build's report against the policy.
    *
-   * @param capabilities what it can do
+   * @param capabilities the build's capabilities
    */
   void check(Wish wish, TckEvidence evidence, Set<Capability> capabilities) throws Refusal {
     if (evidence.report().isEmpty()) {
@@ -31,7 +31,8 @@ final class TckRule {
       return;
     }
     if (evidence.signed().isPresent() && !signatures.vouchFor(evidence.signed().get())) {
-      throw refused(wish, "has a TCK report whose signature is of no key that the runtime trusts");
+      throw refused(
+          wish, "has a TCK report whose signature matches no key that the runtime trusts");
     }
     TckReport report = evidence.report().get();
     List<String> unproven =
@@ -40,7 +41,7 @@ final class TckRule {
     if (!unproven.isEmpty()) {
       throw refused(
           wish,
-          "can do what its TCK report doesn't prove: %s (%s)"
+          "has capabilities that its TCK report doesn't prove: %s (%s)"
               .formatted(String.join(", ", unproven), report.sentence()));
     }
   }

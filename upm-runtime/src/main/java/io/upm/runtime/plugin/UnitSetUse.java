@@ -3,11 +3,11 @@ package io.upm.runtime.plugin;
 import java.util.Map;
 
 /**
- * What a UnitSet asks of a plugin.
+ * How a UnitSet uses a plugin.
  *
- * @param engineVersion as the UnitSet says
- * @param pluginVersion version that it names; empty when it takes the one that serves
- * @param labels of the UnitSet
+ * @param engineVersion the engine version in its spec
+ * @param pluginVersion the plugin version that it pins; empty if it follows the active one
+ * @param labels its labels
  */
 public record UnitSetUse(
     String namespace,

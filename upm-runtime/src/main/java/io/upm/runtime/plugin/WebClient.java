@@ -26,15 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests that are bounded in time, in size and in redirects. Made for one plugin and closed with
- * it: a runtime that fetches nothing has no thread for it.
+ * An HTTP client with limits on time, size and redirects. It is created and closed per download, so
+ * an idle runtime has no HTTP threads.
  */
 final class WebClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebClient.class);
   private static final Duration CONNECT = Duration.ofSeconds(10);
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
-  /** For all of a zip; a stalled server must not hold a plugin up for ever. */
+  /** The limit for a whole archive, so that a stalled server cannot block a plugin forever. */
   static final Duration WHOLE = Duration.ofMinutes(15);
 
   private static final int REDIRECTS = 5;
@@ -43,7 +43,7 @@ final class WebClient implements AutoCloseable {
   private final long deadline = System.nanoTime() + WHOLE.toNanos();
 
   /**
-   * @param authorities certificates that are trusted beside those of Java
+   * @param authorities CAs to trust in addition to the JVM's
    */
   WebClient(List<? extends Certificate> authorities) {
     this.client =
@@ -55,13 +55,13 @@ final class WebClient implements AutoCloseable {
             .build();
   }
 
-  /** An answer whose body is still to be read. */
+  /** A response whose body has not been read yet. */
   record Answer(URI uri, HttpResponse<InputStream> response) implements AutoCloseable {
     int status() {
       return response.statusCode();
     }
 
-    /** How long it is; 0 when the server doesn't say. */
+    /** Returns the content length, or 0 if the server sent none. */
     long length() {
       return Math.max(0, response.headers().firstValueAsLong("Content-Length").orElse(0));
     }
@@ -76,10 +76,7 @@ final class WebClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Asks, and follows redirects. Credentials are for the host that was asked, so they are not sent
-   * to another.
-   */
+  /** Sends a GET and follows redirects. Credentials are sent only to the original host. */
   Answer get(URI uri, Map<String, String> headers) throws IOException, InterruptedException {
     URI at = uri;
     for (int hops = 0; hops <= REDIRECTS; hops++) {
@@ -90,19 +87,19 @@ final class WebClient implements AutoCloseable {
       answer.close();
       at = next(at, answer.header("Location"));
     }
-    throw new IOException("%s leads on more than %d times".formatted(uri, REDIRECTS));
+    throw new IOException("%s redirects more than %d times".formatted(uri, REDIRECTS));
   }
 
-  /** Reads a small body whole. */
+  /** Reads a small body completely. */
   static byte[] small(Answer answer, int limit) throws IOException {
     byte[] body = answer.response().body().readNBytes(limit + 1);
     if (body.length > limit) {
-      throw new IOException("%s answers more than %d KiB".formatted(answer.uri(), limit >> 10));
+      throw new IOException("%s returned more than %d KiB".formatted(answer.uri(), limit >> 10));
     }
     return body;
   }
 
-  /** Copies a zip. */
+  /** Copies an archive from the response. */
   void copy(Answer answer, OutputStream into, Fetcher.Progress progress)
       throws IOException, Refusal, InterruptedException {
     var timer =
@@ -131,7 +128,7 @@ final class WebClient implements AutoCloseable {
     }
     if (answer.length() > 0 && answer.length() != total) {
       throw new IOException(
-          "%s broke off after %d of %d bytes".formatted(answer.uri(), total, answer.length()));
+          "%s was cut off after %d of %d bytes".formatted(answer.uri(), total, answer.length()));
     }
   }
 
@@ -145,7 +142,7 @@ final class WebClient implements AutoCloseable {
     return send(HttpRequest.newBuilder(uri).timeout(ANSWER).GET(), headers);
   }
 
-  /** Asks for more than a GET does; follows no redirect. */
+  /** Sends any request, without following redirects. */
   Answer send(HttpRequest.Builder builder, Map<String, String> headers)
       throws IOException, InterruptedException {
     headers.forEach(builder::header);
@@ -167,7 +164,7 @@ final class WebClient implements AutoCloseable {
     return message == null || message.isEmpty() ? root.getClass().getSimpleName() : message;
   }
 
-  /** Without what may be a secret, as redirects to stores have in their query. */
+  /** Omits the query, which may contain secrets, as in redirects to object stores. */
   private static String address(URI uri) {
     return "%s://%s%s".formatted(uri.getScheme(), uri.getAuthority(), uri.getPath());
   }
@@ -177,19 +174,18 @@ final class WebClient implements AutoCloseable {
     try {
       next = at.resolve(location);
     } catch (IllegalArgumentException e) {
-      throw new IOException("%s leads to nowhere".formatted(address(at)), e);
+      throw new IOException("%s redirects to an invalid location".formatted(address(at)), e);
     }
     if (!"https".equals(next.getScheme()) && !at.getScheme().equals(next.getScheme())) {
       throw new IOException(
-          "%s leads to %s, which isn't encrypted".formatted(address(at), address(next)));
+          "%s redirects to %s, which isn't encrypted".formatted(address(at), address(next)));
     }
     return next;
   }
 
   /**
-   * Where to send what a server wants to have sent: perhaps to another one, and never less
-   * encrypted than it was asked itself. A proxy that ends TLS may not have told it that there was
-   * any.
+   * Resolves an upload location. It may be on another host, but never downgrades from TLS. A
+   * registry behind a TLS-terminating proxy may wrongly return an http URL.
    */
   static URI upload(URI asked, String location) throws IOException {
     URI there = asked.resolve(location);
@@ -216,7 +212,7 @@ final class WebClient implements AutoCloseable {
     try {
       answer.close();
     } catch (IOException e) {
-      LOG.debug("{} could not be closed", answer.uri(), e);
+      LOG.debug("cannot close {}", answer.uri(), e);
     }
   }
 
@@ -238,11 +234,11 @@ final class WebClient implements AutoCloseable {
       context.init(null, trust.getTrustManagers(), new SecureRandom());
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("every Java has TLS", e);
+      throw new IllegalStateException("every JVM supports TLS", e);
     }
   }
 
-  /** The authorities that Java comes with. */
+  /** Returns the CAs that the JVM trusts. */
   private static List<Certificate> trusted(@Nullable KeyStore store)
       throws GeneralSecurityException {
     TrustManagerFactory factory =

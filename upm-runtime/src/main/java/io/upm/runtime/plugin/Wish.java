@@ -4,14 +4,14 @@ import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import java.util.Optional;
 
 /**
- * A build that is wanted.
+ * A build to fetch.
  *
- * @param digest lower-case hexadecimal SHA-256 that it must have
- * @param pinned whether that digest is of what was fetched before, not of the spec
- * @param policy what is asked of its signature
- * @param pullSecret Secret with what its source asks for
- * @param generation of the spec that wants it, so that a changed spec is a new attempt; 0 for a
- *     build that was in use already, which isn't tried before it serves
+ * @param digest the lower-case hexadecimal SHA-256 that it must have
+ * @param pinned whether that digest comes from an earlier fetch rather than from the spec
+ * @param policy its signature policy
+ * @param pullSecret the Secret with credentials for its source
+ * @param generation generation of the spec, so that a changed spec causes a new attempt; 0 for a
+ *     build that was in use before, which skips the load check
  */
 record Wish(
     String id,
@@ -23,12 +23,12 @@ record Wish(
     Optional<String> pullSecret,
     long generation) {
 
-  /** Whether it was in use already. */
+  /** Returns whether the build was in use before. */
   boolean isKnown() {
     return generation == 0;
   }
 
-  /** For messages. */
+  /** Returns its name for messages. */
   String name() {
     return id + " " + version;
   }

@@ -10,17 +10,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which builds a Plugin object wants, and which its status says were in use. Pure.
+ * Derives the builds to fetch from a Plugin's spec and status. Pure.
  *
- * @param least what the runtime asks of all signatures; objects may ask for more
+ * @param minimumPolicy the runtime's signature policy; an object may be stricter
  */
 record Wishes(SignaturePolicy least) {
   private static final String SHA256 = "sha256:";
 
   /**
-   * The build that the spec wants.
+   * Returns the build that the spec selects.
    *
-   * @throws IllegalArgumentException when its source can't be read, with what is allowed
+   * @throws IllegalArgumentException if its source is invalid; the message says what is allowed
    */
   Wish wanted(Plugin plugin) {
     PluginPackageSpec spec = plugin.getSpec();
@@ -43,7 +43,7 @@ record Wishes(SignaturePolicy least) {
         Math.max(1, plugin.getMetadata().getGeneration()));
   }
 
-  /** The build that serves as the status says. */
+  /** Returns the build that the status names as active. */
   Optional<Wish> serving(Plugin plugin) {
     PluginPackageStatus status = plugin.getStatus();
     return status == null || status.digest() == null
@@ -54,7 +54,7 @@ record Wishes(SignaturePolicy least) {
             .map(entry -> known(plugin, entry));
   }
 
-  /** The other builds in the status. */
+  /** Returns the other builds in the status. */
   List<Wish> others(Plugin plugin) {
     return entries(plugin).stream()
         .filter(entry -> !isServing(plugin, entry))
@@ -62,7 +62,7 @@ record Wishes(SignaturePolicy least) {
         .toList();
   }
 
-  /** Whether what serves is what the spec wants. */
+  /** Returns whether the active build matches the spec. */
   boolean fulfilled(Plugin plugin) {
     PluginPackageSpec spec = plugin.getSpec();
     Optional<VersionStatus> entry =

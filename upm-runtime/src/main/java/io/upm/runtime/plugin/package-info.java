@@ -1,3 +1,6 @@
-/** Plugin objects: from a source, by digest and signature, to the build that serves. */
+/**
+ * Reconciles Plugin objects: downloads a build, verifies its digest and signature, and activates
+ * it.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.plugin;

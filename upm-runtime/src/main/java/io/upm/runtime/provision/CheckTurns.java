@@ -7,15 +7,15 @@ import java.util.Map;
 
 /**
  * Schedules the periodic comparison of declared objects with their engines. Each comparison is a
- * GrpcCall, so objects that are due get turns at a fixed pace, in the order in which they ask. With
- * thousands of objects the interval grows, and the load on the API server doesn't. Safe for
- * concurrent use.
+ * GrpcCall, so objects that are due get time slots at a fixed rate, in the order of their requests.
+ * With thousands of objects the interval grows, but the load on the API server does not.
+ * Thread-safe.
  */
 final class CheckTurns {
   /** The minimum time between two comparisons of one object. */
   static final Duration INTERVAL = Duration.ofMinutes(5);
 
-  /** The time between the turns of any two objects. */
+  /** The time between two consecutive slots. */
   static final Duration PACE = Duration.ofSeconds(2);
 
   private final Map<String, Turn> turns = new HashMap<>();
@@ -24,10 +24,10 @@ final class CheckTurns {
   private record Turn(Instant applied, Instant at) {}
 
   /**
-   * When to ask again, or to compare if that time has come. An object keeps its turn until it has
-   * been applied again.
+   * Returns when to ask again, or to compare if that time has come. An object keeps its slot until
+   * it has been applied again.
    *
-   * @param applied when the object was applied last
+   * @param applied when the object was last applied
    */
   synchronized Instant next(String uid, Instant applied, Instant now) {
     Instant due = applied.plus(INTERVAL);

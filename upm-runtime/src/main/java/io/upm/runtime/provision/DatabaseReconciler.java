@@ -15,7 +15,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
 
-/** Keeps databases inside engines as they are declared. */
+/** Reconciles Database objects, with the logic in {@link Provisioning}. */
 @ControllerConfiguration(
     name = "database",
     fieldManager = DatabaseReconciler.FIELD_MANAGER,
@@ -51,7 +51,7 @@ public final class DatabaseReconciler implements Reconciler<Database> {
     return provisioning.reconcile(database, context);
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because their caches look empty afterwards. */
   public void stop() {
     provisioning.stop();
   }

@@ -15,7 +15,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
 
-/** Keeps users inside engines as they are declared. */
+/** Reconciles DatabaseUser objects, with the logic in {@link Provisioning}. */
 @ControllerConfiguration(
     name = "databaseuser",
     fieldManager = DatabaseUserReconciler.FIELD_MANAGER,
@@ -56,7 +56,7 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
     return provisioning.reconcile(user, context);
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because their caches look empty afterwards. */
   public void stop() {
     provisioning.stop();
   }

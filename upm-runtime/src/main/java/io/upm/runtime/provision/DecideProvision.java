@@ -24,23 +24,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides about a declared database or user. Pure. The rules:
+ * Decides the next step for a declared database or user. Pure.
  *
  * <ol>
- *   <li>What is declared is compared with what was given last, by hash: nothing is made while both
- *       are the same and the same unit takes the writes.
- *   <li>A call is noted in the status before it is made, and until it is known what became of it:
- *       it may have come through, so going back to what was given last is work.
- *   <li>One call gives it to the engine. The call's name comes from what it is for, so it may be
- *       made as often as the runtime does not know whether it was; and its action looks before it
- *       changes something, so it may also be done twice.
- *   <li>After another unit took over, it is looked at there once: what had not reached that one is
- *       given to it.
- *   <li>It is compared with the engine again after a restart of that, and periodically; it stays
- *       ready meanwhile. What was given to a deleted set of the same name doesn't count.
- *   <li>A former password is taken for a while beside the present one, and then no longer.
- *   <li>Only what was given is dropped, and only when that is wanted; nothing waits for an engine
- *       that is gone. Nothing is dropped that another object declares.
+ *   <li>The declaration is compared by hash with what was last applied. No call is created while
+ *       both are equal and the primary is the same.
+ *   <li>A call is recorded in the status before it is created, and until its outcome is known. It
+ *       may have taken effect, so reverting to the last applied declaration needs another call.
+ *   <li>One call applies the declaration. Its name is derived from its purpose, so creating it is
+ *       idempotent, and its action is idempotent too.
+ *   <li>After a change of the primary, it is applied once on the new one, which may have missed it.
+ *   <li>It is compared with the engine after a restart and periodically, and stays ready meanwhile.
+ *       What was applied to a deleted set of the same name doesn't count.
+ *   <li>A previous password stays valid for an overlap period, and is then discarded.
+ *   <li>Only what was applied is dropped, and only on request. Nothing waits for a deleted engine,
+ *       and nothing is dropped that another object declares.
  * </ol>
  */
 final class DecideProvision {
@@ -51,22 +49,22 @@ final class DecideProvision {
   static final String WAITING = "Waiting";
   static final String DROPPING = "Dropping";
 
-  /** Units tell of themselves to others; a look now and then is enough here. */
+  /** Changes of Units trigger no event here, and polling is enough. */
   static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** Between the note of a call and the call: writing a status of one's own is nobody's event. */
+  /** The delay between recording a call and creating it. A status write triggers no event. */
   static final Duration AT_ONCE = Duration.ofMillis(50);
 
-  /** Between two looks at a Secret, which is nobody's event. */
+  /** Secrets are not watched, so they are polled. */
   static final Duration LOOK = SecretKeys.LONG.plusSeconds(1);
 
-  /** After a failure that may pass, and did not in all attempts of the call. */
+  /** The delay after a transient failure that persisted through all attempts of the call. */
   static final Duration AGAIN = Duration.ofMinutes(5);
 
-  /** After a refusal, which somebody may have done something about. */
+  /** The delay after a refusal, whose cause may have been fixed by then. */
   static final Duration REFUSED_AGAIN = Duration.ofHours(1);
 
-  /** How long clients have to learn a changed password. */
+  /** How long clients have to switch to a changed password. */
   static final Duration OVERLAP = Duration.ofMinutes(15);
 
   /** A tool that renames an object may delete the old one before it creates the new one. */
@@ -96,7 +94,10 @@ final class DecideProvision {
     return view.declared().leaving() ? decide.leave() : decide.keep().holding(decide.hold());
   }
 
-  /** Calls that a newer one replaces, whose end is noted, or that have no unit to run on. */
+  /**
+   * Returns the calls to delete: those that are replaced, whose result is recorded, or that have no
+   * unit to run on.
+   */
   static List<GrpcCall> over(ProvisionView view, ProvisionDecision decision) {
     if (view.writer().unit().isEmpty()) {
       return Stream.concat(stalled(view), replaced(view, decision).stream()).distinct().toList();
@@ -104,7 +105,10 @@ final class DecideProvision {
     return replaced(view, decision);
   }
 
-  /** They would hold up the unit's other calls, such as a restore. They are created again later. */
+  /**
+   * Pending calls would block the unit's other calls, such as a restore. They are created again
+   * later.
+   */
   private static Stream<GrpcCall> stalled(ProvisionView view) {
     return view.calls().stream()
         .filter(call ->
@@ -125,7 +129,10 @@ final class DecideProvision {
         .toList();
   }
 
-  /** Before anything is made that would have to be dropped, and only as long as it would. */
+  /**
+   * The finalizer is added before anything is created that would have to be dropped, and is kept
+   * only while the policy requires a drop.
+   */
   private Hold hold() {
     if (declared.spec().dropped() == declared.held()) {
       return Hold.AS_IT_IS;
@@ -160,7 +167,7 @@ final class DecideProvision {
     ProvisionOrder order = ProvisionOrder.apply(view, hash, unit.orElseThrow());
     return view.call(order.name())
         .map(call -> follow(order, call, same))
-        .orElseGet(() -> make(order, underWay("is given to " + order.unit(), same)));
+        .orElseGet(() -> make(order, underWay("applying on " + order.unit(), same)));
   }
 
   /**
@@ -189,10 +196,13 @@ final class DecideProvision {
         ProvisionOrder.check(view, applied.hash(), view.writer().unit().orElseThrow());
     return view.call(order.name())
         .map(call -> follow(order, call, same))
-        .orElseGet(() -> make(order, underWay("is given to " + order.unit(), same)));
+        .orElseGet(() -> make(order, underWay("applying on " + order.unit(), same)));
   }
 
-  /** Once it is noted, whatever crashes then. */
+  /**
+   * Creates the call only after its name is recorded in the status, so that it is known after any
+   * crash.
+   */
   private ProvisionDecision make(ProvisionOrder order, ProvisionDecision said) {
     boolean noted = known.begun().equals(Optional.of(order.name()));
     return said.by(noted ? Step.MAKE : Step.NONE, order).again(noted ? PAUSE : AT_ONCE);
@@ -203,7 +213,7 @@ final class DecideProvision {
     GrpcCallStatus status = call.getStatus();
     if (status == null || !status.ended()) {
       String message = status == null ? "" : Objects.requireNonNullElse(status.message(), "");
-      return underWay(message.isEmpty() ? "is given to " + order.unit() : message, same)
+      return underWay(message.isEmpty() ? "applying on " + order.unit() : message, same)
           .by(Step.NONE, order);
     }
     if (status.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
@@ -229,7 +239,10 @@ final class DecideProvision {
         .again(PAUSE);
   }
 
-  /** Never before the call was created: the clock of the unit's node may be behind. */
+  /**
+   * The result is never before the call's creation, because the clock of the unit's node may be
+   * behind.
+   */
   private Instant appliedAt(GrpcCall call, GrpcCallStatus status) {
     return Optional.ofNullable(call.getMetadata().getCreationTimestamp())
         .map(Instant::parse)
@@ -237,7 +250,9 @@ final class DecideProvision {
         .orElseGet(() -> ended(status));
   }
 
-  /** The engine has it: what is left is to end the time of a former password, and to look on. */
+  /**
+   * The declaration is applied. What remains is to end a password overlap and to poll the Secret.
+   */
   private ProvisionDecision settled(AppliedStatus applied) {
     ProvisionDecision ready = ProvisionDecision.is(true, APPLIED, applied.message(), known);
     ProvisionDecision looking = declared.password().isPresent() ? ready.again(LOOK) : ready;
@@ -281,11 +296,11 @@ final class DecideProvision {
 
   private ProvisionDecision leave() {
     if (!declared.held()) {
-      return not(DROPPING, "it goes");
+      return not(DROPPING, "it is being deleted");
     }
     boolean nothingGiven = known.applied().isEmpty() && known.begun().isEmpty();
     if (!declared.spec().dropped() || nothingGiven || !view.setThere()) {
-      return not(DROPPING, "nothing is to be dropped").holding(Hold.REMOVE);
+      return not(DROPPING, "there is nothing to drop").holding(Hold.REMOVE);
     }
     if (view.declaredByOther()) {
       return not(DROPPING, "It is not dropped, because another object declares it.")
@@ -309,13 +324,13 @@ final class DecideProvision {
     ProvisionOrder order = ProvisionOrder.drop(view, view.writer().unit().orElseThrow());
     return view.call(order.name())
         .map(call -> dropping(order, call))
-        .orElseGet(() -> make(order, not(DROPPING, "is dropped by " + order.unit())));
+        .orElseGet(() -> make(order, not(DROPPING, "dropping on " + order.unit())));
   }
 
   private ProvisionDecision dropping(ProvisionOrder order, GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || !status.ended()) {
-      return not(DROPPING, "is dropped by " + order.unit()).by(Step.NONE, order);
+      return not(DROPPING, "dropping on " + order.unit()).by(Step.NONE, order);
     }
     return status.phase() == GrpcCallStatus.Phase.SUCCEEDED
         ? not(DROPPING, "it is dropped").holding(Hold.REMOVE)
@@ -333,8 +348,8 @@ final class DecideProvision {
   }
 
   /**
-   * A call that was not tried as often as it may be was refused; by the plugin, if it began: an
-   * agent may not have the one yet that knows the action.
+   * A call that ended before its last attempt was refused. The long delay applies only if the
+   * plugin refused it, because an agent may not have received the plugin with this action yet.
    */
   private Duration untilAgain(ProvisionOrder order, GrpcCallStatus status) {
     int attempt = status.attempt() == null ? 1 : status.attempt();
@@ -347,7 +362,10 @@ final class DecideProvision {
     return status.completionTime() == null ? view.now() : Instant.parse(status.completionTime());
   }
 
-  /** What the engine has already is only looked at; and a failure stays said until it is over. */
+  /**
+   * An applied declaration stays ready during a comparison, and a failure stays reported until a
+   * retry has finished.
+   */
   private ProvisionDecision underWay(String message, Optional<AppliedStatus> same) {
     Optional<Condition> last =
         Optional.ofNullable(view.status())
@@ -381,11 +399,11 @@ final class DecideProvision {
     var where = declared.password().orElseThrow();
     return new Lacking(
         "there is a Secret %s with a value for the key %s".formatted(where.name(), where.key()),
-        "make it");
+        "create it");
   }
 
   private ProvisionDecision waits(Lacking what) {
-    return not(WAITING, "waits that " + what.predicate()).waiting(what).again(PAUSE);
+    return not(WAITING, "waiting until " + what.predicate()).waiting(what).again(PAUSE);
   }
 
   private ProvisionDecision not(String reason, String message) {

@@ -23,11 +23,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an object declares inside an engine, whichever kind it is.
+ * A Database or a DatabaseUser, in a common form.
  *
- * @param identity parameters that name it in the engine
- * @param wish the other parameters of the action that makes it so
- * @param password where its password is; empty for what has none
+ * @param identity the parameters that identify it in the engine
+ * @param desired the other parameters of the apply action
+ * @param password the reference to its password, if it has one
  */
 record Declared(
     HasMetadata object,
@@ -93,15 +93,15 @@ record Declared(
             Objects.requireNonNullElse(spec.name(), object.getMetadata().getName()));
   }
 
-  /** Its name in the engine. */
+  /** Returns its name in the engine. */
   String name() {
     return identity.path(ProvisionDescriptor.NAME).asText();
   }
 
   /**
-   * What names it in the engine, in full, so that two can be compared.
+   * Returns its complete identity in the engine, so that two can be compared.
    *
-   * @param anywhere where a user may come from of whom that isn't said
+   * @param defaultHost the host of a user who specifies none
    */
   ObjectNode identity(String anywhere) {
     ObjectNode all = identity.deepCopy();
@@ -111,10 +111,10 @@ record Declared(
   }
 
   /**
-   * The other objects that declare the same. One that is being deleted counts only as long as it
-   * may still drop that.
+   * Returns the other objects that declare the same thing. One that is being deleted counts only
+   * while it may still drop it.
    *
-   * @param anywhere as in {@link #identity(String)}
+   * @param defaultHost as in {@link #identity(String)}
    */
   List<Declared> alike(List<Declared> ofSet, String anywhere) {
     ObjectNode own = identity(anywhere);
@@ -125,14 +125,17 @@ record Declared(
         .toList();
   }
 
-  /** Parameters of the action that makes it so. */
+  /** Returns the parameters of the apply action. */
   ObjectNode parameters() {
     ObjectNode all = identity.deepCopy();
     all.setAll(wish);
     return all;
   }
 
-  /** The same, without an empty list of grants for an action that knows none. */
+  /**
+   * Like {@link #parameters()}, but omits an empty list of grants if the action has no such
+   * parameter.
+   */
   ObjectNode parameters(Provision provision) {
     ObjectNode all = parameters();
     if (all.path(ProvisionDescriptor.GRANTS).isEmpty()
@@ -142,28 +145,27 @@ record Declared(
     return all;
   }
 
-  /** The same of which something else is known. */
+  /** Returns a copy with another status. */
   Declared with(@Nullable ProvisionStatus other) {
     return new Declared(object, subject, spec, identity, wish, password, other);
   }
 
-  /** Label of its calls, whose value is the object's name. */
+  /** Returns the label of its calls, whose value is the object's name. */
   String label() {
     return subject == Subject.DATABASE ? Names.LABEL_DATABASE : Names.LABEL_DATABASE_USER;
   }
 
-  /** What its user wants it to be applied again for; empty for nothing. */
+  /** Returns the annotation with which a user requests another apply, or an empty string. */
   String applyAt() {
     Map<String, String> annotations = meta().getAnnotations();
     return annotations == null ? "" : annotations.getOrDefault(Names.ANNOTATION_APPLY, "");
   }
 
-  /** Whether the object waits for us before it goes. */
+  /** Returns whether the object has the finalizer that delays its deletion until the drop. */
   boolean held() {
     return object.hasFinalizer(Names.FINALIZER_DROP);
   }
 
-  /** Whether the object is to go. */
   boolean leaving() {
     return meta().getDeletionTimestamp() != null;
   }

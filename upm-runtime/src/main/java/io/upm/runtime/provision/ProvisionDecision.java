@@ -6,17 +6,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What is to be done about a declared database or user, and said of it.
+ * The decision for a declared database or user.
  *
- * @param step what is done now
- * @param hold what is done about the object's finalizer before that
- * @param ready whether the engine has it as it is declared
- * @param reason why, as one word
- * @param message why, as a sentence
- * @param order the call that the step is about; also one that is waited for
- * @param known what is known of the engine then
- * @param lacking what it waits for, and what the user can do about that
- * @param recheck when to look again though nothing happened
+ * @param step the step to perform now
+ * @param finalizer the change to the object's finalizer, made before the step
+ * @param ready whether the engine matches the declaration
+ * @param reason the condition's reason
+ * @param message the condition's message
+ * @param order the call that the step refers to, or that is awaited
+ * @param known what is known about the engine afterwards
+ * @param blocker what it is waiting for, and what the user can do
+ * @param recheck when to reconcile again without an event
  */
 record ProvisionDecision(
     Step step,
@@ -28,16 +28,16 @@ record ProvisionDecision(
     Known known,
     Optional<Lacking> lacking,
     Optional<Duration> recheck) {
-  /** What is done. */
+  /** The step to perform. */
   enum Step {
     NONE,
-    /** The call is made, unless it is there. */
+    /** Create the call, unless it exists. */
     MAKE,
-    /** The call, which failed, makes room for another one. */
+    /** Delete the failed call, so that a new one is created. */
     MAKE_AGAIN
   }
 
-  /** What is done about the finalizer. */
+  /** The change to the finalizer. */
   enum Hold {
     AS_IT_IS,
     ADD,
@@ -45,17 +45,17 @@ record ProvisionDecision(
   }
 
   /**
-   * What the engine was given.
+   * What has been applied to the engine.
    *
-   * @param applied empty before the first time
-   * @param formerUntil until when it takes a former password; empty when it takes none
-   * @param begun name of a call that may have come through since, whether it is still there or not
+   * @param applied the last applied declaration, if any
+   * @param previousPasswordUntil until when a previous password stays valid, if there is one
+   * @param pendingCall name of a call that may have taken effect since, even if it no longer exists
    */
   record Known(
       Optional<AppliedStatus> applied, Optional<Instant> formerUntil, Optional<String> begun) {}
 
   /**
-   * What is missing, as a sentence of what has to come true.
+   * The awaited state, as a clause.
    *
    * @param unblock what the user can do
    */
@@ -89,7 +89,7 @@ record ProvisionDecision(
         step, hold, ready, reason, message, order, known, Optional.of(what), recheck);
   }
 
-  /** The sooner of this and what was to be already. */
+  /** Returns a copy that is rechecked after this delay, unless an earlier recheck is set. */
   ProvisionDecision again(Duration after) {
     Duration soonest = recheck.filter(one -> one.compareTo(after) < 0).orElse(after);
     return new ProvisionDecision(

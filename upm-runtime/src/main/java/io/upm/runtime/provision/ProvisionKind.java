@@ -6,12 +6,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A kind of objects that declare something inside an engine.
+ * A kind of object that declares something inside an engine.
  *
- * @param label label of its calls
- * @param fieldManager of its status
- * @param maker makes an empty object
- * @param reader what an object declares
+ * @param label the label of its calls
+ * @param fieldManager the field manager of its status
+ * @param factory creates an empty object
+ * @param reader extracts an object's declaration
  */
 record ProvisionKind<R extends CustomResource<?, ProvisionStatus>>(
     Class<R> type,

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds out what a decision about a declared database or user depends on. */
+/** Collects the inputs of a decision about a declared database or user. */
 final class ProvisionObserver {
   private static final Comparator<ObjectMeta> OLDEST_FIRST =
       Comparator.comparing(ObjectMeta::getCreationTimestamp).thenComparing(ObjectMeta::getName);
@@ -54,8 +54,8 @@ final class ProvisionObserver {
   }
 
   /**
-   * @param others all of its kind that are of the same UnitSet
-   * @param calls those with its label
+   * @param others all objects of its kind for the same UnitSet
+   * @param calls the calls with its label
    */
   ProvisionView observe(Declared declared, List<Declared> others, List<GrpcCall> calls) {
     String namespace = declared.meta().getNamespace();
@@ -91,7 +91,7 @@ final class ProvisionObserver {
         timing(declared, units, writer));
   }
 
-  /** To be called when an object is gone. */
+  /** Must be called when an object has been deleted. */
   void forget(String uid) {
     turns.forget(uid);
   }
@@ -128,7 +128,7 @@ final class ProvisionObserver {
             && unit.getMetadata().getDeletionTimestamp() == null);
   }
 
-  /** What is written beside a running engine needs no engine that is ready for clients. */
+  /** An action on each server needs a running engine, but not one that is ready for clients. */
   private static Server server(Unit unit) {
     boolean stays =
         unit.getStatus() != null
@@ -144,8 +144,8 @@ final class ProvisionObserver {
   }
 
   /**
-   * The UnitSet, unless it goes. Asked of the API server, as what a cache doesn't know yet would
-   * seem to be gone.
+   * Returns the UnitSet unless it is being deleted. It is read from the API server, because a set
+   * that is not cached yet would look deleted.
    */
   Optional<UnitSet> set(Declared declared) {
     return Optional.ofNullable(
@@ -157,7 +157,7 @@ final class ProvisionObserver {
         .filter(found -> found.getMetadata().getDeletionTimestamp() == null);
   }
 
-  /** One that lacks the key may be given it at any moment, so that is read again soon. */
+  /** A Secret that lacks the key may get it at any moment, so it is cached only briefly. */
   private Optional<String> version(Declared declared, PasswordReference where) {
     String namespace = declared.meta().getNamespace();
     Predicate<Keys> holds = keys -> keys.names().contains(where.key());
@@ -182,7 +182,7 @@ final class ProvisionObserver {
           new Problem(
               "spec.name",
               declared.name(),
-              "%s %s declares it already"
+              "%s %s already declares it"
                   .formatted(first.get().object().getKind(), first.get().meta().getName())));
     }
     return engine.map(one -> ProvisionRules.check(declared, one)).orElse(List.of());

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A call to be made. Pure.
+ * A GrpcCall to create. Pure.
  *
- * @param name name of the GrpcCall: the same for the same work, however often a runtime crashes in
- *     between, and another one for work that comes after it
- * @param hash hash of what is declared
- * @param unit Unit that it is for
- * @param action action of its engine
+ * @param name name of the GrpcCall; stable across crashes of the runtime, and different for any
+ *     later work
+ * @param hash hash of the declaration
+ * @param unit the target Unit
+ * @param action the engine's action
  */
 record ProvisionOrder(
     String name, String hash, String unit, String action, ObjectNode parameters, boolean drops) {
@@ -31,15 +31,15 @@ record ProvisionOrder(
   private static final String CHECK = "-check";
   private static final String DROP = "-drop";
 
-  /** A removal's object waits for it, and nobody is left to delete it afterwards. */
+  /** A drop call has no owner that would delete it, so it expires. */
   private static final int DROP_LIFE = 600;
 
-  /** Makes it as it is declared. */
+  /** Returns the call that applies the declaration. */
   static ProvisionOrder apply(ProvisionView view, String hash, String unit) {
     return apply(view, "", hash, unit);
   }
 
-  /** The same for what the engine was given already, and may have lost. */
+  /** Returns the call that reapplies a declaration that the engine may have lost. */
   static ProvisionOrder check(ProvisionView view, String hash, String unit) {
     return apply(view, CHECK, hash, unit);
   }
@@ -55,7 +55,7 @@ record ProvisionOrder(
         false);
   }
 
-  /** The same, when the password before the present one is to be taken no longer. */
+  /** Returns the call that reapplies the declaration and discards the previous password. */
   static ProvisionOrder settle(ProvisionView view, String hash, String unit) {
     Provision provision = view.provision().orElseThrow();
     return new ProvisionOrder(
@@ -67,7 +67,7 @@ record ProvisionOrder(
         false);
   }
 
-  /** Removes it. */
+  /** Returns the call that drops the database or user. */
   static ProvisionOrder drop(ProvisionView view, String unit) {
     return new ProvisionOrder(
         nameOf(view, DROP, "", unit),
@@ -78,7 +78,7 @@ record ProvisionOrder(
         true);
   }
 
-  /** Whether a call of this name gives the engine nothing but what it has. */
+  /** Returns whether a call of this name only reapplies what the engine already has. */
   static boolean settles(String name) {
     return name.endsWith(SETTLE) || checks(name);
   }
@@ -87,20 +87,23 @@ record ProvisionOrder(
     return name.endsWith(CHECK);
   }
 
-  /** Whether a call is yet to drop something, for an object that waits for it. */
+  /** Returns whether a call is an unfinished drop that an object is waiting for. */
   static boolean isOpenDrop(GrpcCall call) {
     return call.getMetadata().getName().endsWith(DROP)
         && call.getMetadata().getOwnerReferences().isEmpty()
         && (call.getStatus() == null || !call.getStatus().ended());
   }
 
-  /** Hash of what is declared, the version of its Secret included. */
+  /** Hashes the declaration, including the version of its Secret. */
   static String hash(Declared declared, String secretVersion) {
     return Canonical.hash(
         List.of(declared.parameters().toString(), secretVersion, declared.applyAt()));
   }
 
-  /** What was given before is part of it, and the spec's turn: going back is work again. */
+  /**
+   * The name includes the last application and the spec's generation, so that reverting a change
+   * gets a new call.
+   */
   private static String nameOf(ProvisionView view, String suffix, String hash, String unit) {
     String before = view.applied().map(one -> one.time() + one.hash()).orElse("");
     ObjectMeta meta = view.declared().meta();
@@ -112,7 +115,7 @@ record ProvisionOrder(
             suffix);
   }
 
-  /** The object to be made. One that makes something goes with what it is made for. */
+  /** Builds the GrpcCall. Unless it is a drop, the declaring object owns it. */
   GrpcCall call(ProvisionView view) {
     Declared declared = view.declared();
     var metadata =

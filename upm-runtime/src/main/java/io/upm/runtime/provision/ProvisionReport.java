@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a declared database or user. Pure. */
+/** Builds the status of a declared database or user. Pure. */
 final class ProvisionReport {
   static final String READY = ConditionTypes.READY;
 
   private ProvisionReport() {}
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the conditions whose changes produce an Event. */
   static Set<String> told() {
     return Set.of(READY);
   }
@@ -28,7 +28,7 @@ final class ProvisionReport {
   }
 
   /**
-   * @param units what is known of each, where each has its own
+   * @param units the state of each Unit, for engines that are provisioned per Unit
    */
   static ProvisionStatus status(
       ProvisionView view, ProvisionDecision decision, List<UnitProvision> units) {

@@ -10,9 +10,12 @@ import io.upm.spi.action.ProvisionDescriptor;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What an engine's plugin allows of a declared database or user. Pure. */
+/** Validates a declared database or user against its engine's plugin. Pure. */
 public final class ProvisionRules {
-  /** Where the parameters of an action stand in a call, and where they are from here. */
+  /**
+   * The prefix of an action's parameters in a call. It is mapped back to the declaring object's
+   * spec.
+   */
   private static final String PARAMETERS = "spec.parameters.";
 
   private static final List<String> OPTIONAL =
@@ -28,7 +31,7 @@ public final class ProvisionRules {
     return check(Declared.of(user), engine);
   }
 
-  /** What of its spec the engine doesn't know. */
+  /** Returns the parts of the spec that the engine does not support. */
   static List<Problem> check(Declared declared, Engine engine) {
     Provision provision = engine.provisions().get(declared.subject());
     if (provision == null) {
@@ -36,7 +39,7 @@ public final class ProvisionRules {
           new Problem(
               "spec.unitSet",
               declared.spec().unitSet(),
-              "one of an engine whose plugin knows a %s: that of %s does not"
+              "a UnitSet whose plugin supports a %s: the plugin for %s does not"
                   .formatted(declared.object().getKind(), engine.descriptor().engine())));
     }
     List<Problem> foreign = foreign(declared, provision, engine.descriptor().engine());
@@ -54,7 +57,7 @@ public final class ProvisionRules {
         .toList();
   }
 
-  /** What other engines know. */
+  /** Rejects fields that only other engines support. */
   private static List<Problem> foreign(Declared declared, Provision provision, String engine) {
     String known =
         OPTIONAL.stream()
@@ -68,8 +71,8 @@ public final class ProvisionRules {
             new Problem(
                 "spec." + name,
                 given.get(name).isTextual() ? given.get(name).asText() : given.get(name).toString(),
-                "left out, as %s has none%s"
-                    .formatted(engine, known.isEmpty() ? "" : "; there is " + known)))
+                "omit it, because %s has none%s"
+                    .formatted(engine, known.isEmpty() ? "" : "; supported fields: " + known)))
         .toList();
   }
 }

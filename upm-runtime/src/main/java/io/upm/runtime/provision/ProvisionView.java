@@ -11,18 +11,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a decision about a declared database or user depends on.
+ * The inputs of a decision about a declared database or user.
  *
- * @param problems what is wrong with its spec, as far as that can be told
- * @param setThere whether its UnitSet is there, and to stay
- * @param type engine of the set; empty while it has no Unit
- * @param provision how the engine's plugin does it; empty while there is no plugin
- * @param writer the Unit that takes writes
- * @param secretVersion version of the Secret with its password, if that holds one
- * @param calls those that were made for it
- * @param servers the Units, where each has its own; empty where others get it from the writer
+ * @param problems the known validation errors of its spec
+ * @param setExists whether its UnitSet exists and is not being deleted
+ * @param type the set's engine; empty while it has no Unit
+ * @param provision the plugin's actions; empty while there is no plugin
+ * @param primary the Unit that accepts writes
+ * @param secretVersion version of the Secret, if it contains the password
+ * @param calls the calls that were created for it
+ * @param servers the Units, if each is provisioned separately; empty if the primary replicates it
  * @param declaredByOther whether another object, which is not being deleted, declares the same
- * @param timing the times that say whether the engine may have lost what was applied
+ * @param timing the times that show whether the engine may have lost what was applied
  */
 record ProvisionView(
     Declared declared,
@@ -42,7 +42,7 @@ record ProvisionView(
    * Times to compare with that of the last application.
    *
    * @param unitsCreated when the oldest Unit of the set was created
-   * @param writerStarted since when the writer's engine runs
+   * @param primaryStarted when the primary's engine started
    * @param nextCheck when the periodic comparison is due
    */
   record Timing(
@@ -53,9 +53,9 @@ record ProvisionView(
   }
 
   /**
-   * A Unit that has its own.
+   * A Unit that is provisioned separately.
    *
-   * @param since since when its engine runs; empty while it doesn't
+   * @param since when its engine started; empty while it is not running
    */
   record Server(String unit, Optional<String> since) {}
 
@@ -65,7 +65,7 @@ record ProvisionView(
     servers = List.copyOf(servers);
   }
 
-  /** Of the only object that declares it, when no times are known. */
+  /** Creates a view without duplicate declarations and without timing. */
   ProvisionView(
       Declared declared,
       List<Problem> problems,
@@ -92,7 +92,7 @@ record ProvisionView(
         Timing.NONE);
   }
 
-  /** Of one of the servers, as if there were no other. */
+  /** Returns the view of one server, as if it were the only one. */
   ProvisionView of(Server server, @Nullable ProvisionStatus known) {
     return new ProvisionView(
         declared.with(known),
@@ -102,13 +102,14 @@ record ProvisionView(
         provision,
         server.since().isPresent()
             ? new Writer(Optional.of(server.unit()), "")
-            : new Writer(Optional.empty(), "the engine of Unit %s runs".formatted(server.unit())),
+            : new Writer(
+                Optional.empty(), "the engine of Unit %s is running".formatted(server.unit())),
         secretVersion,
         calls.stream().filter(call -> server.unit().equals(call.getSpec().targetUnit())).toList(),
         List.of(),
         now,
         declaredByOther,
-        // The start of each server's engine is noted in status.
+        // The status records the start of each server's engine.
         new Timing(timing.unitsCreated(), Optional.empty(), timing.nextCheck()));
   }
 
@@ -116,20 +117,22 @@ record ProvisionView(
     return declared.status();
   }
 
-  /** What the engine was given last. */
+  /** Returns what was last applied to the engine. */
   Optional<AppliedStatus> applied() {
     return Optional.ofNullable(declared.status()).map(ProvisionStatus::applied);
   }
 
-  /** Whether that was given to the present set, and not to a deleted one of its name. */
+  /**
+   * Returns whether it was applied to the current set, and not to a deleted one of the same name.
+   */
   boolean isOfPresentSet(AppliedStatus applied) {
     Instant time = Instant.parse(applied.time());
     return type.isPresent() && timing.unitsCreated().filter(time::isBefore).isEmpty();
   }
 
   /**
-   * Whether it is time to compare. A restarted engine may have other data, as after a restore. A
-   * restart of long ago is left to the periodic comparison, which is paced.
+   * Returns whether a comparison is due. A restarted engine may have other data, for example after
+   * a restore. An old restart is left to the periodic comparison, which is rate-limited.
    */
   boolean isCheckDue(AppliedStatus applied) {
     return hasJustRestarted(applied)

@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is decided about a declared database or user. Pure. Where each Unit has its own, each is
- * decided about as if there were no other: what one was given tells nothing of the others.
+ * All decisions for a declared database or user. Pure. If each Unit is provisioned separately, each
+ * is decided independently, because what was applied to one says nothing about the others.
  *
- * @param shares the decisions to act upon
- * @param decision all of them together, as one that is told
- * @param units what is known of each Unit then, where each has its own
+ * @param decisions the decisions to act on
+ * @param decision their combination, which is reported
+ * @param units the resulting state of each Unit, if they are provisioned separately
  */
 record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProvision> units) {
 
-  /** One decision, and what it came from. */
+  /** One decision with its inputs. */
   record Share(ProvisionView view, ProvisionDecision decision) {}
 
   static Provisioned of(ProvisionView view) {
@@ -42,7 +42,7 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
       return new Provisioned(List.of(new Share(view, decision)), decision, before);
     }
     var shares = new ArrayList<Share>();
-    // One that was scaled in may come back with what it has.
+    // Keep the entries of Units that were scaled in, because they may return with their data.
     var units =
         new ArrayList<>(
             before.stream().filter(one -> find(view.servers(), one).isEmpty()).toList());
@@ -64,10 +64,13 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
     return servers.stream().filter(one -> one.unit().equals(unit.unit())).findFirst();
   }
 
-  /** The status as that of one Unit alone; one whose engine was started since is looked at anew. */
+  /**
+   * Returns the status of one Unit alone. If its engine has restarted since, the declaration is
+   * applied again.
+   */
   private static ProvisionStatus at(
       ProvisionStatus all, Server server, Optional<UnitProvision> known) {
-    // An earlier build keeps no list of units, and what it says of one may be there on each.
+    // An older version kept no list of units, so what it applied may exist on any of them.
     Optional<AppliedStatus> applied =
         known
             .map(UnitProvision::applied)
@@ -102,7 +105,7 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
     if (applied == null && call == null) {
       return Optional.empty();
     }
-    // What an engine took that was started anew since may have been lost with its volume.
+    // If the engine restarted after the application, it may have lost it together with its volume.
     Optional<String> since =
         anew && applied != null
             ? server
@@ -118,7 +121,10 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
             known.formerUntil().map(Instant::toString).orElse(null)));
   }
 
-  /** Whoever lacks something speaks for all; one whose engine doesn't run is waited for by none. */
+  /**
+   * The first Unit that is not done determines the result. Units whose engine is not running are
+   * not waited for.
+   */
   private static ProvisionDecision together(
       ProvisionView view, List<Share> shares, List<UnitProvision> units) {
     boolean leaving = view.declared().leaving();
@@ -139,7 +145,7 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
             .orElseGet(() -> now.getFirst().decision());
     String missing =
         voice.ready() && !later.isEmpty()
-            ? "; when its engine runs, also on "
+            ? "; pending until the engine runs on "
                 + later.stream()
                     .map(one -> view.servers().get(shares.indexOf(one)).unit())
                     .collect(Collectors.joining(", "))
@@ -172,7 +178,7 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
         units.stream().map(UnitProvision::call).filter(Objects::nonNull).findFirst());
   }
 
-  /** Calls that a newer one takes the place of, that are noted, or whose Unit is gone. */
+  /** Returns the calls that are replaced, whose result is recorded, or whose Unit is gone. */
   List<GrpcCall> over(ProvisionView view) {
     Stream<GrpcCall> lost =
         view.servers().isEmpty()
@@ -190,10 +196,10 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
   }
 
   /**
-   * What drops it from Units that were scaled in, should they come back with their volumes: calls
-   * wait for their Units. Nobody waits for them.
+   * Returns drop calls for Units that were scaled in, in case they return with their volumes. The
+   * calls wait for their Units, and nothing waits for the calls.
    *
-   * @param set the UnitSet, with which these calls go
+   * @param set the UnitSet, which owns these calls
    */
   List<GrpcCall> whenBack(ProvisionView view, UnitSet set) {
     return units.stream()
@@ -207,7 +213,7 @@ record Provisioned(List<Share> shares, ProvisionDecision decision, List<UnitProv
         .toList();
   }
 
-  /** Names of the calls that were noted as begun. */
+  /** Returns the names of the calls that the status records as started. */
   static List<String> begun(@Nullable ProvisionStatus status) {
     return status == null
         ? List.of()

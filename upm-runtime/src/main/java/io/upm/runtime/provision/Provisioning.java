@@ -41,19 +41,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings what the objects of one kind declare into engines, and out of them. */
+/**
+ * The reconciliation logic for Databases and DatabaseUsers. It applies declarations to engines
+ * through GrpcCalls, and drops them on deletion. {@link DecideProvision} has the rules.
+ */
 final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   private static final Logger LOG = LoggerFactory.getLogger(Provisioning.class);
 
   /**
-   * When a status that is being written is seen by everybody; on a busy server that takes longer.
+   * Delays after which a status that is being written is probably in the cache. On a busy API
+   * server, that takes longer.
    */
   private static final List<Executor> SOON =
       Stream.of(300, 3_000, 15_000)
           .map(after -> CompletableFuture.delayedExecutor(after, TimeUnit.MILLISECONDS))
           .toList();
 
-  /** Objects by namespace and UnitSet. */
+  /** The index of objects by namespace and UnitSet. */
   private static final String OF_SET = "unitset";
 
   private final KubernetesClient client;
@@ -98,9 +102,9 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     IndexerResourceCache<R> cache = context.getPrimaryCache();
     cache.addIndexer(OF_SET, this::setOf);
     objects = cache;
-    // Another unit may take the writes now.
+    // The primary may have changed.
     topologies.onChange((namespace, set) -> ofSet(namespace, set).forEach(nudges::nudge));
-    // One whose engine was started anew may lack what it had.
+    // A restarted engine may have lost what was applied.
     units.onEngineChange(unit ->
         UnitLabels.set(unit)
             .ifPresent(set ->
@@ -132,8 +136,8 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   }
 
   /**
-   * One that is held is looked at until it isn't: in a namespace that is being deleted no call can
-   * be made, and soon none is needed, as its UnitSet goes too.
+   * An object with the finalizer is retried until that is removed. No call can be created in a
+   * terminating namespace, but soon none is needed, because the UnitSet is deleted too.
    */
   ErrorStatusUpdateControl<R> failed(R object, Exception failure) {
     return object.getMetadata().getDeletionTimestamp() != null
@@ -177,13 +181,13 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
       return UpdateControl.noUpdate();
     }
     ProvisionStatus status = ProvisionReport.status(view, decision, outcome.units());
-    // What is begun waits for being noted.
+    // Write immediately if a call is waiting to be recorded.
     return Provisioned.begun(status).equals(Provisioned.begun(object.getStatus()))
         ? statuses.write(object, status, decision.recheck())
         : statuses.writeAtOnce(object, status, decision.recheck());
   }
 
-  /** One of them may have waited for this object to go. */
+  /** An object with the same name in the engine may have waited for this deletion. */
   private void nudgeNamesakes(R deleted) {
     if (deleted.getSpec() != null) {
       namesakes(kind.reader().apply(deleted)).map(Declared::object).forEach(nudges::nudge);
@@ -197,8 +201,8 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   }
 
   /**
-   * A call that drops has no owner, so it would outlive the object and run later. The API server is
-   * asked, because the cache may not have a call yet that was just created.
+   * A drop call has no owner, so it would outlive the object and run later. The calls are read from
+   * the API server, because a new one may not be cached yet.
    */
   private void withdrawDrops(Declared declared) {
     client
@@ -240,12 +244,15 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
               .flatMap(order -> view.call(order.name()))
               .ifPresent(call -> client.resource(call).delete());
       case NONE -> {
-        // It goes on, waits, or is as it should be.
+        // It is running, waiting or up to date.
       }
     }
   }
 
-  /** Refused by the API server, and tried again, when somebody changed the object meanwhile. */
+  /**
+   * If the object has changed meanwhile, the API server refuses the patch and the reconciliation is
+   * retried.
+   */
   private void hold(Declared declared, ProvisionDecision decision) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode metadata = patch.putObject("metadata");
@@ -258,7 +265,10 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
       finalizers.add(Names.FINALIZER_DROP);
     } else if (declared.leaving()) {
       LOG.info(
-          "{} {} may go: {}", kind.type().getSimpleName(), declared.name(), decision.message());
+          "removing the finalizer of {} {}: {}",
+          kind.type().getSimpleName(),
+          declared.name(),
+          decision.message());
     }
     client
         .resource(declared.object())

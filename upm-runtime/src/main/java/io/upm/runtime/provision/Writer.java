@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Unit that takes the writes of a UnitSet. Pure.
+ * The Unit that accepts a UnitSet's writes. Pure.
  *
- * @param unit its name, if it can be given work now
- * @param awaited what has to come true for that; empty when there is a unit
+ * @param unit its name, if it can run a call now
+ * @param awaited the awaited state; empty if there is a unit
  */
 record Writer(Optional<String> unit, String awaited) {
 
@@ -15,25 +15,23 @@ record Writer(Optional<String> unit, String awaited) {
   record Candidate(String name, boolean ready) {}
 
   /**
-   * Picks it.
+   * Finds the primary.
    *
-   * @param units all of the set
-   * @param source what its topology says, which is empty while none is the source; empty without a
-   *     topology
+   * @param units all Units of the set
+   * @param source the primary according to the topology, an empty string while there is none;
+   *     absent without a topology
    */
   static Writer pick(String set, List<Candidate> units, Optional<String> source) {
     if (units.isEmpty()) {
       return awaits("UnitSet %s has a Unit".formatted(set));
     }
     if (source.isEmpty() && units.size() > 1) {
-      // Each may be a database of its own, and none is more meant than the others.
-      return awaits(
-          "UnitSet %s has a topology, which says which of its Units takes the writes"
-              .formatted(set));
+      // Without a topology, each Unit may be an independent database, so none can be chosen.
+      return awaits("UnitSet %s has a topology, which determines its primary".formatted(set));
     }
     String wanted = source.orElseGet(() -> units.getFirst().name());
     if (wanted.isEmpty()) {
-      return awaits("a Unit of UnitSet %s takes the writes".formatted(set));
+      return awaits("UnitSet %s has a primary".formatted(set));
     }
     return units.stream()
         .filter(unit -> unit.name().equals(wanted))
@@ -41,10 +39,11 @@ record Writer(Optional<String> unit, String awaited) {
         .map(unit ->
             unit.ready()
                 ? new Writer(Optional.of(unit.name()), "")
-                : awaits("Unit %s is ready, which takes the writes".formatted(wanted)))
+                : awaits("the primary, Unit %s, is ready".formatted(wanted)))
         .orElseGet(() ->
             awaits(
-                "a Unit of UnitSet %s takes the writes, which %s does now".formatted(set, wanted)));
+                "a Unit of UnitSet %s is the primary, which is currently %s"
+                    .formatted(set, wanted)));
   }
 
   private static Writer awaits(String what) {

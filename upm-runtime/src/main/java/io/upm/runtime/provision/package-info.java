@@ -1,3 +1,3 @@
-/** Databases and users inside engines: kept as objects declare them, by calls. */
+/** Reconciles Databases and DatabaseUsers, by applying them to engines through GrpcCalls. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.provision;

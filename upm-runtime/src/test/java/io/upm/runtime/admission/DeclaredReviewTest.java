@@ -86,7 +86,7 @@ class DeclaredReviewTest {
     assertThat(problems("Backup", backup, null))
         .containsExactly(
             "spec.parameters.options: \"glow\" is not allowed: write gloss",
-            "spec.action: \"polish\" is not allowed: one that makes backups: copy");
+            "spec.action: \"polish\" is not allowed: a backup action: copy");
   }
 
   @Test
@@ -94,7 +94,8 @@ class DeclaredReviewTest {
     assertThat(problems("Plugin", plugin("registry.example.com/acme"), null))
         .singleElement()
         .asString()
-        .startsWith("spec.source: \"registry.example.com/acme\" is not allowed: oci://");
+        .startsWith(
+            "spec.source: \"registry.example.com/acme\" is not allowed: a location that starts with oci://");
     assertThat(problems("Plugin", plugin("oci://registry.example.com/acme"), null)).isEmpty();
   }
 

@@ -265,9 +265,9 @@ class WebhookTest {
   @Test
   void judgesBackupsAndTheirSchedules() throws Exception {
     assertThat(message("Backup", backup("polish", ""), null))
-        .isEqualTo("spec.action: \"polish\" is not allowed: one that makes backups: copy");
+        .isEqualTo("spec.action: \"polish\" is not allowed: a backup action: copy");
     assertThat(message("Backup", backup("copy", ", parameters: {a: b}"), backup("copy", "")))
-        .contains("they can't be changed: make another Backup");
+        .contains("they can't be changed: create another Backup");
     assertThat(message("BackupSchedule", schedule("copy", "schedule: nightly"), null))
         .startsWith("spec.schedule: \"nightly\" is not allowed: five fields");
     assertThat(message("BackupSchedule", schedule("sing", "schedule: 0 2 * * *"), null))

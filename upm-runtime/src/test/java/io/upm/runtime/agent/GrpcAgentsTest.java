@@ -176,7 +176,7 @@ final class GrpcAgentsTest {
     Instant before = view().since();
     clock.advance(Duration.ofSeconds(60));
     await().untilAsserted(() -> assertThat(view().connected()).isFalse());
-    assertThat(view().problem()).contains("silent for 2 s");
+    assertThat(view().problem()).contains("no heartbeat for 2 s");
     assertThat(view().since()).isEqualTo(before.plusSeconds(60));
     assertThat(view().report()).isPresent();
     assertThat(changes).hasSizeGreaterThanOrEqualTo(2);

@@ -107,10 +107,10 @@ class DecideBackupTest {
         DecideBackup.decide(view(backup, Optional.empty(), NOW.plusSeconds(60), other));
 
     assertThat(waiting.step()).isEqualTo(Step.NONE);
-    assertThat(waiting.message()).isEqualTo("waits that a Unit of UnitSet orders is ready");
+    assertThat(waiting.message()).isEqualTo("waiting until a Unit of UnitSet orders is ready");
     assertThat(waiting.recheck()).contains(DecideBackup.PAUSE);
     assertThat(late.phase()).isEqualTo(Phase.FAILED);
-    assertThat(late.message()).isEqualTo("its deadline of 60 s is over");
+    assertThat(late.message()).isEqualTo("its deadline of 60 s has expired");
   }
 
   @Test
@@ -119,7 +119,7 @@ class DecideBackupTest {
         DecideBackup.decide(
             new BackupView(
                 backup(""),
-                List.of(new Problem("spec.action", "sing", "one that makes backups: copy")),
+                List.of(new Problem("spec.action", "sing", "a backup action: copy")),
                 true,
                 Optional.empty(),
                 List.of(SOURCE),
@@ -129,7 +129,7 @@ class DecideBackupTest {
 
     assertThat(decision.phase()).isEqualTo(Phase.FAILED);
     assertThat(decision.message())
-        .isEqualTo("spec.action: \"sing\" is not allowed: one that makes backups: copy");
+        .isEqualTo("spec.action: \"sing\" is not allowed: a backup action: copy");
   }
 
   @Test
@@ -150,7 +150,8 @@ class DecideBackupTest {
         DecideBackup.decide(view(with(backup, status), Optional.empty(), SOURCE, REPLICA));
 
     assertThat(gone.phase()).isEqualTo(Phase.FAILED);
-    assertThat(gone.message()).contains("nightly-01234567 was deleted before it was seen to end");
+    assertThat(gone.message())
+        .contains("nightly-01234567 was deleted before its result was recorded");
   }
 
   @Test
@@ -221,10 +222,9 @@ class DecideBackupTest {
     assertThat(remove.phase()).isEqualTo(Phase.DISCARDING);
     assertThat(remove.unit()).contains(elsewhere);
     assertThat(waits.message())
-        .isEqualTo("waits that a Unit of acme is ready, to remove what is stored");
+        .isEqualTo("waiting until a Unit of acme is ready to delete the stored data");
     assertThat(failed.step()).isEqualTo(Step.NONE);
-    assertThat(failed.message())
-        .isEqualTo("what is stored can't be removed, which is tried again: it is said");
+    assertThat(failed.message()).isEqualTo("cannot delete the stored data, will retry: it is said");
     assertThat(again.step()).isEqualTo(Step.REMOVE_AGAIN);
     assertThat(done.step()).isEqualTo(Step.DELETE);
   }

@@ -121,7 +121,7 @@ class DecideScheduleTest {
                 .stream()
                 .map(Problem::sentence))
         .containsExactly(
-            "spec.timeZone: \"Mars/Olympus\" is not allowed: a name of the IANA time zones, such as"
+            "spec.timeZone: \"Mars/Olympus\" is not allowed: an IANA time zone name, such as"
                 + " Europe/Berlin",
             "spec.schedule: \"0 2 * *\" is not allowed: five fields, minute, hour, day of the month,"
                 + " month and day of the week, such as \"0 2 * * *\", or @hourly, @daily, @weekly,"
@@ -132,7 +132,7 @@ class DecideScheduleTest {
                 .stream()
                 .map(Problem::sentence))
         .containsExactly(
-            "spec.schedule: \"0 0 31 2 *\" is not allowed: a time that comes",
+            "spec.schedule: \"0 0 31 2 *\" is not allowed: a schedule that matches a future time",
             "spec.backup.type: \"acme\" is not allowed: no plugin serves at the moment, so there"
                 + " is no type; \"upm plugin list\" says what is awaited, and \"upm plugin install\""
                 + " brings one");

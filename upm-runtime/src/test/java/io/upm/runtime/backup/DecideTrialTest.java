@@ -56,7 +56,7 @@ class DecideTrialTest {
     var trial = Objects.requireNonNull(world.trial());
     assertThat(trial.restoreSeconds()).isEqualTo(42);
     assertThat(trial.checked()).isEqualTo(Map.of("tables", "3"));
-    assertThat(trial.message()).isEqualTo("came back and is sound: it is said");
+    assertThat(trial.message()).isEqualTo("restored and verified: it is said");
     assertThat(trial.completionTime()).isNotNull();
     assertThat(Conditions.isTrue(world.status().conditions(), "Verified")).isTrue();
     assertThat(Conditions.isTrue(world.status().conditions(), "Complete")).isTrue();
@@ -117,7 +117,7 @@ class DecideTrialTest {
   void whatIsWrongIsSaidAndAllIsRemoved() {
     begun();
     world.restore(GrpcCallStatus.Phase.FAILED);
-    assertFails("can't be restored: it is said");
+    assertFails("the restore failed: it is said");
   }
 
   @Test
@@ -127,21 +127,21 @@ class DecideTrialTest {
     world.look();
     world.look();
     world.check(GrpcCallStatus.Phase.FAILED);
-    assertFails("came back, but: it is said");
+    assertFails("restored, but the check failed: it is said");
   }
 
   @Test
   void oneThatTakesTooLongFailsWithWhatItWaitedFor() {
     begun();
     world.now = BackupsForTest.NOW.plus(Duration.ofHours(6));
-    assertFails("did not end within 21600 s: waits for UnitSet " + TrialWorld.SET);
+    assertFails("did not finish within 21600 s: waiting for UnitSet " + TrialWorld.SET);
   }
 
   @Test
   void oneWhoseSetIsDeletedFails() {
     begun();
     world.set = Optional.empty();
-    assertFails("UnitSet %s was deleted meanwhile".formatted(TrialWorld.SET));
+    assertFails("UnitSet %s was deleted during the test restore".formatted(TrialWorld.SET));
   }
 
   @Test
@@ -161,10 +161,10 @@ class DecideTrialTest {
     world.look();
     assertPhase(Phase.PENDING);
     assertMessage(
-        "waits for the end of the trial of Backup weekly: there is one at a time in a namespace");
+        "waiting for the test restore of Backup weekly: only one runs at a time in a namespace");
     world.plugin = false;
     world.look();
-    assertMessage("waits that there is a plugin for \"acme\"");
+    assertMessage("waiting until there is a plugin for \"acme\"");
     world.plugin = true;
     world.before = Optional.empty();
     world.look();
@@ -176,7 +176,8 @@ class DecideTrialTest {
     world.original = Optional.empty();
     world.look();
     assertPhase(Phase.FAILED);
-    assertMessage("the UnitSet that it is of isn't there, after which one would be made");
+    assertMessage(
+        "the backup's UnitSet doesn't exist, and is needed as the template for the test restore");
     assertThat(Conditions.find(world.status().conditions(), "Verified").orElseThrow().getStatus())
         .isEqualTo("False");
   }

@@ -37,8 +37,7 @@ class CallRulesTest {
     assertThat(CallRules.checkChange(before, spec("acme", "polish", "soft", true))).isEmpty();
     assertThat(sentences(CallRules.checkChange(before, spec("acme", "polish", "hard", null))))
         .containsExactly(
-            "spec.parameters: \"{\"cloth\":\"hard\"}\" is not allowed: they can't be changed: make"
-                + " another GrpcCall");
+            "spec.parameters: \"{\"cloth\":\"hard\"}\" is not allowed: they can't be changed: create another GrpcCall");
   }
 
   private static List<String> sentences(List<Problem> problems) {

@@ -42,7 +42,7 @@ class DecideCallTest {
             call(spec()), Optional.of(new Lacking("there is a Unit db-0", "")), Optional.empty());
 
     assertThat(decision.step()).isEqualTo(Step.NONE);
-    assertThat(decision.message()).isEqualTo("waits that there is a Unit db-0");
+    assertThat(decision.message()).isEqualTo("waiting until there is a Unit db-0");
   }
 
   @Test
@@ -113,7 +113,7 @@ class DecideCallTest {
         decide(running(spec()), MADE, heard(Optional.empty(), End.UNKNOWN, "not found"));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
-    assertThat(decision.message()).contains("how far it came is not known");
+    assertThat(decision.message()).contains("its progress is unknown");
   }
 
   @Test
@@ -174,14 +174,14 @@ class DecideCallTest {
                 after));
     assertThat(waited.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(waited.message())
-        .isEqualTo("its deadline of 60 s is over, and it still waited that there is a Unit db-0");
+        .isEqualTo("its deadline of 60 s has expired while waiting until there is a Unit db-0");
     var runs = heard(Optional.of(report(Phase.RUNNING, false)), End.NONE, "");
     assertThat(decide(call(bounded), after, runs).step()).isEqualTo(Step.CANCEL);
     CallDecision ended =
         decide(
             call(bounded), after, heard(Optional.of(report(Phase.CANCELLED, false)), End.NONE, ""));
     assertThat(ended.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
-    assertThat(ended.message()).isEqualTo("its deadline of 60 s is over");
+    assertThat(ended.message()).isEqualTo("its deadline of 60 s has expired");
     assertThat(decide(call(bounded), MADE.plusSeconds(20), runs).recheck())
         .contains(Duration.ofSeconds(40));
   }

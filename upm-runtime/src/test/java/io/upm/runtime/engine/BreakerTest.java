@@ -41,7 +41,7 @@ class BreakerTest {
     assertThat(breaker.trip())
         .hasValueSatisfying(trip ->
             assertThat(trip.sentence())
-                .isEqualTo("decide failed in 5 of its last 5 calls; the last time: no idea"));
+                .isEqualTo("decide failed in 5 of its last 5 calls; last error: no idea"));
     assertThat(breaker.tally()).isEqualTo(new Breaker.Tally(19, 9));
   }
 

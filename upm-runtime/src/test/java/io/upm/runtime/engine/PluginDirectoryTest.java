@@ -78,7 +78,8 @@ final class PluginDirectoryTest {
     new ToyZip("toy-fork", "1.0.0").write(zip("fork.zip"));
     try (var plugins = open()) {
       assertThat(plugins.all()).hasSize(1);
-      assertThat(problem(plugins, "fork.zip")).contains("engine toy is served by plugin toy@1.0.0");
+      assertThat(problem(plugins, "fork.zip"))
+          .contains("engine toy is already provided by plugin toy@1.0.0");
     }
   }
 
@@ -156,7 +157,7 @@ final class PluginDirectoryTest {
       assertThat(toy.formerImage(EngineVersion.parse("2.0.0"))).isEqualTo("toy:2.0.0");
       assertThat(toy.formerImage(EngineVersion.parse("1.4.0"))).isEqualTo("mirror/toy:1.4.0");
       assertThatThrownBy(() -> toy.image(EngineVersion.parse("9.0")))
-          .hasMessageContaining("toy 9.0 is not served");
+          .hasMessageContaining("toy 9.0 is not supported");
     }
   }
 

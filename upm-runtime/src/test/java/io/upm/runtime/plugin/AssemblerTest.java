@@ -96,7 +96,7 @@ class AssemblerTest {
                 both().replace("version: 2.1.0", "version: 2.1.0\n    digest: " + wrong), "out"))
         .isInstanceOf(Failure.class)
         .hasMessage(
-            "stone 2.1.0: file://%s is sha256:%s, and its digest in the file allows %s only"
+            "stone 2.1.0: file://%s is sha256:%s, but the file requires %s"
                 .formatted(work.resolve("stone.zip"), zipDigest, wrong));
 
     assertThat(contents(work.resolve("out"))).isEqualTo(before);
@@ -113,8 +113,8 @@ class AssemblerTest {
 
     assertThatThrownBy(() -> assemble(both(), "other", Optional.of(lock)))
         .isInstanceOf(Failure.class)
-        .hasMessageContaining("is sha256:" + zipDigest + ", and was sha256:")
-        .hasMessageEndingWith("when the lock was made");
+        .hasMessageContaining("is sha256:" + zipDigest + ", but the lock file has sha256:")
+        .hasMessageMatching(".*lock file has sha256:[0-9a-f]{64}");
     assertThat(work.resolve("other")).doesNotExist();
   }
 
@@ -134,15 +134,18 @@ class AssemblerTest {
     refuses("{}", "plugins is missing");
     refuses("plugins: [{id: A}]", "plugins[0].id: \"A\" is not allowed: a lower-case letter");
     refuses("plugins: [{id: a, version: x}]", "plugins[0].version: \"x\" is not allowed: such as");
-    refuses("plugins: [{id: a, version: 1.0.0}]", "plugins[0].source is missing: oci://");
+    refuses(
+        "plugins: [{id: a, version: 1.0.0}]",
+        "plugins[0].source is missing: a location that starts with oci://");
     refuses(
         "plugins: [{id: a, version: 1.0.0, source: 'ftp://x'}]",
-        "plugins[0].source: \"ftp://x\" is not allowed: oci://");
-    refuses("plugins: []\npublic: x", "public: there is no such field; there are plugins, publish");
+        "plugins[0].source: \"ftp://x\" is not allowed: a location that starts with oci://");
+    refuses(
+        "plugins: []\npublic: x", "public: there is no such field; known fields: plugins, publish");
     refuses("plugins: []\npublish: x", "publish: \"x\" is not allowed");
     refuses(both() + entry("stone", "2.1.0"), "plugins[2].id: \"stone\" is not allowed");
     refuses("plugins:\n" + entry("gone", "1.0.0"), "gone 1.0.0: there is no file " + work);
-    refuses(both().replace("version: 2.1.0", "version: 2.2.0"), "holds version 2.1.0");
+    refuses(both().replace("version: 2.1.0", "version: 2.2.0"), "contains version 2.1.0");
   }
 
   @Test
@@ -153,7 +156,7 @@ class AssemblerTest {
     assertThatThrownBy(() -> assemble(both(), "precious"))
         .isInstanceOf(Failure.class)
         .hasMessageEndingWith(
-            "holds something that is no assembly: name another folder, or empty it");
+            "is not empty and is not an assembly: choose another directory, or empty it");
 
     assertThat(out.resolve("diary.txt")).hasContent("mine");
   }

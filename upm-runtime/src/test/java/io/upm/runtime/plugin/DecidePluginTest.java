@@ -224,7 +224,7 @@ class DecidePluginTest {
     assertThat(DecidePlugin.decide(with(view, List.of(definition(narrow)))).serve()).isPresent();
     String gone = wide.replace("toyreplications.", "others.");
     assertThat(DecidePlugin.decide(with(view, List.of(definition(gone)))).message())
-        .contains("kind ToyReplication is gone");
+        .contains("kind ToyReplication is removed");
 
     Stages.State.Ready known = (Stages.State.Ready) ready("0.9.0", narrow);
     String digest = known.staged().archive().key().digest();

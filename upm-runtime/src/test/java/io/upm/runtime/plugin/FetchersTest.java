@@ -221,7 +221,7 @@ class FetchersTest {
     try (var web = new WebClient(List.of())) {
       var fetcher = new OciFetcher(web, new Registry(web, Credentials.NONE, Set.of(host)));
       assertThatThrownBy(() -> fetcher.fetch(source, new ByteArrayOutputStream(), UNTOLD))
-          .hasMessageContaining("arrived as sha256:");
+          .hasMessageContaining("was downloaded with digest sha256:");
       assertThatThrownBy(() -> fetcher.fetch(two, new ByteArrayOutputStream(), UNTOLD))
           .isInstanceOf(Refusal.class)
           .hasMessageContaining("exactly one must be a plugin's zip");

@@ -44,7 +44,7 @@ class TckRuleTest {
       assertThatCode(() -> check(policy, proving(LEAST), LEAST)).doesNotThrowAnyException();
       assertThat(refusal(policy, proving(LEAST), ALL))
           .contains(
-              "can do what its TCK report doesn't prove: actions, topology (config, life cyc");
+              "has capabilities that its TCK report doesn't prove: actions, topology (config, life cyc");
     }
   }
 
@@ -66,7 +66,7 @@ class TckRuleTest {
     Refusal refusal =
         catchThrowableOfType(Refusal.class, () -> check(Map.of("us", other), evidence));
     assertThat(refusal.reason()).isEqualTo(Refusal.Reason.NOT_PROVEN);
-    assertThat(refusal.sentence()).contains("is of no key that the runtime trusts");
+    assertThat(refusal.sentence()).contains("matches no key that the runtime trusts");
   }
 
   private static TckEvidence proving(Set<Capability> capabilities) {

@@ -174,14 +174,14 @@ class DecideProvisionTest {
 
     ProvisionDecision decision = DecideProvision.decide(noSecret);
     assertThat(decision.message())
-        .isEqualTo("waits that there is a Secret keys with a value for the key app");
+        .isEqualTo("waiting until there is a Secret keys with a value for the key app");
     assertThat(decision.recheck()).contains(DecideProvision.PAUSE);
     assertThat(ProvisionReport.status(noSecret, decision).waitingFor())
         .extracting("predicate", "unblock")
-        .containsExactly("there is a Secret keys with a value for the key app", "make it");
+        .containsExactly("there is a Secret keys with a value for the key app", "create it");
 
     assertThat(DecideProvision.decide(view(user, NOBODY, "7", NOW)).message())
-        .isEqualTo("waits that a Unit is ready");
+        .isEqualTo("waiting until a Unit is ready");
   }
 
   @Test
@@ -308,13 +308,13 @@ class DecideProvisionTest {
     assertThat(Writer.pick("orders", List.of(ready, other), Optional.of("orders-1")).unit())
         .contains("orders-1");
     assertThat(Writer.pick("orders", List.of(ready, away), Optional.of("orders-1")).awaited())
-        .isEqualTo("Unit orders-1 is ready, which takes the writes");
+        .isEqualTo("the primary, Unit orders-1, is ready");
     assertThat(Writer.pick("orders", List.of(ready, other), Optional.of("")).awaited())
-        .isEqualTo("a Unit of UnitSet orders takes the writes");
+        .isEqualTo("UnitSet orders has a primary");
     assertThat(Writer.pick("orders", List.of(ready, other), Optional.of("outside")).awaited())
-        .isEqualTo("a Unit of UnitSet orders takes the writes, which outside does now");
+        .isEqualTo("a Unit of UnitSet orders is the primary, which is currently outside");
     assertThat(Writer.pick("orders", List.of(ready, other), Optional.empty()).awaited())
-        .isEqualTo("UnitSet orders has a topology, which says which of its Units takes the writes");
+        .isEqualTo("UnitSet orders has a topology, which determines its primary");
     assertThat(Writer.pick("orders", List.of(), Optional.empty()).awaited())
         .isEqualTo("UnitSet orders has a Unit");
   }

@@ -61,7 +61,7 @@ class ProvisionedTest {
     engines.put("orders-2", Optional.empty());
     Provisioned absent = look();
     assertThat(absent.decision().ready()).isTrue();
-    assertThat(absent.decision().message()).endsWith("when its engine runs, also on orders-2");
+    assertThat(absent.decision().message()).endsWith("pending until the engine runs on orders-2");
 
     start("orders-2");
     look();
@@ -165,7 +165,7 @@ class ProvisionedTest {
     Provisioned waiting = look();
     assertThat(waiting.decision().hold()).isEqualTo(Hold.AS_IT_IS);
     assertThat(waiting.decision().message())
-        .isEqualTo("waits that the engine of Unit orders-1 runs");
+        .isEqualTo("waiting until the engine of Unit orders-1 is running");
     calls.clear();
     look();
     look();
