@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Conditions in a status. */
+/** Helpers for status conditions. */
 public final class Conditions {
   public static final String TRUE = "True";
   public static final String FALSE = "False";
@@ -17,10 +17,10 @@ public final class Conditions {
   private Conditions() {}
 
   /**
-   * A condition as it should be.
+   * A condition without its transition time.
    *
    * @param reason in CamelCase
-   * @param message one sentence; says what to do when something has to be done
+   * @param message for the user, with what to do if an action is needed
    */
   public record Wanted(String type, String status, String reason, String message) {
     public static Wanted is(String type, String reason, String message) {
@@ -36,7 +36,7 @@ public final class Conditions {
     }
   }
 
-  /** Exactly the wanted conditions; the time of one changes only with its status. */
+  /** Returns exactly the desired conditions. A transition time changes only with the status. */
   public static List<Condition> merge(
       @Nullable List<Condition> old, List<Wanted> wanted, @Nullable Long generation, Instant now) {
     return wanted.stream()
@@ -66,7 +66,7 @@ public final class Conditions {
     return find(conditions, type).filter(one -> TRUE.equals(one.getStatus())).isPresent();
   }
 
-  /** As Kubernetes writes times: UTC, whole seconds. */
+  /** Formats a time as Kubernetes does, in UTC and whole seconds. */
   public static String time(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }

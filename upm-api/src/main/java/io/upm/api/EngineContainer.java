@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The container of a Unit's template that the engine runs in.
+ * The container in a Unit's template that runs the engine.
  *
- * @param type the engine, which is the container's name
- * @param version engine version as written; empty when nothing says it
- * @param container as in the template
+ * @param type the engine, which is also the container's name
+ * @param version the engine version as written; empty if it isn't specified
+ * @param container the container in the template
  */
 public record EngineContainer(String type, String version, Container container) {
-  /** The one that the annotation names, else the first; empty when the template has none. */
+  /** Returns the container that the annotation names, or else the first. Empty if there is none. */
   public static Optional<EngineContainer> of(Unit unit) {
     List<Container> containers = unit.getSpec().template().spec().getContainers();
     Optional<String> named =
@@ -36,7 +36,7 @@ public record EngineContainer(String type, String version, Container container) 
                 container));
   }
 
-  /** Mount points by volume name, without the Secrets with passwords. */
+  /** Returns the mount paths by volume name, without the Secrets that hold passwords. */
   public SortedMap<String, String> mounts() {
     var mounts = new TreeMap<String, String>();
     for (VolumeMount mount : container.getVolumeMounts()) {
@@ -54,7 +54,7 @@ public record EngineContainer(String type, String version, Container container) 
         .findFirst();
   }
 
-  /** Environment variables with literal values. */
+  /** Returns the environment variables that have literal values. */
   public SortedMap<String, String> settings() {
     var settings = new TreeMap<String, String>();
     for (EnvVar variable : container.getEnv()) {
@@ -70,7 +70,7 @@ public record EngineContainer(String type, String version, Container container) 
     return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(key));
   }
 
-  /** The version in an image's name: what follows the last colon after the last slash. */
+  /** Returns an image's tag, which follows the last colon after the last slash. */
   private static String tag(String image) {
     if (image == null) {
       return "";

@@ -5,16 +5,16 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.Optional;
 
-/** Owner references. */
+/** Helpers for owner references. */
 public final class Owners {
   private Owners() {}
 
-  /** The reference of a child to the object that controls it. */
+  /** Returns a child's reference to its controller. */
   public static OwnerReference controller(HasMetadata owner) {
     return reference(owner).edit().withController(true).withBlockOwnerDeletion(true).build();
   }
 
-  /** The reference of an object that goes with its owner without being controlled by it. */
+  /** Returns a reference to an owner that the object is deleted with, but not controlled by. */
   public static OwnerReference reference(HasMetadata owner) {
     return new OwnerReferenceBuilder()
         .withApiVersion(owner.getApiVersion())

@@ -11,12 +11,12 @@ public final class UnitLabels {
 
   private UnitLabels() {}
 
-  /** UnitSet that a Unit belongs to. */
+  /** Returns the name of the UnitSet that a Unit belongs to. */
   public static Optional<String> set(Unit unit) {
     return label(unit, Names.LABEL_SET);
   }
 
-  /** The mode in {@code spec.topology} of its UnitSet; empty where that has no such field. */
+  /** Returns the mode in {@code spec.topology} of the Unit's set, or empty if that isn't set. */
   public static Optional<String> topologyMode(Unit unit) {
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
     boolean byLabel =
@@ -25,7 +25,7 @@ public final class UnitLabels {
         .filter(_ -> set(unit).isPresent() && !byLabel);
   }
 
-  /** Its number; what its name ends with when it has no label, else 0. */
+  /** Returns the ordinal from the label, or else from the end of the name, or else 0. */
   public static int ordinal(Unit unit) {
     Optional<Integer> labelled = label(unit, Names.LABEL_ORDINAL).flatMap(UnitLabels::number);
     if (labelled.isPresent()) {
@@ -35,12 +35,12 @@ public final class UnitLabels {
     return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
   }
 
-  /** Units of its set. */
+  /** Returns the number of units in the Unit's set. */
   public static int count(Unit unit) {
     return label(unit, Names.LABEL_COUNT).flatMap(UnitLabels::number).orElse(ordinal(unit) + 1);
   }
 
-  /** Version of the plugin that it asks for; empty for the one that serves. */
+  /** Returns the pinned plugin version, or an empty string for the active version. */
   public static String pluginVersion(Unit unit) {
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
     return annotations == null ? "" : annotations.getOrDefault(Names.ANNOTATION_PLUGIN_VERSION, "");

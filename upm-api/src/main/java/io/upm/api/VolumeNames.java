@@ -1,19 +1,19 @@
 package io.upm.api;
 
-/** Names of the volumes in a Pod that the runtime puts there, and their mount points. */
+/** The names and mount paths of the volumes that the runtime adds to a Pod. */
 public final class VolumeNames {
-  /** Secret with the passwords. */
+  /** The Secret with the passwords. */
   public static final String SECRET = "secret";
 
-  /** As in Pods of the former operator. */
+  /** The name of that volume in Pods of the legacy operator. */
   public static final String FORMER_SECRET = "unit-secret";
 
-  /** Secret with the AES key of encrypted passwords. */
+  /** The Secret with the AES key for encrypted passwords. */
   public static final String CIPHER = "cipher";
 
   public static final String CIPHER_PATH = "/etc/upm/cipher";
 
-  /** Secret with the engine's certificate. */
+  /** The Secret with the engine's certificate. */
   public static final String CERTIFICATE = "certificate";
 
   public static final String CERTIFICATE_PATH = "/CERT_MOUNT";
@@ -24,7 +24,9 @@ public final class VolumeNames {
   public static final String AGENT = "upm-agent";
   public static final String AGENT_PATH = "/opt/upm";
 
-  /** Where the init container sees that volume: its own tree is at the other path. */
+  /**
+   * The init container mounts the volume here, because its image has the agent at the usual path.
+   */
   public static final String AGENT_TARGET = "/target";
 
   public static final String RUN = "upm-run";

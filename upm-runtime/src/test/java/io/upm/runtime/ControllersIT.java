@@ -256,7 +256,7 @@ class ControllersIT {
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(scene.condition("db", "Degraded"))
-                .contains("Service \"db-svc\" is there already"));
+                .contains("Service \"db-svc\" already exists"));
     scene.awaitReady("db", 3);
     assertThat(scene.cluster().get(Service.class, "db-svc").getMetadata().getOwnerReferences())
         .isEmpty();

@@ -209,7 +209,9 @@ class DeletionIT {
     assertThat(degraded.getStatus()).isEqualTo("True");
     assertThat(degraded.getReason()).isEqualTo("PluginMissing");
     assertThat(degraded.getMessage())
-        .isEqualTo("no plugin serves \"toy\": install one; the units go on as they are");
+        .isEqualTo(
+            "no plugin is installed for \"toy\": install one; the units keep running"
+                + " unchanged");
   }
 
   private void deletePlugin() {

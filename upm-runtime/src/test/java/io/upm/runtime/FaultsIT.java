@@ -162,7 +162,7 @@ class FaultsIT {
     apply(2, "1.2.3");
 
     String told =
-        "%s \"%s\" is there already".formatted(made.getKind(), made.getMetadata().getName());
+        "%s \"%s\" already exists".formatted(made.getKind(), made.getMetadata().getName());
     await().atMost(FaultScene.SOON).untilAsserted(() -> assertThat(scene.told()).contains(told));
     HasMetadata live = scene.cluster().client().resource(made).get();
     assertThat(live.getMetadata().getUid()).isEqualTo(made.getMetadata().getUid());

@@ -133,8 +133,8 @@ class FormerOperatorIT {
     scene.cluster().applyUnit("solo");
     await()
         .atMost(SOON)
-        .until(
-            () -> scene.condition(Unit.class, "solo", "Ready").equals("the engine serves clients"));
+        .until(() ->
+            scene.condition(Unit.class, "solo", "Ready").equals("the engine is serving clients"));
 
     await().during(QUIET).atMost(SOON).until(() -> version().equals(before));
     String uid = scene.cluster().get(GrpcCall.class, "restored").getMetadata().getUid();

@@ -49,7 +49,7 @@ class LostVolumeIT {
     claim("db-2").delete();
     scene.cluster().apply("db", "spec/version='1.2.4'");
 
-    awaitCondition("db-2", "VolumesKept", "volume claim db-2-data is being deleted");
+    awaitCondition("db-2", "VolumesKept", "PVC db-2-data is being deleted");
     await()
         .atMost(SOON)
         .untilAsserted(() ->
@@ -61,9 +61,15 @@ class LostVolumeIT {
     empty("db-2");
     claim("db-2").edit(live -> held(live, false));
 
-    awaitCondition("db-2", "Ready", "the unit's data: the volume of claim db-2-data is new since ");
+    awaitCondition(
+        "db-2",
+        "Ready",
+        "the unit's data is missing: the volume of PVC db-2-data is new (created ");
     scene.restart();
-    awaitCondition("db-2", "Ready", "the unit's data: the volume of claim db-2-data is new since ");
+    awaitCondition(
+        "db-2",
+        "Ready",
+        "the unit's data is missing: the volume of PVC db-2-data is new (created ");
     assertThat(dataClaim("db-2")).isEqualTo(had);
 
     giveUp("db-2", had);
@@ -99,7 +105,10 @@ class LostVolumeIT {
     scene.cluster().client().resource(scene.cluster().get(Pod.class, "db-0")).delete();
 
     awaitCondition(
-        "db-0", "Ready", "the unit's data: the volume of claim db-0-data had them, and is empty");
+        "db-0",
+        "Ready",
+        "the unit's data is missing: the volume of PVC db-0-data had it before, and"
+            + " is now empty");
     giveUp("db-0", had);
     scene.awaitReady("db", 1);
     await().atMost(SOON).until(() -> dataClaim("db-0").equals(had + "/2"));

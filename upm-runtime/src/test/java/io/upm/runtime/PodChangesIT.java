@@ -130,7 +130,8 @@ class PodChangesIT {
             scene
                 .condition(Unit.class, "db-0", "Updated")
                 .contains("maximum cpu usage per Container is 2"));
-    assertThat(scene.condition(Unit.class, "db-0", "Ready")).isEqualTo("the engine serves clients");
+    assertThat(scene.condition(Unit.class, "db-0", "Ready"))
+        .isEqualTo("the engine is serving clients");
     assertThat(scene.uids()).isEqualTo(before);
 
     scene.cluster().apply("db", SMALL, "spec/units=1");

@@ -184,7 +184,7 @@ class ProjectsIT {
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(message()).contains("is gone: restore it from a backup", name));
+            () -> assertThat(message()).contains("was deleted: restore it from a backup", name));
     assertThat(
             scene.cluster().client().secrets().inNamespace(name).withName("aes-secret-key").get())
         .isNull();
@@ -223,7 +223,9 @@ class ProjectsIT {
 
     client.resource(secret()).delete();
 
-    await().atMost(SOON).untilAsserted(() -> assertThat(message()).contains("is gone: restore it"));
+    await()
+        .atMost(SOON)
+        .untilAsserted(() -> assertThat(message()).contains("was deleted: restore it"));
   }
 
   @Test
@@ -308,7 +310,7 @@ class ProjectsIT {
     await()
         .atMost(SOON)
         .untilAsserted(
-            () -> assertThat(message()).isEqualTo("namespace %s has all it needs".formatted(name)));
+            () -> assertThat(message()).isEqualTo("namespace %s is ready".formatted(name)));
   }
 
   private Project live() {

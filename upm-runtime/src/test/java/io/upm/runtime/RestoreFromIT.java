@@ -56,7 +56,7 @@ class RestoreFromIT {
         .atMost(SOON)
         .untilAsserted(() ->
             assertThat(scene.condition("db", "Ready"))
-                .startsWith("0 of 2 units are ready; db-0: GrpcCall db-0-restore-")
+                .startsWith("0 of 2 units are ready; db-0: waiting for GrpcCall db-0-restore-")
                 .endsWith(" to restore the data: polishes"));
     Map<String, String> calls = calls();
 
@@ -94,7 +94,7 @@ class RestoreFromIT {
         .untilAsserted(() ->
             assertThat(scene.condition("db", "Ready"))
                 .contains(
-                    "could not restore them: there is no such backup",
+                    "failed to restore the data: there is no such backup",
                     "fix spec.restoreFrom of the UnitSet, or delete that GrpcCall"));
     assertStay(calls());
 
@@ -149,7 +149,7 @@ class RestoreFromIT {
         .untilAsserted(() ->
             assertThat(scene.condition("db", "Ready"))
                 .endsWith(
-                    "db-0: Backup nightly, which isn't there; make it, or name another Backup in"
+                    "db-0: Backup nightly doesn't exist; create it, or name another Backup in"
                         + " spec.restoreFrom of the UnitSet"));
 
     scene.cluster().applyUnit("solo-0");
@@ -157,8 +157,9 @@ class RestoreFromIT {
     PretendedOperation copying = awaitOperation("solo-0");
     await()
         .atMost(SOON)
-        .untilAsserted(
-            () -> assertThat(scene.condition("db", "Ready")).contains("the end of Backup nightly"));
+        .untilAsserted(() ->
+            assertThat(scene.condition("db", "Ready"))
+                .contains("waiting for Backup nightly to finish"));
     copying.succeed("it is copied", Map.of("backup", "s3://shelf/copy/"));
 
     PretendedOperation operation = awaitOperation("db-0");

@@ -75,7 +75,7 @@ class SetFieldsIT {
           assertThat(spec.getExternalTrafficPolicy()).isNull();
           assertThat(spec.getPorts().getFirst().getNodePort()).isNull();
         });
-    assertThat(scene.condition("db", "Degraded")).isEqualTo("no help is needed");
+    assertThat(scene.condition("db", "Degraded")).isEqualTo("no action is needed");
     assertThat(service().getMetadata().getUid()).isEqualTo(made.getMetadata().getUid());
   }
 
@@ -213,7 +213,7 @@ class SetFieldsIT {
         .atMost(SOON)
         .untilAsserted(() -> {
           assertThat(scene.condition("db", "Degraded")).contains("needs cert-manager");
-          assertThat(scene.condition("db", "Valid")).contains("no kind PodMonitor");
+          assertThat(scene.condition("db", "Valid")).contains("the CRD PodMonitor");
         });
     String namespace = scene.cluster().namespace();
     try (var kinds = AddOnDefinitions.install(scene.cluster().client())) {
@@ -227,7 +227,7 @@ class SetFieldsIT {
                     "db-0-certmanager-ca", "db-1-certmanager-ca", "db-2-certmanager-ca");
           });
       scene.awaitReady("db", 3);
-      assertThat(scene.condition("db", "Degraded")).isEqualTo("no help is needed");
+      assertThat(scene.condition("db", "Degraded")).isEqualTo("no action is needed");
 
       // Somebody else's hand, a restart, and fewer units.
       scene

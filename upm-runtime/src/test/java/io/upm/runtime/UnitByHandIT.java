@@ -69,7 +69,7 @@ class UnitByHandIT {
         .until(() ->
             scene
                 .condition(Unit.class, "solo", "Ready")
-                .contains("the end of maintenance: nothing is made"));
+                .contains("the Unit is in maintenance, so nothing is created"));
     assertThat(scene.uids()).isEmpty();
 
     patch("{\"spec\":{\"maintenance\":null}}");
@@ -81,8 +81,8 @@ class UnitByHandIT {
   private void awaitServing() {
     await()
         .atMost(SOON)
-        .until(
-            () -> scene.condition(Unit.class, "solo", "Ready").equals("the engine serves clients"));
+        .until(() ->
+            scene.condition(Unit.class, "solo", "Ready").equals("the engine is serving clients"));
   }
 
   private void config(String links) {

@@ -105,7 +105,7 @@ class AgentUpgradeIT {
         .filteredOn(said -> said.contains("Changing: "))
         .singleElement()
         .asString()
-        .contains("the agent is to be that of " + NOWHERE);
+        .contains("upgrading the agent to " + NOWHERE);
     Advised.Line advice = awaitRefusal();
     assertThat(advice.type()).isNotBlank();
     cluster.awaitReady(SET, UNITS);
@@ -128,7 +128,8 @@ class AgentUpgradeIT {
     }
     // The kubelet looks for it again at once when a Pod is changed.
     Advised.shell("kubectl -n %s annotate pods --all image=there".formatted(cluster.namespace), "");
-    return new Advised(cluster).await(SET, Advised.remedy("AGENT_IMAGE", "it can't be put there"));
+    return new Advised(cluster)
+        .await(SET, Advised.remedy("AGENT_IMAGE", "the installation failed"));
   }
 
   /** Some more than there are. */

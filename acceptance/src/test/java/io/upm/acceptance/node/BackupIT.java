@@ -154,7 +154,8 @@ class BackupIT {
         () ->
             String.valueOf(
                     Cluster.at(cluster.find("Unit", UNIT).orElseThrow(), "status", "waitingFor"))
-                .contains("the unit's data: the volume of claim kept-0-data is new since "));
+                .contains(
+                    "the unit's data is missing: the volume of PVC kept-0-data is new (created "));
 
     calls.run("lost", UNIT, "restore", "store", source());
 

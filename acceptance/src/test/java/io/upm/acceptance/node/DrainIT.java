@@ -60,7 +60,7 @@ class DrainIT {
               "--timeout=4m",
               "--pod-selector=unit-operator/unitset.name=" + SET);
 
-      assertThat(told).contains(source + " takes the writes");
+      assertThat(told).contains(source + " is the primary");
       assertThat(set.source()).isNotEqualTo(source);
       int drained = writer.acknowledgedSoFar();
       cluster.await("rows after the drain", () -> writer.acknowledgedSoFar() > drained + 50);

@@ -91,7 +91,7 @@ class NewPluginIT {
     Advised.shell("upm plugin remove my-engine --orphan", "");
     cluster.await("no plugin", () -> plugins.withName("my-engine").get() == null);
 
-    assertThat(upm.await(SET, Advised.remedy("INSTALL", "no plugin serves")).type())
+    assertThat(upm.await(SET, Advised.remedy("INSTALL", "no plugin is installed for")).type())
         .contains("--source");
     Advised.shell(
         "upm plugin install my-engine %s --source '%s' --image 12=upm.local/base:bookworm"

@@ -67,7 +67,7 @@ class PostgresStandbysIT {
           .contains("failover", "switchover");
       assertThat(cluster.list("FailoverRecord"))
           .map(record -> String.valueOf(Cluster.at(record, "spec", "message")))
-          .noneMatch(message -> message.startsWith("went over into switchover"));
+          .noneMatch(message -> message.startsWith("superseded by switchover"));
     }
   }
 

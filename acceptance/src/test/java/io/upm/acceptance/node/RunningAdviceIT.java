@@ -69,7 +69,7 @@ class RunningAdviceIT {
 
     set.change("{\"pause\": true, \"parameters\": {\"databases\": 2}}");
     upm.await(set.name(), remedy("RESUME", "")).type();
-    upm.await(set.name(), remedy("PARAMETERS", "last good configuration"))
+    upm.await(set.name(), remedy("PARAMETERS", "last valid configuration"))
         .edit("s/databases: 2/databases: 8/");
     upm.await(set.name(), remedy("RESTART_SET", "databases needs a restart")).type("unitset/");
     assertThat(upm.awaitWell(set.name())).doesNotContain("paused");
@@ -81,7 +81,7 @@ class RunningAdviceIT {
     set.ask("CONFIG", "SET", "hz", "30");
     set.change(
         "{\"storages\": [{\"name\": \"data\", \"mountPath\": \"/DATA_MOUNT\", \"size\": \"2Gi\"}]}");
-    upm.await(set.name(), remedy("FIXED_SIZE", "does not allow volumes to grow"))
+    upm.await(set.name(), remedy("FIXED_SIZE", "does not allow volume expansion"))
         .edit("s/size: 2Gi/size: 1Gi/");
     upm.await(set.name(), remedy("DRIFT", "Drifted")).edit("s/hz: 20/hz: 30/");
     upm.awaitWell(set.name());
@@ -169,15 +169,15 @@ class RunningAdviceIT {
         {"extraVolume": [{"volumeMountPath": "/x",
           "volume": {"name": "x", "persistentVolumeClaim": {"claimName": "absent"}}}]}
         """);
-    cluster.await("the roll-out is halted", () -> isHaltedForLong(set, "pair-1"));
-    upm.await(set.name(), remedy("REVERT", "the roll-out is halted"))
+    cluster.await("the rollout is halted", () -> isHaltedForLong(set, "pair-1"));
+    upm.await(set.name(), remedy("REVERT", "the rollout is halted"))
         .edit("/^  extraVolume:/,/^    volumeMountPath:/d");
     upm.awaitWell(set.name());
 
     Advised.shell("upm switchover pair --to pair-1 -n " + cluster.namespace, "");
     Advised.shell("upm fence pair-0 -n " + cluster.namespace, "");
     set.change("{\"units\": 1}");
-    Advised.Line advice = upm.await(set.name(), remedy("SWITCHOVER", "pair-1 takes the writes"));
+    Advised.Line advice = upm.await(set.name(), remedy("SWITCHOVER", "pair-1 is the primary"));
     Advised.shell("upm unfence pair-0 -n " + cluster.namespace, "");
     // The set hands the writes over by itself now, and the command is not to race with it.
     cluster.await("pair-1 is removed", () -> cluster.find("Unit", "pair-1").isEmpty());

@@ -84,7 +84,7 @@ final class FailoverRecordsIT extends TopologyScene {
     awaitReady("demo");
     assertThat(upm("topology", "demo"))
         .contains("ToyReplication demo  Ready, epoch 2")
-        .contains("demo-1 takes writes")
+        .contains("demo-1 is the primary")
         .endsWith("exit 0");
   }
 

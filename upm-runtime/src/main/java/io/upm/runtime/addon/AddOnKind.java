@@ -2,7 +2,7 @@ package io.upm.runtime.addon;
 
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 
-/** A resource kind of another product. */
+/** A kind that an optional add-on, such as cert-manager, provides. */
 public enum AddOnKind {
   ISSUER("cert-manager.io", "v1", "Issuer", "issuers"),
   CERTIFICATE("cert-manager.io", "v1", "Certificate", "certificates"),
@@ -32,7 +32,6 @@ public enum AddOnKind {
     return plural;
   }
 
-  /** Name of its CustomResourceDefinition. */
   String definition() {
     return plural + "." + group;
   }

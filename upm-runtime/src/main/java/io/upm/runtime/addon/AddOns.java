@@ -19,9 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Objects of kinds that may not be there. A kind that is there is watched, for objects with one
- * label; one that is wanted and not there is waited for, without asking again and again; for one
- * that nobody wants there is no request after the first.
+ * Watches objects of add-on kinds, whose CRDs may not be installed.
+ *
+ * <p>For an installed kind, the objects with one label are watched. If a kind is needed and
+ * missing, its CRD is watched instead of polled. A missing kind that nobody needs causes no request
+ * after the first.
  */
 public final class AddOns {
   private static final Logger LOG = LoggerFactory.getLogger(AddOns.class);
@@ -30,11 +32,11 @@ public final class AddOns {
   private final Map<AddOnKind, WatchedKind> kinds = new EnumMap<>(AddOnKind.class);
 
   /**
-   * What can be told to somebody who waits.
+   * What to watch, and whom to notify.
    *
-   * @param label label of the objects that are watched
-   * @param changed told of an object that changed
-   * @param arrived told when a kind is there
+   * @param label the label of the objects to watch
+   * @param onChange called with an object that has changed
+   * @param onCrdInstalled called when a kind becomes available
    */
   public record Interest(String label, Consumer<HasMetadata> changed, Runnable arrived) {}
 
@@ -42,7 +44,7 @@ public final class AddOns {
     this.client = client;
   }
 
-  /** Looks which kinds are there, and watches those. */
+  /** Discovers which kinds are installed, and starts watching those. */
   public void open(Interest interest) {
     for (AddOnKind kind : AddOnKind.values()) {
       kinds.put(kind, new WatchedKind(client, kind, interest));
@@ -55,10 +57,10 @@ public final class AddOns {
               .filter(kind -> present.contains(kind.plural()))
               .forEach(kind -> watched(kind).startNow());
         });
-    LOG.info("kinds of other products: {}", available());
+    LOG.info("installed add-on kinds: {}", available());
   }
 
-  /** Those that can be used now. */
+  /** Returns the kinds that can be used now. */
   public Set<AddOnKind> available() {
     return kinds.entrySet().stream()
         .filter(entry -> entry.getValue().isAvailable())
@@ -66,19 +68,19 @@ public final class AddOns {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Has kinds waited for that aren't there. */
+  /** Watches for the CRDs of these kinds, if they aren't installed. */
   public void await(Collection<AddOnKind> wanted) {
     wanted.forEach(kind -> watched(kind).await());
   }
 
-  /** Objects that an object controls. */
+  /** Returns the add-on objects that an owner controls. */
   public List<GenericKubernetesResource> of(HasMetadata owner) {
     return in(owner.getMetadata().getNamespace()).stream()
         .filter(object -> Owners.controls(owner, object))
         .toList();
   }
 
-  /** Objects of a namespace. */
+  /** Returns the add-on objects in a namespace. */
   public List<GenericKubernetesResource> in(String namespace) {
     return kinds.values().stream().flatMap(kind -> kind.in(namespace)).toList();
   }
@@ -86,7 +88,7 @@ public final class AddOns {
   private WatchedKind watched(AddOnKind kind) {
     WatchedKind watched = kinds.get(kind);
     if (watched == null) {
-      throw new IllegalStateException("nobody has looked yet which kinds are there");
+      throw new IllegalStateException("the add-on kinds have not been discovered yet");
     }
     return watched;
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One kind of another product: not there, waited for, or watched. */
+/** One add-on kind. Either its objects are watched, or its CRD is watched for, or neither. */
 final class WatchedKind {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedKind.class);
   private static final long PATIENCE_SECONDS = 10;
@@ -44,7 +44,7 @@ final class WatchedKind {
     return informer == null ? Stream.empty() : Indexes.in(informer, namespace).stream();
   }
 
-  /** Watches its objects, and returns when all that there are have been seen. */
+  /** Starts watching the objects, and waits until the informer has synced or a timeout passes. */
   void startNow() {
     CompletionStage<Void> seen = start().start();
     try {
@@ -57,12 +57,12 @@ final class WatchedKind {
     }
   }
 
-  /** Watches for its definition, once; does nothing when its objects are watched. */
+  /** Starts watching for the CRD, unless that or the objects are already watched. */
   void await() {
     starting.lock();
     try {
       if (objects == null && arrival == null) {
-        LOG.info("waiting for kind {} ({})", kind.kind(), kind.apiVersion());
+        LOG.info("waiting for the CRD of {} ({})", kind.kind(), kind.apiVersion());
         SharedIndexInformer<CustomResourceDefinition> informer =
             client
                 .apiextensions()
@@ -88,7 +88,7 @@ final class WatchedKind {
             .withLabel(interest.label())
             .runnableInformer(0);
     informer.exceptionHandler((started, failure) -> {
-      LOG.warn("watching {} failed and is tried again: {}", kind.kind(), failure.getMessage());
+      LOG.warn("the watch of {} failed and will be retried: {}", kind.kind(), failure.getMessage());
       return true;
     });
     informer.addEventHandler(new Change());
@@ -96,12 +96,12 @@ final class WatchedKind {
     return informer;
   }
 
-  /** Its definition is there: nobody has to wait for it any longer. */
+  /** Switches from watching the CRD to watching the objects. */
   private void arrived() {
     starting.lock();
     try {
       if (objects == null) {
-        LOG.info("kind {} ({}) is there", kind.kind(), kind.apiVersion());
+        LOG.info("the CRD of {} ({}) is installed", kind.kind(), kind.apiVersion());
         start().start().thenRun(interest.arrived());
         if (arrival != null) {
           arrival.stop();
@@ -126,13 +126,13 @@ final class WatchedKind {
 
     @Override
     public void onDelete(CustomResourceDefinition definition, boolean unknown) {
-      // It was never used.
+      // The CRD was deleted before it was ever used.
     }
 
     private void look(CustomResourceDefinition definition) {
       boolean established =
           definition.getStatus() != null
-              // There is a status before there are conditions in it.
+              // A new CRD has a status before it has conditions.
               && definition.getStatus().getConditions() != null
               && definition.getStatus().getConditions().stream()
                   .anyMatch(

@@ -1,3 +1,3 @@
-/** Kinds of other products, which may be installed beside UPM or not. */
+/** Watches the kinds of optional add-ons: cert-manager and the Prometheus operator. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.addon;

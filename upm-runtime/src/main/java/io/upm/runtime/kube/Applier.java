@@ -14,16 +14,16 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-side apply under one field manager, with force. An object is written when its hash differs
- * from the one that was applied last, which the object itself carries, or when somebody took over
- * one of its fields; else not.
+ * Applies objects by forced server-side apply under one field manager. An object is only written if
+ * its hash differs from the last applied one, which it has as an annotation, or if another manager
+ * has taken over one of its fields.
  */
 public final class Applier {
   static final String ANNOTATION_HASH = "unit-operator/applied-hash";
 
   /**
-   * No object ever has this version. An apply that asks for it therefore makes what isn't there,
-   * and is refused as a conflict where anything of that name is.
+   * No object ever has this resource version. An apply with it therefore creates a missing object,
+   * and fails with a conflict if one of that name exists.
    */
   private static final String OF_NOTHING = "1";
 
@@ -33,11 +33,14 @@ public final class Applier {
   private final KubernetesClient client;
   private final String fieldManager;
 
-  /** Looks at objects are many, and changes of who owns what in them are few. */
+  /**
+   * Caches ownership checks, because reconciliations are frequent and field ownership rarely
+   * changes.
+   */
   private final AtomicReferenceArray<@Nullable Covered> checked =
       new AtomicReferenceArray<>(REMEMBERED);
 
-  /** That the fields of what has this hash were found among those that are owned in an object. */
+  /** Records that this manager owns all fields of the desired object with this hash. */
   private record Covered(String uid, String hash, OwnedFields owned) {
     int slot() {
       return Math.floorMod(uid.hashCode(), REMEMBERED);
@@ -50,13 +53,13 @@ public final class Applier {
   }
 
   /**
-   * Sees to it that an object is as desired.
+   * Ensures that an object is as desired.
    *
-   * @param desired only what this manager wants, without status
-   * @param known the object in the informer's cache; null when it isn't there: it is made then,
-   *     unless the API server has one that the cache doesn't know
-   * @return whether something was written
-   * @throws ForeignObjectException when the object belongs to another controller
+   * @param desired only the fields that this manager sets, without status
+   * @param cached the object in the informer's cache. If null, the object is created, unless the
+   *     API server has one that the cache lacks
+   * @return whether anything was written
+   * @throws ForeignObjectException if the object belongs to another controller
    */
   public <T extends HasMetadata> boolean apply(T desired, @Nullable T known) {
     if (known == null && create(desired)) {
@@ -67,9 +70,9 @@ public final class Applier {
   }
 
   /**
-   * Makes an object, in one request.
+   * Creates an object with a single request.
    *
-   * @return false when there is one of that name, which is left as it is
+   * @return false if one of that name exists, which is left unchanged
    */
   public boolean create(HasMetadata desired) {
     Map<String, String> annotations = desired.getMetadata().getAnnotations();
@@ -90,9 +93,9 @@ public final class Applier {
   }
 
   /**
-   * As {@link #apply}, for an object that was looked up on the API server.
+   * Like {@link #apply}, for an object that was read from the API server.
    *
-   * @param live the object; empty when there is none
+   * @param live the object; empty if it doesn't exist
    */
   public <T extends HasMetadata> boolean applyTo(T desired, Optional<T> live) {
     if (live.isPresent() && !sameController(desired, live.get())) {
@@ -108,9 +111,9 @@ public final class Applier {
   }
 
   /**
-   * The object of the desired one's name, as the API server has it.
+   * Reads the object with the desired one's name from the API server.
    *
-   * @throws ForeignObjectException when it belongs to another controller
+   * @throws ForeignObjectException if it belongs to another controller
    */
   public <T extends HasMetadata> Optional<T> find(T desired) {
     Optional<T> live = Optional.ofNullable(client.resource(desired).get());
@@ -120,7 +123,10 @@ public final class Applier {
     return live;
   }
 
-  /** Whether an object is desired as it was applied last, whatever was made of that. */
+  /**
+   * Whether the desired object equals the one that was last applied, ignoring later changes by
+   * others.
+   */
   public static boolean isAsBefore(HasMetadata desired, HasMetadata live) {
     Map<String, String> annotations = live.getMetadata().getAnnotations();
     return annotations != null && Canonical.hash(desired).equals(annotations.get(ANNOTATION_HASH));
@@ -166,7 +172,7 @@ public final class Applier {
     desired.getMetadata().setAnnotations(stamped);
   }
 
-  /** An object that is desired without a controller may be taken over from nobody. */
+  /** A desired object without a controller matches any live object. */
   private static boolean sameController(HasMetadata desired, HasMetadata live) {
     Optional<String> wanted = Owners.controllerOf(desired).map(OwnerReference::getUid);
     return wanted.isEmpty() || wanted.equals(Owners.controllerOf(live).map(OwnerReference::getUid));

@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes that may be refused. What a user can do something about is collected as sentences, so that
- * one refused object doesn't stop the others; what only time heals is thrown and tried again.
+ * Runs writes that Kubernetes may refuse. A refusal that a user can fix is collected as a message,
+ * so that one refused object doesn't block the others. A transient failure is thrown, and the
+ * reconciliation is retried.
  */
 public final class Attempts {
-  /** Bad request, forbidden (quota, policy), unprocessable. */
+  /** Bad Request, Forbidden (by a quota or policy) and Unprocessable Entity. */
   private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
   private final List<String> failures = new ArrayList<>();
 
   /**
-   * Tries a write.
+   * Attempts a write.
    *
-   * @param what the object, as in {@code volume claim "db-0-data"}
+   * @param description the object, such as {@code the PVC "db-0-data"}
    */
   public void run(String what, Runnable write) {
     try {
@@ -33,7 +34,7 @@ public final class Attempts {
     }
   }
 
-  /** One sentence for each write that was refused. */
+  /** Returns a sentence for each write that was refused. */
   public List<String> failures() {
     return List.copyOf(failures);
   }

@@ -12,8 +12,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * One text for one meaning: properties and map keys sorted, nothing written for what is not set. So
- * equal objects have equal hashes, whatever version of a library wrote them.
+ * Serializes objects to canonical JSON, with sorted keys and without unset fields. Equal objects
+ * therefore have equal hashes, whichever library version created them.
  */
 public final class Canonical {
   private static final JsonMapper MAPPER =
@@ -27,20 +27,20 @@ public final class Canonical {
 
   private Canonical() {}
 
-  /** The object as a JSON tree. */
+  /** Converts an object to a JSON tree. */
   public static JsonNode tree(Object object) {
     return MAPPER.valueToTree(object);
   }
 
-  /** Lower-case hexadecimal SHA-256 over the object's text. */
+  /** Returns the SHA-256 of the object's JSON, in lower-case hexadecimal. */
   public static String hash(Object object) {
     try {
       byte[] text = MAPPER.writeValueAsString(object).getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("not a JSON object: " + object.getClass(), e);
+      throw new IllegalArgumentException("can't serialize to JSON: " + object.getClass(), e);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("this JDK has no SHA-256", e);
     }
   }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;
 
-/** Which changes of an object are a user's. */
+/** Filters for informers' update events. */
 public final class Changes {
   private Changes() {}
 

@@ -8,9 +8,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Domain of the cluster's own names, below which all Services are. */
+/** Detects the cluster's DNS domain, which is the suffix of all Service names. */
 public final class ClusterDomain {
-  /** That of nearly all clusters. */
+  /** The domain of nearly all clusters. */
   public static final String USUAL = "cluster.local";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterDomain.class);
@@ -18,17 +18,17 @@ public final class ClusterDomain {
 
   private ClusterDomain() {}
 
-  /** As Kubernetes told this process's container; the usual one outside of a cluster. */
+  /** Reads the domain from this container's resolv.conf. Returns the default outside a cluster. */
   public static String here() {
     try {
       return of(Files.readAllLines(Path.of("/etc/resolv.conf")));
     } catch (IOException e) {
-      LOG.debug("it isn't known where names are looked up", e);
+      LOG.debug("can't read /etc/resolv.conf, so the default cluster domain is used", e);
       return USUAL;
     }
   }
 
-  /** By the search list, in which the kubelet puts {@code svc.DOMAIN}. */
+  /** Finds the domain in the search list, to which the kubelet adds {@code svc.DOMAIN}. */
   static String of(List<String> resolverConfiguration) {
     return resolverConfiguration.stream()
         .map(String::strip)

@@ -9,27 +9,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Objects of one kind that are on their way to Ready. When they are very many, their steps would be
- * most of the API server's work, and hold all of them up. So a status is written only of one that
- * stands still, which is what a user has to know of.
+ * Throttles the status writes of objects of one kind that aren't ready yet. When very many start at
+ * once, their progress updates would be most of the API server's load and slow all of them down. So
+ * status is then only written for an object that is stalled, which is what a user needs to know.
  */
 final class Crowd {
-  /** More than this many are one. */
+  /** Throttling starts when more objects than this aren't ready. */
   static final int SIZE = 50;
 
   static final Duration STILL = Duration.ofSeconds(30);
 
-  /** For one that moves and never arrives. */
+  /** The maximum delay for an object that keeps changing and never becomes ready. */
   static final Duration AT_MOST = Duration.ofMinutes(2);
 
   private final Map<String, Way> ways = new HashMap<>();
 
   /**
-   * What is unwritten of an object.
+   * The unwritten progress of an object.
    *
-   * @param began since when
-   * @param reasons a hash of its conditions, without their times and messages
-   * @param moved when those last changed
+   * @param pendingSince since when its status is unwritten
+   * @param reasons a hash of its conditions' reasons
+   * @param lastChange when those last changed
    */
   private record Way(Instant began, int reasons, Instant moved) {
     Instant due() {
@@ -39,10 +39,10 @@ final class Crowd {
     }
   }
 
-  /** How long a step of an object is left unwritten; empty when it is written as usual. */
+  /** Returns how long to delay an object's status write, or empty if it isn't throttled. */
   synchronized Optional<Duration> pause(String uid, List<Condition> conditions, Instant now) {
     int reasons = conditions.stream().map(Condition::getReason).toList().hashCode();
-    // Those that were deleted, or are again as their status says.
+    // Drop objects that were deleted, or that match their written status again.
     ways.values().removeIf(way -> way.moved().plus(AT_MOST).isBefore(now));
     Way way =
         ways.merge(

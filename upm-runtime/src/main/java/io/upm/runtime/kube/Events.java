@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Kubernetes Events: one for each transition, none when nothing changed. */
+/** Publishes Kubernetes Events, one for each transition of a condition. */
 public final class Events {
   private static final Logger LOG = LoggerFactory.getLogger(Events.class);
 
@@ -38,7 +38,10 @@ public final class Events {
   /** Conditions whose good value is "False". */
   private static final Set<String> NEGATIVE = Set.of(ConditionTypes.DEGRADED, "Failed");
 
-  /** Reasons that everything new goes through: trouble only to what was good before. */
+  /**
+   * The reasons that every new object passes through. They are only a problem if it was healthy
+   * before.
+   */
   private static final Set<String> ON_THE_WAY =
       Set.of(
           "NoPod",
@@ -55,10 +58,10 @@ public final class Events {
   private final String instance;
 
   /**
-   * Events of one controller.
+   * Creates a publisher for one controller.
    *
-   * @param controller its name
-   * @param instance name of this process
+   * @param controller the controller's name
+   * @param instance the name of this process
    */
   public Events(KubernetesClient client, String controller, String instance) {
     this.client = client;
@@ -67,17 +70,17 @@ public final class Events {
   }
 
   /**
-   * What is told in an Event.
+   * The content of an Event.
    *
-   * @param warning whether somebody should look
+   * @param warning whether its type is Warning rather than Normal
    */
   public record Note(boolean warning, String reason, String message) {}
 
   /**
-   * What is worth an Event about a change of conditions. The first look at an object is no
-   * transition, unless something is wrong with it.
+   * Returns the Events for a change of conditions. An object's first status is no transition,
+   * unless it shows a problem.
    *
-   * @param told types that are told about
+   * @param eventTypes the condition types that cause Events
    */
   public static List<Note> transitions(
       @Nullable List<Condition> before, List<Condition> after, Set<String> told) {
@@ -113,25 +116,25 @@ public final class Events {
     return Conditions.find(before, type).filter(last -> good.equals(last.getStatus())).isPresent();
   }
 
-  /** Then that it is Ready says this as well. */
+  /** Such a condition needs no Event of its own when the object becomes ready. */
   private static boolean wasOnTheWay(@Nullable List<Condition> before, String type) {
     return Conditions.find(before, type)
         .filter(last -> ON_THE_WAY.contains(last.getReason()))
         .isPresent();
   }
 
-  /** Publishes notes about an object. A failure is logged; it is no reason to fail anything. */
+  /** Publishes Events about an object. A failure is only logged. */
   public void publish(HasMetadata about, List<Note> notes, Instant now) {
     for (Note note : notes) {
       try {
         client.resource(event(about, note, now)).create();
       } catch (KubernetesClientException e) {
-        LOG.debug("event {} of {} was not accepted", note.reason(), about.getMetadata(), e);
+        LOG.debug("can't publish event {} for {}", note.reason(), about.getMetadata(), e);
       }
     }
   }
 
-  /** Cuts a message to the length of a note, between two characters. */
+  /** Truncates a message to the limit of an Event, without splitting a character. */
   static String truncate(String message) {
     CharBuffer text = CharBuffer.wrap(message);
     StandardCharsets.UTF_8
@@ -141,7 +144,7 @@ public final class Events {
     return message.substring(0, text.position());
   }
 
-  /** Kubernetes wants Events about objects without a namespace there. */
+  /** Kubernetes expects Events about cluster-scoped objects in the default namespace. */
   private static String home(HasMetadata about) {
     String namespace = about.getMetadata().getNamespace();
     return namespace == null ? "default" : namespace;

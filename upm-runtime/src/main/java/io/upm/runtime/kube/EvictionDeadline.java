@@ -7,11 +7,13 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 
-/** By when a Pod is evicted though it still takes the writes; an annotation of the Pod. */
+/**
+ * Reads the Pod annotation that says when its eviction is allowed even if it is still the primary.
+ */
 public final class EvictionDeadline {
   private EvictionDeadline() {}
 
-  /** Empty when nobody wanted to evict it, or what stands there is no time. */
+  /** Returns empty if no eviction was delayed, or the annotation is malformed. */
   public static Optional<Instant> of(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
     if (annotations == null || !annotations.containsKey(Names.ANNOTATION_EVICTION)) {

@@ -14,22 +14,26 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What belongs to unit-operator, which had the same resource kinds before UPM. Its databases run on
- * without it. Were one of its Pods replaced, clients would be cut off, and an engine whose volume
- * is laid out otherwise would begin without data. So nothing of it is changed, whoever runs
- * meanwhile; its status isn't written either, as that operator would write it back, time and again.
+ * Recognizes objects of unit-operator, which used the same CRDs before UPM.
+ *
+ * <p>Its databases keep running without it. Replacing one of their Pods would cut off clients, and
+ * an engine with a different volume layout would start without data. So UPM changes nothing about
+ * these objects, whether or not that operator is running. It doesn't write their status either,
+ * because that operator would keep overwriting it.
  */
 public final class FormerOperator {
-  /** It reaches a database through a container of this name, so each of its Pods has one. */
+  /**
+   * That operator reaches a database through a container of this name, so all its Pods have one.
+   */
   private static final String AGENT = "unit-agent";
 
-  /** Its webhook puts them on every UnitSet, before there are Units. */
+  /** Its webhook puts such finalizers on every UnitSet, before any Unit exists. */
   private static final String FINALIZERS = "unit-operator/";
 
-  /** Objects of which it was told, by uid. */
+  /** The UIDs of the objects that already got their Event. */
   private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-  /** Whether that operator made a Unit, or is meant to run it. */
+  /** Whether that operator created a Unit, or is meant to run it. */
   public static boolean runs(Unit unit) {
     return unit.getSpec() != null
         && unit.getSpec().template() != null
@@ -37,9 +41,9 @@ public final class FormerOperator {
   }
 
   /**
-   * Whether that operator runs a UnitSet.
+   * Whether that operator manages a UnitSet.
    *
-   * @param units those that the set controls
+   * @param units the Units that the set controls
    */
   public static boolean runs(UnitSet set, Collection<Unit> units) {
     return units.isEmpty()
@@ -47,21 +51,21 @@ public final class FormerOperator {
         : units.stream().anyMatch(FormerOperator::runs);
   }
 
-  /** Whether UPM has looked after it: only UPM tells whether a spec is valid. */
+  /** Only UPM writes the condition {@code Valid}. */
   private static boolean isKnown(UnitSet set) {
     return set.getStatus() != null
         && Conditions.find(set.getStatus().conditions(), ConditionTypes.VALID).isPresent();
   }
 
-  /** Whether its webhook saw an object. */
+  /** Whether that operator's webhook has processed an object. */
   public static boolean isMarked(HasMetadata object) {
     return object.getMetadata().getFinalizers().stream()
         .anyMatch(one -> one.startsWith(FINALIZERS));
   }
 
   /**
-   * Whether it has begun what a call says. It writes no phase; what was begun already, such as a
-   * restore, must never be done again.
+   * Whether that operator has started a call. It writes no phase. A call that was started, such as
+   * a restore, must never run again.
    */
   public static boolean hasBegun(GrpcCall call) {
     return call.getStatus() != null
@@ -69,15 +73,15 @@ public final class FormerOperator {
         && call.getStatus().startTime() != null;
   }
 
-  /** What is to be told of an object that is left alone; empty when that was done. */
+  /** Returns the Event for an object that is left alone, only the first time. */
   public Optional<Note> note(HasMetadata object) {
     return told.add(object.getMetadata().getUid())
         ? Optional.of(
             new Note(
                 false,
                 "LeftAlone",
-                "unit-operator runs this database, so UPM changes nothing about it: docs/migrate.md"
-                    + " says how to move its data"))
+                "unit-operator manages this database, so UPM changes nothing about it: see"
+                    + " docs/migrate.md for how to move its data"))
         : Optional.empty();
   }
 

@@ -7,19 +7,20 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import java.time.Duration;
 
 /**
- * An object that was deleted while it was looked at, or that is to go with its namespace: nothing
- * failed, and nothing is left to do. One that was changed meanwhile is looked at again.
+ * Handles a reconciliation that failed because its object was deleted or its namespace is
+ * terminating. That is no error, and there is nothing left to do. An object that was changed
+ * concurrently is reconciled again.
  */
 public final class Gone {
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
 
-  /** Until what was changed is seen here, too. */
+  /** Gives the informer time to see the concurrent change. */
   private static final Duration SOON = Duration.ofMillis(300);
 
   private Gone() {}
 
-  /** Whether Kubernetes makes nothing more in a namespace, because it is being deleted. */
+  /** Whether Kubernetes refused to create an object because its namespace is being deleted. */
   public static boolean isWithNamespace(KubernetesClientException refusal) {
     StatusDetails details = refusal.getStatus() == null ? null : refusal.getStatus().getDetails();
     return details != null
@@ -28,8 +29,8 @@ public final class Gone {
   }
 
   /**
-   * No retry when the object or its namespace goes, another look when the object was changed, and
-   * what is usual for any other failure.
+   * Returns no retry if the object or its namespace is being deleted, a reschedule after a
+   * conflict, and the default handling for any other failure.
    */
   public static <P extends HasMetadata> ErrorStatusUpdateControl<P> orRetry(
       P object, Exception failure) {

@@ -6,13 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns errors into exceptions: JOSDK catches only exceptions, and after an error it would take the
- * object for under way for ever.
+ * Wraps an {@link Error} in an exception. JOSDK catches only exceptions, and after an error it
+ * would consider the object's reconciliation to be running forever.
  */
 public final class Guard {
   private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
 
-  /** Exit code, as that of Java's own option for it. */
+  /** The same exit code as {@code -XX:+ExitOnOutOfMemoryError} uses. */
   private static final int OUT_OF_MEMORY = 3;
 
   private Guard() {}
@@ -35,8 +35,8 @@ public final class Guard {
   }
 
   /**
-   * Has the process end when one of its own threads runs out of memory: what that left half-done
-   * nobody knows, and the kubelet starts it again. Calls of plugins are contained before this.
+   * Halts the process when one of its own threads runs out of memory. Its state is then unknown,
+   * and the kubelet restarts it. Errors in plugin calls are caught before they get here.
    */
   public static void endProcessWithoutMemory() {
     Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
@@ -47,12 +47,12 @@ public final class Guard {
       if (before != null) {
         before.uncaughtException(thread, failure);
       } else {
-        LOG.error("thread {} ended", thread.getName(), failure);
+        LOG.error("thread {} died of an uncaught exception", thread.getName(), failure);
       }
     });
   }
 
-  /** Nothing that needs memory, and no shutdown hooks: they need some, too. */
+  /** Allocates nothing, and skips the shutdown hooks, which need memory too. */
   private static void end() {
     Runtime.getRuntime().halt(OUT_OF_MEMORY);
   }

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Labels that an object hands on to what is made for it. Tools that apply manifests mark what is
- * theirs with labels, and some delete what has their mark and stands in no manifest: a volume claim
- * that got the mark of its UnitSet, for example, and with it the data.
+ * Decides which labels an object propagates to its children. GitOps tools label the objects that
+ * they manage, and some prune every labelled object that is in no manifest. A PVC that inherited
+ * such a label from its UnitSet would be deleted, with its data.
  */
 public final class HandedOn {
-  /** Prefixes of keys that only such tools use; what is below them counts as well. */
+  /** The key prefixes that only such tools use. Their subdomains count too. */
   private static final List<String> TOOLS =
       List.of(
           "addonmanager.kubernetes.io",
@@ -35,15 +35,15 @@ public final class HandedOn {
           "werf.io");
 
   /**
-   * Keys that such tools share with everybody. They leave alone what has an owner, and users select
-   * Pods and Services by them.
+   * Keys that such tools share with everyone else. The tools don't prune objects that have an
+   * owner, and users select Pods and Services by these keys.
    */
   private static final Set<String> SHARED =
       Set.of("app.kubernetes.io/instance", "app.kubernetes.io/managed-by");
 
   private HandedOn() {}
 
-  /** What an object that refers to its owner gets. */
+  /** Returns the labels for a child that has an owner reference. */
   public static SortedMap<String, String> toOwned(@Nullable Map<String, String> labels) {
     var handedOn = new TreeMap<String, String>();
     if (labels != null) {
@@ -53,14 +53,14 @@ public final class HandedOn {
     return handedOn;
   }
 
-  /** What an object gets that outlives the one it was made for. */
+  /** Returns the labels for a child that outlives the object that it was created for. */
   public static SortedMap<String, String> toLasting(@Nullable Map<String, String> labels) {
     SortedMap<String, String> handedOn = toOwned(labels);
     handedOn.keySet().removeAll(SHARED);
     return handedOn;
   }
 
-  /** Whether the key of a label or an annotation is about the object it stands on, for a tool. */
+  /** Whether a label or annotation key belongs to a GitOps tool. */
   public static boolean isMark(String key) {
     int end = key.indexOf('/');
     String prefix = end < 0 ? "" : key.substring(0, end);

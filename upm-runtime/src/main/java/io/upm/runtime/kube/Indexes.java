@@ -5,18 +5,18 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.fabric8.kubernetes.client.informers.cache.Indexer;
 import java.util.List;
 
-/** What informers know, by namespace. */
+/** Reads informer caches by namespace. */
 public final class Indexes {
   private Indexes() {}
 
-  /** Objects of a namespace. */
+  /** Returns the cached objects of a namespace. */
   public static <T> List<T> in(SharedIndexInformer<T> informer, String namespace) {
     return in(informer.getIndexer(), namespace);
   }
 
   /**
-   * The same. An object that changes is taken out of its index for a moment, which fabric8 does up
-   * to 7.6 under the index's own lock (its issue 7265): whoever doesn't wait for that may miss it.
+   * Up to 7.6, fabric8 briefly removes an updated object from its index, while holding the
+   * indexer's lock (its issue 7265). A reader that doesn't take that lock may miss the object.
    */
   static <T> List<T> in(Indexer<T> indexer, String namespace) {
     synchronized (indexer) {

@@ -3,11 +3,13 @@ package io.upm.runtime.kube;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
-/** The runtime's client of the API server: what it reads for a fleet's caches takes little room. */
+/**
+ * Builds the runtime's Kubernetes client, which deserializes objects compactly for large caches.
+ */
 public final class LeanClient {
   private LeanClient() {}
 
-  /** A client that connects as its surroundings say, if nothing else is set. */
+  /** Returns a builder that takes its configuration from the environment by default. */
   public static KubernetesClientBuilder builder() {
     var mapper = new ObjectMapper().registerModule(new SharedValues());
     return new KubernetesClientBuilder().withKubernetesSerialization(new LeanSerialization(mapper));

@@ -14,17 +14,17 @@ import io.upm.api.UnitSet;
 import java.util.function.Supplier;
 
 /**
- * Copies for reconcilers of what is in the caches. Spec and status of the runtime's own kinds are
- * records that nobody changes, so copies share them; only the metadata is copied. JOSDK's own
- * cloner writes each object as JSON and reads it again, at every look.
+ * Clones cached objects for reconcilers. The spec and status of UPM's own kinds are immutable
+ * records, so only the metadata is copied. JOSDK's default cloner does a JSON round trip for every
+ * reconciliation.
  */
 public final class LeanCloner implements Cloner {
   private final KubernetesSerialization others;
 
   /**
-   * A cloner.
+   * Creates a cloner.
    *
-   * @param others copies what is not one of the runtime's own kinds
+   * @param fallback clones objects of all other kinds
    */
   public LeanCloner(KubernetesSerialization others) {
     this.others = others;

@@ -27,12 +27,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a watch tells as what it is, at once. The client's own way is a tree first, then for
- * kinds of ours a generic object, and the object from that; and to know the kinds it loads the
- * classes of all that Kubernetes has.
+ * Deserializes watch events directly to their target class. The client's default parses a tree
+ * first, then a generic object for UPM's kinds, and only then the target. It also loads the classes
+ * of all Kubernetes kinds to identify them.
  */
 final class LeanSerialization extends KubernetesSerialization {
-  /** The many; the client makes what it wants from a generic object of any other. */
+  /** The numerous kinds. The client converts any other kind from a generic object. */
   private static final List<Class<? extends HasMetadata>> WATCHED =
       List.of(
           UnitSet.class,
@@ -57,7 +57,7 @@ final class LeanSerialization extends KubernetesSerialization {
     for (Class<? extends HasMetadata> type : WATCHED) {
       classes.put(new Kind(HasMetadata.getApiVersion(type), HasMetadata.getKind(type)), type);
     }
-    // Why a watch ends; not an object.
+    // A Status explains why a watch ends, and is not a watched object.
     classes.put(new Kind("v1", "Status"), Status.class);
   }
 
@@ -81,11 +81,11 @@ final class LeanSerialization extends KubernetesSerialization {
       }
       return event;
     } catch (IOException e) {
-      throw new UncheckedIOException("what a watch told", e);
+      throw new UncheckedIOException("can't parse a watch event", e);
     }
   }
 
-  /** By a look ahead: kind and version are the first that is written of an object. */
+  /** Peeks at the event's object, whose first fields are its kind and API version. */
   private Class<? extends KubernetesResource> classOfObject(String text) throws IOException {
     String version = null;
     String kind = null;

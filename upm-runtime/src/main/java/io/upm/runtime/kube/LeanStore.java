@@ -13,16 +13,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an informer keeps of its objects: all but who owns which fields of their status, which
- * nobody asks for. The kubelet writes most of a Pod's, and it is a map for each field of each
- * object. What several informers see is kept once; so nobody may change what comes from a cache.
+ * An informer store that saves memory. It drops the managed fields of the status subresource, which
+ * nothing reads and which take a map for each field of each object. An object that several
+ * informers see is stored once, so cached objects must never be modified.
  */
 public final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> {
   private static final String STATUS = "status";
 
   private static final int SLOTS = 1 << 13;
 
-  /** What was kept last, by uid: bounded, and holding nothing. */
+  /**
+   * The most recently stored objects by UID hash. The table is bounded and holds weak references.
+   */
   private static final AtomicReferenceArray<@Nullable WeakReference<HasMetadata>> LAST =
       new AtomicReferenceArray<>(SLOTS);
 
@@ -34,18 +36,18 @@ public final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> {
   }
 
   /**
-   * The store for a kind that is watched in these namespaces, none standing for all of them; null,
-   * for one that keeps everything, where they are several. Each of those has an informer of its
-   * own, JOSDK gives all of them the same store, and each would drop from it what isn't its own.
+   * Returns the store for a kind that is watched in these namespaces, where none means all. Returns
+   * null, which selects the default store, for several namespaces. JOSDK runs an informer for each
+   * of them with the same store, and each would remove the others' objects.
    */
   public static <T extends HasMetadata> @Nullable LeanStore<T> of(Set<String> namespaces) {
     return of(namespaces, item -> {});
   }
 
   /**
-   * The same for a kind of which still less is kept.
+   * Returns a store that trims its objects further.
    *
-   * @param trimmer takes from an object what nobody reads
+   * @param trimmer removes the fields that nothing reads
    */
   public static <T extends HasMetadata> @Nullable LeanStore<T> of(
       Set<String> namespaces, Consumer<T> trimmer) {
@@ -62,7 +64,9 @@ public final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> {
     return super.put(key, once(item));
   }
 
-  /** The same object for all who watch the same: Units are watched for themselves and for sets. */
+  /**
+   * Shares one instance between informers. Both the Unit and the UnitSet controller watch Units.
+   */
   @SuppressWarnings("unchecked") // of the same class
   private static <T extends HasMetadata> T once(T item) {
     @Nullable String uid = item.getMetadata().getUid();

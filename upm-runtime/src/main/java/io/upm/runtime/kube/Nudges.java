@@ -11,7 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Lets what is not a Kubernetes object ask for a look at one. Safe before the controller runs. */
+/**
+ * Triggers reconciliations for events from outside Kubernetes. Safe before the controller starts.
+ */
 public final class Nudges<P extends HasMetadata> {
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
@@ -19,7 +21,7 @@ public final class Nudges<P extends HasMetadata> {
   private final Source<P> source;
 
   /**
-   * Also tells of an object as of one that was added: JOSDK hears nothing else of an unknown one.
+   * Can also report an object as added, because JOSDK ignores other events for an unknown object.
    */
   private static final class Source<P extends HasMetadata> extends SimpleInboundEventSource<P> {
     Source(String name) {
@@ -43,7 +45,7 @@ public final class Nudges<P extends HasMetadata> {
     return source;
   }
 
-  /** Asks for a look; does nothing while the controller doesn't run, since it starts with one. */
+  /** Does nothing before the controller starts, because it then reconciles every object anyway. */
   public void nudge(String namespace, String name) {
     nudge(new ResourceID(name, namespace));
   }
@@ -53,9 +55,9 @@ public final class Nudges<P extends HasMetadata> {
   }
 
   /**
-   * To be called when a look is told that its object was deleted. Another one that was made of its
-   * name before that look ends is forgotten with it by JOSDK (5.2, with a look at all events), so
-   * that one is told of a moment later.
+   * Call this when a reconciliation handles a deletion. If the object is recreated before that
+   * reconciliation ends, JOSDK (5.2, triggered on all events) forgets the new object too. This
+   * reports it as added shortly afterwards.
    */
   public void afterDeletion(P deleted, Context<P> context) {
     ResourceID id = ResourceID.fromResource(deleted);
@@ -63,7 +65,7 @@ public final class Nudges<P extends HasMetadata> {
     LATER.execute(() -> cache.get(id).ifPresent(source::add));
   }
 
-  /** As {@link #nudge(String, String)}; also for an object without a namespace. */
+  /** Like {@link #requestReconcile(String, String)}, and also works for cluster-scoped objects. */
   public void nudge(ResourceID id) {
     if (source.isRunning()) {
       source.propagateEvent(id);

@@ -12,11 +12,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which fields of a live object a field manager owns, read from {@code metadata.managedFields}.
- * Only paths are compared, never values: values come back defaulted and normalised by the API
- * server.
+ * The fields of a live object that a field manager owns, from {@code metadata.managedFields}. Only
+ * paths are compared, because the API server defaults and normalizes values.
  *
- * @param fields in the form of {@code fieldsV1}
+ * @param fields the fields in {@code fieldsV1} format
  */
 record OwnedFields(Map<String, ?> fields) {
   static final OwnedFields NONE = new OwnedFields(Map.of());
@@ -26,9 +25,9 @@ record OwnedFields(Map<String, ?> fields) {
   private static final Set<String> UNOWNED_METADATA = Set.of("name", "namespace");
 
   /**
-   * What a manager owns in an object.
+   * Returns the fields that a manager owns in an object.
    *
-   * @param operation {@code Apply} for server-side apply, else {@code Update}
+   * @param operation {@code Apply} for server-side apply, otherwise {@code Update}
    */
   static Optional<OwnedFields> of(HasMetadata live, String manager, String operation) {
     return live.getMetadata().getManagedFields().stream()
@@ -40,7 +39,7 @@ record OwnedFields(Map<String, ?> fields) {
         .map(fields -> new OwnedFields(fields.getAdditionalProperties()));
   }
 
-  /** Whether every field of the desired object is among the owned ones. */
+  /** Whether the manager owns every field of the desired object. */
   boolean cover(JsonNode desired) {
     return cover(fields, desired);
   }
@@ -62,7 +61,7 @@ record OwnedFields(Map<String, ?> fields) {
     return true;
   }
 
-  /** Keys of a map such as {@code metadata.labels} that are among the owned ones. */
+  /** Returns the owned keys of a map such as {@code metadata.labels}. */
   Set<String> keys(String... path) {
     Map<String, ?> map = fields;
     for (String name : path) {
@@ -77,7 +76,7 @@ record OwnedFields(Map<String, ?> fields) {
     return keys;
   }
 
-  /** What is owned below a field; null when the field isn't owned. */
+  /** Returns the owned fields under a field, or null if the field isn't owned. */
   @SuppressWarnings("unchecked") // fieldsV1 is nothing but maps
   private static @Nullable Map<String, ?> below(Map<String, ?> owned, String field) {
     return (Map<String, ?>) owned.get("f:" + field);
@@ -127,7 +126,7 @@ record OwnedFields(Map<String, ?> fields) {
     return false;
   }
 
-  /** A part of the key that is not in the desired element was defaulted by the API server. */
+  /** A part of the key that the desired element lacks was defaulted by the API server. */
   private static boolean sameKey(JsonNode key, JsonNode desired) {
     return key.properties().stream()
         .allMatch(part ->
@@ -139,7 +138,7 @@ record OwnedFields(Map<String, ?> fields) {
     try {
       return MAPPER.readTree(json);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("path in managedFields: " + json, e);
+      throw new IllegalArgumentException("malformed path in managedFields: " + json, e);
     }
   }
 }

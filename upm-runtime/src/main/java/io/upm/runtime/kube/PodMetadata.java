@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Labels and annotations of a running Pod. A Pod can't be applied again as a whole, since its spec
- * can't change; what the manager set before and no longer wants is found in the managed fields.
- * Labels of others, such as those of a topology, stay.
+ * Updates the labels and annotations of a running Pod. A Pod can't be applied again as a whole,
+ * because its spec is immutable. The managed fields show which keys this manager set before and has
+ * to remove. Labels of other managers, such as a topology's, are kept.
  */
 public final class PodMetadata {
   private PodMetadata() {}
 
   /**
-   * JSON merge patch that brings labels and annotations up to date; empty when they are.
+   * Returns the JSON merge patch that updates labels and annotations, or empty if none is needed.
    *
-   * @param manager field manager that the Pod was created and patched under
+   * @param manager the field manager that created and patched the Pod
    */
   public static Optional<String> patch(Pod live, Pod desired, String manager) {
     OwnedFields owned = OwnedFields.of(live, manager, "Update").orElse(OwnedFields.NONE);

@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which keys of Secrets have a value; the values themselves are not kept. Secrets are read one by
- * one, never watched, so that the runtime needs no right to see them all. Who names one is looked
- * at many times, so what was read stays good for a while.
+ * Reads which keys of a Secret have a value, without keeping the values. Secrets are fetched by
+ * name and never watched, so the runtime needs no permission to see all of them. Results are
+ * cached, because the objects that refer to a Secret are reconciled often.
  */
 public final class SecretKeys {
-  /** For whom may lack something: shorter than the pause after which it is looked at again. */
+  /** For an object that may be missing a key. This is shorter than its retry interval. */
   public static final Duration BRIEF = Duration.ofSeconds(4);
 
-  /** For whom nothing was lacking. */
+  /** For an object that had all its keys. */
   public static final Duration LONG = Duration.ofMinutes(1);
 
   private static final int MANY = 1024;
@@ -28,11 +28,11 @@ public final class SecretKeys {
   private record Name(String namespace, String name) {}
 
   /**
-   * What was read.
+   * The keys of a Secret.
    *
-   * @param names keys that have a value
-   * @param encrypted those whose value is no text, but may be an encrypted password
-   * @param version another one for each change of the Secret
+   * @param names the keys that have a value
+   * @param encrypted the keys whose value is binary and may be an encrypted password
+   * @param version changes whenever the Secret does
    */
   public record Keys(Set<String> names, Set<String> encrypted, String version) {
     public Keys {
@@ -55,9 +55,9 @@ public final class SecretKeys {
   }
 
   /**
-   * The keys; empty when there is no such Secret, or can't be one.
+   * Returns the keys, or empty if the Secret doesn't exist or its name is invalid.
    *
-   * @param good how long what was read is good enough
+   * @param maxAge how old a cached result may be
    */
   public Optional<Keys> of(String namespace, String name, Duration good) {
     var secret = new Name(namespace, name);

@@ -4,15 +4,15 @@ import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Names;
 
-/** Which of our kinds the API server knows: Helm upgrades no CRDs. */
+/** Checks which of UPM's kinds the API server serves, because Helm doesn't upgrade CRDs. */
 public final class ServedKinds {
   private ServedKinds() {}
 
   /**
-   * Whether it knows one.
+   * Whether the API server serves a kind.
    *
-   * @param version of our group
-   * @param plural name of the kind in paths
+   * @param version the API version in UPM's group
+   * @param plural the kind's plural name
    */
   public static boolean has(KubernetesClient client, String version, String plural) {
     APIResourceList kinds = client.getApiResources(Names.GROUP + "/" + version);

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What users keep in ConfigMaps. Pure; what can't be read says nothing. */
+/** Parses the ports and parameters in users' ConfigMaps. Malformed ports are ignored. Pure. */
 public final class SharedConfig {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final YAMLMapper YAML = new YAMLMapper();
 
   private SharedConfig() {}
 
-  /** Port numbers by name out of the key {@code <type>_ports}. */
+  /** Returns the port numbers by name, from the key {@code <type>_ports}. */
   public static SortedMap<String, Integer> ports(Map<String, String> data, String type) {
     var ports = new TreeMap<String, Integer>();
     String text = data.get(type.replace('-', '_') + "_ports");
@@ -37,8 +37,8 @@ public final class SharedConfig {
   }
 
   /**
-   * Parameter values: each key that is a name of its own, and the YAML under the key of the
-   * engine's type, where sections such as {@code server:} are looked through.
+   * Returns the parameter values. The key that is named after the engine holds YAML, whose sections
+   * (such as {@code server:}) are flattened. Every other key is a parameter of its own.
    */
   public static SortedMap<String, JsonNode> parameters(Map<String, String> data, String type) {
     var values = new TreeMap<String, JsonNode>();

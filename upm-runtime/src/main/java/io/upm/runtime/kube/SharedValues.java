@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads equal values as one. The objects of a fleet are much alike: the same labels, images and
- * paths, and the same fields owned by the same managers, of which there is a map for each field of
- * each object. Most of what caches would hold is copies of the same.
+ * A Jackson module that interns equal values. The objects of a fleet have the same labels, images,
+ * paths and managed fields, and the latter take a map for each field of each object. Without
+ * interning, most of a cache would be duplicates.
  */
 public final class SharedValues extends SimpleModule {
   private static final long serialVersionUID = 1L;
 
-  /** Longer texts are seldom equal, and cost most to compare. */
+  /** Longer strings are rarely equal, and cost the most to compare. */
   private static final int LONGEST = 128;
 
   public SharedValues() {
@@ -31,9 +31,7 @@ public final class SharedValues extends SimpleModule {
     addDeserializer(FieldsV1.class, new Fields());
   }
 
-  /**
-   * The last of the values that fell on each slot: bounded, and seldom wrong about what is common.
-   */
+  /** A bounded pool that keeps the last value for each hash slot, which is usually a common one. */
   private static final class Pool<T> {
     private static final int SLOTS = 1 << 13;
 
@@ -95,7 +93,7 @@ public final class SharedValues extends SimpleModule {
       return fields;
     }
 
-    /** Of nothing but maps, the innermost ones empty. */
+    /** Parses a tree that consists only of maps, with empty maps as leaves. */
     private Map<String, Object> map(JsonParser parser) throws IOException {
       var map = new HashMap<String, Object>();
       if (parser.currentToken() == JsonToken.START_OBJECT) {

@@ -19,21 +19,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Writes a status when it changed, and tells the transitions in it. Becoming and ceasing to be
- * Ready is written at once; the many small steps on the way there are not each worth a write.
+ * Writes an object's status when it has changed, and publishes its transitions as Events. A change
+ * to or from Ready is written immediately. Progress updates in between are rate-limited.
  */
 public final class StatusWriter<S, R extends CustomResource<?, S>> {
   private static final String READY = ConditionTypes.READY;
 
-  /** Shortest time between two writes about an object that isn't Ready. */
+  /** The minimum time between two writes for an object that isn't ready. */
   private static final Duration ON_THE_WAY = Duration.ofSeconds(3);
 
-  /** And so much longer for each other one that isn't either: a fleet is told of less often. */
+  /** Added for every other object that isn't ready, so a starting fleet is updated less often. */
   private static final Duration EACH_OTHER = Duration.ofMillis(500);
 
   private static final Duration AT_MOST = Duration.ofSeconds(30);
 
-  /** What was written longer ago is seen by everybody, and counts no more among the others. */
+  /** An older write has reached all caches, and no longer counts towards the interval. */
   private static final Duration RECENT = Duration.ofMinutes(1);
 
   private final Events events;
@@ -49,20 +49,20 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   private enum Manner {
     USUAL,
     EXACT,
-    /** Steps wait in a crowd; the first status doesn't. */
+    /** Progress updates are throttled, but an object's first status isn't. */
     CROWDED,
     CROWDED_FROM_THE_START
   }
 
-  /** The last write of an object's status: when, a hash of what, and whether that was Ready. */
+  /** The last status write of an object: its time, the status's hash, and whether it was ready. */
   private record Written(Instant at, int hash, boolean ready) {}
 
   /**
-   * A writer for one kind.
+   * Creates a writer for one kind.
    *
-   * @param maker makes an empty resource
-   * @param conditions finds the conditions in a status
-   * @param told condition types whose transitions are Events
+   * @param factory creates an empty resource
+   * @param conditions returns the conditions in a status
+   * @param eventTypes the condition types whose transitions are published as Events
    */
   public StatusWriter(
       Events events,
@@ -80,9 +80,9 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   }
 
   /**
-   * A writer for a kind whose objects are at their end in another way than by being Ready.
+   * Creates a writer for a kind whose final state isn't the condition Ready.
    *
-   * @param settled whether a status is one that is written at once
+   * @param settled whether a status is final, and is written immediately
    */
   public StatusWriter(
       Events events,
@@ -112,18 +112,18 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   }
 
   /**
-   * As this, for a status that its controller goes by: it is written only to the object that was
-   * looked at, as it was then. Otherwise what became of one that is deleted meanwhile would be said
-   * of the next of its name, as a status has no uid that the API server would compare.
+   * Returns a writer that only writes to the resource version that was reconciled. Use it if the
+   * controller's decisions depend on the status. A status patch has no UID for the API server to
+   * check, so the status of a deleted object could otherwise land on a new one of the same name.
    */
   public StatusWriter<S, R> exact() {
     return new StatusWriter<>(events, clock, maker, conditions, told, settled, Manner.EXACT);
   }
 
   /**
-   * As this, for a kind of which hundreds are made at a time: see {@link Crowd}.
+   * Returns a writer for a kind that is created by the hundred: see {@link StatusThrottle}.
    *
-   * @param first whether an object's first status may wait, too
+   * @param includingFirst whether an object's first status may be delayed too
    */
   public StatusWriter<S, R> inCrowds(boolean first) {
     return new StatusWriter<>(
@@ -137,15 +137,17 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   }
 
   /**
-   * What JOSDK is to do about the status of a resource.
+   * Returns the JOSDK control that writes the status, if a write is due.
    *
-   * @param recheck when the resource is to be looked at again, whatever happens
+   * @param recheck when to reconcile the resource again without an event
    */
   public UpdateControl<R> write(R live, S status, Optional<Duration> recheck) {
     return write(live, status, recheck, true);
   }
 
-  /** As {@link #write}, of what somebody waits for: steps on the way are written, too. */
+  /**
+   * Like {@link #write}, but never delays a progress update. Use it if someone is waiting for it.
+   */
   public UpdateControl<R> writeAtOnce(R live, S status, Optional<Duration> recheck) {
     return write(live, status, recheck, false);
   }
@@ -175,7 +177,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
     return again(UpdateControl.patchStatus(fresh(live, status)), recheck);
   }
 
-  /** As {@link #write}, about a look that failed and is repeated. */
+  /** Like {@link #write}, for a reconciliation that failed and will be retried. */
   public ErrorStatusUpdateControl<R> writeFailure(R live, S status) {
     return write(live, status, Optional.empty())
         .getResource()
@@ -184,8 +186,8 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   }
 
   /**
-   * Whether something else than this was written last. JOSDK doesn't keep what it has written, so
-   * an object may be seen as it was before: what then seems to be there already would stay unsaid.
+   * Whether the last write was a different status. JOSDK doesn't cache its own writes, so the live
+   * object may be stale, and a status that seems unchanged would then never be written.
    */
   private boolean isBehind(R live, S status) {
     Written last = written.get(live.getMetadata().getUid());
@@ -208,7 +210,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
         .filter(_ -> last != null || manner == Manner.CROWDED_FROM_THE_START);
   }
 
-  /** How long to wait with a write that tells but of a step on the way. */
+  /** Returns how long to delay a write that only reports progress. */
   private Optional<Duration> pause(R live, S last, S next, Instant now) {
     if (isReady(last) || isReady(next)) {
       return Optional.empty();
@@ -231,7 +233,7 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   }
 
   private R fresh(R live, S status) {
-    // A fresh object: what is patched must hold nothing but what this controller owns.
+    // Use a new object, because the patch must contain only what this controller owns.
     R fresh = maker.get();
     fresh.getMetadata().setName(live.getMetadata().getName());
     fresh.getMetadata().setNamespace(live.getMetadata().getNamespace());

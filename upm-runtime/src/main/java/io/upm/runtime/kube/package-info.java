@@ -1,3 +1,3 @@
-/** Kubernetes: applying, conditions, events. */
+/** Kubernetes helpers for reconcilers: server-side apply, status, Events and compact caches. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.kube;

@@ -23,18 +23,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the lease when it is free, and renews it. Not fabric8's elector: that compares the clocks
- * of two nodes, for which a short lease leaves no room, and goes by its own duration instead of the
- * holder's, so two could lead while a release or a setting is changed.
+ * Elects the leader among the runtime's replicas: acquires the Lease when it is free, and renews
+ * it.
+ *
+ * <p>The elector of fabric8 isn't used, for two reasons. It compares the clocks of two nodes, for
+ * which a short lease leaves no margin. It also uses its own lease duration instead of the
+ * holder's, so two processes could lead during an upgrade or a change of that setting.
  */
 public final class Election implements AutoCloseable {
-  /** Name of the Lease. */
+  /** The name of the Lease. */
   public static final String LEASE = "upm-runtime";
 
   private static final Logger LOG = LoggerFactory.getLogger(Election.class);
   private static final int CONFLICT = 409;
 
-  /** So many times in the time of one lease: renewed, read by a standby, the clock looked at. */
+  /**
+   * How often in one lease duration the leader renews, a standby reads, and the expiry is checked.
+   */
   static final int RENEWALS = 5;
 
   private static final int READS = 10;
@@ -53,7 +58,7 @@ public final class Election implements AutoCloseable {
   private final ExecutorService requests =
       Executors.newCachedThreadPool(Thread.ofPlatform().name("lease-request").daemon().factory());
 
-  /** Who is told may take its time. */
+  /** Listeners run on their own thread, so they can't delay a renewal. */
   private final ExecutorService news =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("lease-news").factory());
 
@@ -66,9 +71,9 @@ public final class Election implements AutoCloseable {
   private String trouble = "";
 
   /**
-   * An election that this process takes part in from {@link #start}.
+   * Creates an election that this process joins with {@link #start}.
    *
-   * @param instance name of this process among its replicas
+   * @param instance the name of this process among its replicas
    */
   public Election(KubernetesClient client, String namespace, String instance, Term term) {
     this(
@@ -88,10 +93,10 @@ public final class Election implements AutoCloseable {
   }
 
   /**
-   * Returns at once.
+   * Joins the election in the background.
    *
-   * @param onLeader told each new leader's name, which is this process's once at most; empty for
-   *     nobody
+   * @param onLeader called with each new leader's name, or an empty string for none. It gets this
+   *     process's own name at most once
    */
   public void start(Consumer<String> onLeader) {
     long often = term.lease().dividedBy(LOOKS).toNanos();
@@ -99,7 +104,10 @@ public final class Election implements AutoCloseable {
     thread = Thread.ofPlatform().name("lease").daemon().start(() -> run(onLeader));
   }
 
-  /** After all work has ended. The lease runs out, or is given back by whoever sees the end. */
+  /**
+   * Call this after all work has stopped. The lease expires, or is released by whoever sees this
+   * process exit.
+   */
   @Override
   public void close() {
     closed = true;
@@ -129,7 +137,7 @@ public final class Election implements AutoCloseable {
     }
   }
 
-  /** Returns when the next one is due. */
+  /** Reads, acquires or renews the lease, and returns when the next round is due. */
   private long turn() throws InterruptedException {
     long began = term.now();
     long read = term.lease().dividedBy(READS).toNanos();
@@ -155,7 +163,7 @@ public final class Election implements AutoCloseable {
     return vacancy.left(lease, term.now()).toNanos();
   }
 
-  /** Only the lease as it was seen is changed, so of two that try one fails. */
+  /** The write is conditional on the resource version, so only one of two candidates succeeds. */
   private void hold(@Nullable Lease lease) throws InterruptedException {
     if (won && lease != null && isLost(lease)) {
       term.end("the lease is lost: another process has taken it");
@@ -165,7 +173,7 @@ public final class Election implements AutoCloseable {
     held = written.lease();
     transitions = written.lease().getSpec().getLeaseTransitions();
     if (!won && term.now() - written.sent() > Term.acting(written.duration()).toNanos()) {
-      // Too late to act on. It stands by until a renewal is answered in time.
+      // The answer came too late to act on. Stay a standby until a renewal is answered in time.
       return;
     }
     term.renewed(written.sent(), written.duration());
@@ -174,7 +182,7 @@ public final class Election implements AutoCloseable {
     trouble = "";
   }
 
-  /** Also when the one who took it has given it back since. */
+  /** The lease is also lost if another process took it and has released it since. */
   private boolean isLost(Lease lease) {
     String holder = Vacancy.holder(lease);
     return holder.isEmpty()
@@ -187,7 +195,10 @@ public final class Election implements AutoCloseable {
     return failure instanceof KubernetesClientException e && e.getCode() == CONFLICT;
   }
 
-  /** The client's own timer may be held up by the retry of a write, which waits for this answer. */
+  /**
+   * Uses its own timeout, because the client's timer may be blocked by the retry of a write that
+   * waits for this answer.
+   */
   private @Nullable Lease read() throws InterruptedException {
     Callable<@Nullable Lease> request = store::read;
     Future<@Nullable Lease> answer = requests.submit(request);
@@ -197,7 +208,7 @@ public final class Election implements AutoCloseable {
     } catch (ExecutionException e) {
       throw KubernetesClientException.launderThrowable(e.getCause());
     } catch (TimeoutException e) {
-      throw new KubernetesClientException("the API server does not answer in time", e);
+      throw new KubernetesClientException("the API server did not answer in time", e);
     } finally {
       answer.cancel(true);
     }
@@ -217,7 +228,7 @@ public final class Election implements AutoCloseable {
     return next.withSpec(spec).editOrNewMetadata().withName(LEASE).endMetadata().build();
   }
 
-  /** The same trouble is told once. */
+  /** Logs a repeated error only once. */
   private void failed(RuntimeException failure) {
     if (closed || isConflict(failure)) {
       return;

@@ -114,7 +114,7 @@ final class LeaseWriter {
         } else if (term.now() - deadline >= 0) {
           throw conflict != null
               ? conflict
-              : new KubernetesClientException("the API server does not answer in time");
+              : new KubernetesClientException("the API server did not answer in time");
         } else if (conflict == null && term.now() - lastSent >= interval) {
           send();
         }

@@ -13,12 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * For how long a leader may act. A short lease often runs late, when the API server is slow. So a
- * leader first pauses: whatever would change something waits until the lease is renewed. It ends
- * only if that takes long, if another one leads, or if a step is under way, which can't be paused.
+ * Limits how long a leader may act, so that two runtimes never act at the same time.
+ *
+ * <p>A short lease is often renewed late when the API server is slow. So a leader first pauses:
+ * everything that would change something waits until the lease is renewed. The term ends only if
+ * that takes too long, if another process has become the leader, or if a step is running, because a
+ * step can't be paused.
  */
 public final class Term {
-  /** How long a lease lasts unless the chart says otherwise. */
+  /** The lease duration unless the chart sets another. */
   public static final Duration USUAL_LEASE = Duration.ofSeconds(5);
 
   private static final Logger LOG = LoggerFactory.getLogger(Term.class);
@@ -38,7 +41,7 @@ public final class Term {
   private volatile Grant grant;
   private int steps;
 
-  /** No other process leads for that long after the request was sent. */
+  /** No other process can lead for this duration after the request was sent. */
   private record Grant(long sent, Duration duration) {
     long actsUntil() {
       return sent + acting(duration).toNanos();
@@ -49,18 +52,18 @@ public final class Term {
     }
   }
 
-  /** Something that changes a database, and goes on by itself once it has begun. */
+  /** A change to a database that can't be paused once it has started. */
   public interface Step extends AutoCloseable {
     @Override
     void close();
   }
 
   /**
-   * The term of a process that stands by.
+   * Creates the term of a standby.
    *
    * @param lease how long after a renewal another process may lead, unless the API server is slow
-   * @param nanos a clock that nobody sets, as {@link System#nanoTime}
-   * @param over told once why this process must never act again
+   * @param nanos a monotonic clock, such as {@link System#nanoTime}
+   * @param onEnd called once, with the reason why this process must never act again
    */
   public Term(Duration lease, LongSupplier nanos, Consumer<String> over) {
     this.lease = lease;
@@ -69,13 +72,16 @@ public final class Term {
     this.grant = new Grant(0, lease);
   }
 
-  /** That of a process which ends at once: an orderly end would do what the next leader does. */
+  /**
+   * Creates a term that halts the process when it ends. A graceful shutdown could conflict with the
+   * next leader.
+   */
   public static Term ofProcess(Duration lease) {
     return new Term(
         lease,
         System::nanoTime,
         why -> {
-          LOG.error("this process ends: {}", why);
+          LOG.error("this process is exiting: {}", why);
           Runtime.getRuntime().halt(1);
         });
   }
@@ -84,7 +90,7 @@ public final class Term {
     return state == State.LEADS;
   }
 
-  /** Has a client's writes wait while this leader pauses, but for those that renew the lease. */
+  /** Makes a client's writes wait while this leader is paused, except for renewals of the lease. */
   public void guard(HttpClient.Builder client) {
     client.addOrReplaceInterceptor(
         "term",
@@ -100,9 +106,9 @@ public final class Term {
   }
 
   /**
-   * Waits while this leader pauses, which is for twice the lease at most.
+   * Waits while this leader is paused, which is at most twice the lease duration.
    *
-   * @throws IllegalStateException when the term is over
+   * @throws IllegalStateException if the term has ended
    */
   public void await() {
     if (state != State.OVER && !pauses()) {
@@ -114,14 +120,14 @@ public final class Term {
         changed.awaitUninterruptibly();
       }
       if (state == State.OVER) {
-        throw new IllegalStateException("this process leads no more");
+        throw new IllegalStateException("this process is no longer the leader");
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /** Begins a step, when that is allowed: as {@link #await}. */
+  /** Waits like {@link #awaitActive}, and then registers a running step. */
   public Step step() {
     lock.lock();
     try {
@@ -137,7 +143,7 @@ public final class Term {
     return lease;
   }
 
-  /** The rest of the lease is for a request on its way, and for a late look at the clock. */
+  /** The rest of the lease is a margin for requests in flight, and for a late expiry check. */
   static Duration acting(Duration duration) {
     return duration.multipliedBy(4).dividedBy(5);
   }
@@ -147,8 +153,8 @@ public final class Term {
   }
 
   /**
-   * A renewal is about to be sent. It may be applied though no answer comes, so one that shortens
-   * the lease counts at once.
+   * Called before a renewal is sent. It may be applied without an answer, so a renewal that
+   * shortens the lease takes effect immediately.
    */
   void requested(long sent, Duration duration) {
     var next = new Grant(sent, duration);
@@ -160,15 +166,15 @@ public final class Term {
   }
 
   /**
-   * The lease is this process's.
+   * Called when this process has acquired or renewed the lease.
    *
-   * @param sent when it was asked for: it lasts from then, however late the answer came
-   * @param duration as it is written in the Lease
+   * @param sent when the request was sent; the lease counts from then, however late the answer came
+   * @param duration the duration that was written to the Lease
    */
   void renewed(long sent, Duration duration) {
     locked(() -> {
       if (pauses()) {
-        LOG.warn("the lease was renewed late: this process had paused");
+        LOG.warn("the lease was renewed late, and this process was paused until then");
       }
       grant = new Grant(sent, duration);
       if (state == State.STANDS_BY) {
@@ -177,11 +183,14 @@ public final class Term {
     });
   }
 
-  /** To be called several times in the part of the lease in which nothing is done any more. */
+  /**
+   * Ends the term if the lease wasn't renewed. Must be called several times within the margin at
+   * the end of the lease.
+   */
   void look() {
     locked(() -> {
       if (pauses() && steps > 0) {
-        end("the lease could not be renewed in time, and a step is under way");
+        end("the lease could not be renewed in time, and a step is running");
       } else if (leadsPast(grant.endsAt())) {
         end("the lease could not be renewed in time");
       }
@@ -197,7 +206,7 @@ public final class Term {
     });
   }
 
-  /** After an orderly end of all work. */
+  /** Ends the term after a graceful shutdown of all work. */
   void leave() {
     locked(() -> state = State.OVER);
   }

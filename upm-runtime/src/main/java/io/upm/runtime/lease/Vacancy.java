@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a standby may take the lease: after it has seen no renewal for as long as the holder asked
- * for. It goes by its own clock alone, so the nodes' clocks need not agree. For one thread.
+ * Decides when a standby may take the lease, which is after it has seen no renewal for the holder's
+ * lease duration. It uses only its own clock, so the nodes' clocks don't have to agree. Not
+ * thread-safe.
  */
 final class Vacancy {
-  /** After the API server was away: it was for the leader, too, whose turn it is first. */
+  /** An outage of the API server affects the leader too, so it gets this long to renew first. */
   static final Duration HEAD_START = Duration.ofSeconds(2);
 
   private final String instance;
@@ -20,14 +21,16 @@ final class Vacancy {
   private long freeAt;
 
   /**
-   * @param usual how long a lease lasts that doesn't say
+   * Creates the tracker for one standby.
+   *
+   * @param defaultDuration the duration of a Lease that doesn't specify one
    */
   Vacancy(String instance, Duration usual) {
     this.instance = instance;
     this.usual = usual;
   }
 
-  /** Empty for a lease that isn't there, or was given back. */
+  /** Returns the holder, or an empty string if the Lease is missing or released. */
   static String holder(@Nullable Lease lease) {
     return lease == null || lease.getSpec() == null
         ? ""
@@ -35,9 +38,9 @@ final class Vacancy {
   }
 
   /**
-   * How long to wait; zero or less when the lease may be taken.
+   * Returns the time until the lease may be taken, which is zero or negative if it is free.
    *
-   * @param lease as it was read just now; the holder of one that was deleted doesn't know it yet
+   * @param lease the Lease as just read; null if it was deleted, which its holder doesn't know yet
    * @param now when the answer came
    */
   Duration left(@Nullable Lease lease, long now) {
@@ -45,7 +48,7 @@ final class Vacancy {
       return version.isEmpty() ? Duration.ZERO : Duration.ofNanos(freeAt - now);
     }
     String holder = holder(lease);
-    // Of the same name is only a process of this Pod, which has ended.
+    // A holder with our own name was an earlier process in this Pod, which has exited.
     if (holder.isEmpty() || holder.equals(instance)) {
       return Duration.ZERO;
     }
@@ -58,7 +61,6 @@ final class Vacancy {
     return Duration.ofNanos(freeAt - now);
   }
 
-  /** A request failed. */
   void troubled(long now) {
     if (freeAt - now < HEAD_START.toNanos()) {
       freeAt = now + HEAD_START.toNanos();

@@ -1,3 +1,3 @@
-/** Which runtime leads, and for how long it may act. */
+/** Leader election: which runtime process is the leader, and for how long it may act. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.lease;

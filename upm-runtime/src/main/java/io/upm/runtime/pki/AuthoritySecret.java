@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the authority is kept: the Secret {@code upm-ca} in the runtime's namespace. Whichever
- * process comes first makes it; all others read what is there.
+ * Stores UPM's CA in the Secret {@code upm-ca} in the runtime's namespace. The first process
+ * creates it, and all others read it.
  */
 public final class AuthoritySecret {
-  /** Name of the Secret. */
+  /** The name of the Secret. */
   public static final String NAME = "upm-ca";
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthoritySecret.class);
@@ -30,10 +30,10 @@ public final class AuthoritySecret {
   private AuthoritySecret() {}
 
   /**
-   * The authority of this installation; made if there is none yet.
+   * Returns this installation's CA, and creates it if there is none.
    *
-   * @throws IllegalStateException when the Secret holds something else; it is never overwritten, as
-   *     every agent would have to be given a new certificate
+   * @throws IllegalStateException if the Secret holds something else. It is never overwritten,
+   *     because every agent would need a new certificate
    */
   public static CertificateAuthority open(
       KubernetesClient client, String namespace, InstantSource clock) {
@@ -42,7 +42,7 @@ public final class AuthoritySecret {
         read(found == null ? create(client, namespace, clock) : found), clock);
   }
 
-  /** When the authority's own certificate expires. */
+  /** Returns when the CA's certificate expires. */
   public static Instant expiry(CertificateAuthority authority) {
     return Pem.certificate(authority.authorityPem()).getNotAfter().toInstant();
   }
@@ -55,7 +55,7 @@ public final class AuthoritySecret {
               .inNamespace(namespace)
               .resource(secret(namespace, KeyPairAuthority.newRoot(clock.instant())))
               .create();
-      LOG.info("made the certificate authority in Secret {}/{}", namespace, NAME);
+      LOG.info("created the CA in Secret {}/{}", namespace, NAME);
       return made;
     } catch (KubernetesClientException e) {
       if (e.getCode() != CONFLICT) {
@@ -111,7 +111,7 @@ public final class AuthoritySecret {
     signer.initVerify(root.certificate().getPublicKey());
     signer.update(sample);
     if (!signer.verify(signed)) {
-      throw new IllegalArgumentException("the key is not that of the certificate");
+      throw new IllegalArgumentException("the private key doesn't match the certificate");
     }
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
-/** The CA and the tokens of a {@link SetGroup}, and the Secrets' values that are made from them. */
+/** The CA and the tokens of a {@link SetGroup}. Issues the content of its sets' Secrets. */
 public final class GroupAuthority {
   private static final String OPERATOR_TOKEN = "operator-token";
 

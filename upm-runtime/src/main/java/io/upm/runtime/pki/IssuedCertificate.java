@@ -3,12 +3,12 @@ package io.upm.runtime.pki;
 import java.time.Instant;
 
 /**
- * A key pair with its certificate, as PEM.
+ * A private key and its certificate, as PEM.
  *
- * @param certificate certificate
- * @param privateKey PKCS #8 key; never logged
- * @param authority certificate of the authority
- * @param renewAfter when a new one is due: after two thirds of its life
+ * @param certificate the certificate
+ * @param privateKey the PKCS #8 key, which is never logged
+ * @param caCertificate the CA's certificate
+ * @param renewAfter when renewal is due, which is after two thirds of the validity period
  */
 public record IssuedCertificate(
     String certificate, String privateKey, String authority, Instant renewAfter) {

@@ -33,18 +33,18 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** An authority whose key is in memory. Safe for concurrent use. */
+/** A CA whose private key is in memory. Thread-safe. */
 public final class KeyPairAuthority implements CertificateAuthority {
-  /** What a new authority consists of. */
+  /** The CA's certificate and private key. */
   record Root(X509Certificate certificate, PrivateKey key) {}
 
-  /** What one certificate is to say. */
+  /** The subject and extended key usages of a certificate to issue. */
   record Leaf(String commonName, List<GeneralName> names, List<KeyPurposeId> purposes) {}
 
   private static final Duration AUTHORITY_LIFE = Duration.ofDays(3652);
   private static final Duration LEAF_LIFE = Duration.ofDays(90);
 
-  /** A clock that is a little behind ours accepts a new certificate all the same. */
+  /** Certificates are backdated, so that a peer whose clock is slightly behind accepts them. */
   private static final Duration SKEW = Duration.ofMinutes(5);
 
   private static final int COMMON_NAME_LIMIT = 64;
@@ -61,12 +61,12 @@ public final class KeyPairAuthority implements CertificateAuthority {
     this.clock = clock;
   }
 
-  /** One of its own, which is gone with the process. */
+  /** Creates a CA that isn't stored, and lasts only as long as the process. */
   public static CertificateAuthority fresh(InstantSource clock) {
     return new KeyPairAuthority(newRoot(clock.instant()), clock);
   }
 
-  /** Makes a self-signed root with the subject {@code CN=UPM}, valid for ten years. */
+  /** Creates a self-signed root with the subject {@code CN=UPM}, valid for ten years. */
   static Root newRoot(Instant now) {
     try {
       KeyPair pair = newKeyPair();
@@ -88,7 +88,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
           new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
       return new Root(sign(builder, pair.getPrivate()), pair.getPrivate());
     } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
-      throw new IllegalStateException("every JDK can make a P-256 certificate", e);
+      throw new IllegalStateException("this JDK can't create a P-256 certificate", e);
     }
   }
 
@@ -98,7 +98,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
         List.of(
             new GeneralName(GeneralName.uniformResourceIdentifier, unitUri(namespace, unit)),
             new GeneralName(GeneralName.dNSName, unit + "." + namespace + ".upm"));
-    // Agents serve the runtime, and ask each other.
+    // Agents are servers for the runtime, and clients of each other.
     return issue(
         new Leaf(
             unit, names, List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth)));
@@ -135,7 +135,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
     return authorityPem;
   }
 
-  /** After two thirds of its life: a month is left for a renewal that fails at first. */
+  /** Renewal is due after two thirds of the validity period, which leaves a month for retries. */
   static Instant renewAfter(X509Certificate certificate) {
     Instant from = certificate.getNotBefore().toInstant();
     return from.plus(
@@ -165,7 +165,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
           authorityPem,
           renewAfter(certificate));
     } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
-      throw new IllegalStateException("no certificate for " + leaf.commonName(), e);
+      throw new IllegalStateException("can't issue a certificate for " + leaf.commonName(), e);
     }
   }
 
@@ -215,7 +215,7 @@ public final class KeyPairAuthority implements CertificateAuthority {
     return generator.generateKeyPair();
   }
 
-  /** 127 random bits, as the CA/Browser Forum's baseline asks for at least 64. */
+  /** Uses 127 random bits. The CA/Browser Forum's baseline requirements ask for at least 64. */
   private static BigInteger serial() {
     return new BigInteger(127, RANDOM);
   }

@@ -15,7 +15,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
-/** Certificates and PKCS #8 keys as text. */
+/** Reads and writes certificates and PKCS #8 keys as PEM. */
 final class Pem {
   private Pem() {}
 
@@ -27,12 +27,14 @@ final class Pem {
     try {
       return text(new JcaPKCS8Generator(key, null));
     } catch (IOException e) {
-      throw new UncheckedIOException("a key that was just made can be written", e);
+      throw new UncheckedIOException("can't encode the private key", e);
     }
   }
 
   /**
-   * @throws IllegalArgumentException when the text is not a certificate
+   * Parses a certificate.
+   *
+   * @throws IllegalArgumentException if the text is not a certificate
    */
   static X509Certificate certificate(String pem) {
     if (first(pem) instanceof X509CertificateHolder holder) {
@@ -46,15 +48,17 @@ final class Pem {
   }
 
   /**
-   * @throws IllegalArgumentException when the text is not an unencrypted PKCS #8 key; the message
-   *     holds nothing of it
+   * Parses a private key.
+   *
+   * @throws IllegalArgumentException if the text is not an unencrypted PKCS #8 key; the message
+   *     contains nothing of the text
    */
   static PrivateKey key(String pem) {
     if (first(pem) instanceof PrivateKeyInfo info) {
       try {
         return new JcaPEMKeyConverter().getPrivateKey(info);
       } catch (IOException e) {
-        throw new IllegalArgumentException("a private key of a kind that is not known here", e);
+        throw new IllegalArgumentException("the private key's algorithm is not supported", e);
       }
     }
     throw new IllegalArgumentException("not a PKCS #8 private key in PEM");
@@ -74,7 +78,7 @@ final class Pem {
     try (var writer = new JcaPEMWriter(text)) {
       writer.writeObject(object);
     } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory does not fail", e);
+      throw new UncheckedIOException("can't write PEM", e);
     }
     return text.toString();
   }

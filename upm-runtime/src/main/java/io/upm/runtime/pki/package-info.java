@@ -1,3 +1,3 @@
-/** The certificate authority for agents. */
+/** The CAs for agents and for cluster groups. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.pki;

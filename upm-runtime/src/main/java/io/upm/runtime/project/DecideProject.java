@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * Decides what to do for a Project. Pure. The rules:
  *
  * <ol>
- *   <li>A spec that can't be carried out changes nothing.
- *   <li>The namespace comes first, all else when it is there.
- *   <li>A key is made when there is none, once for a namespace. One that was there and is gone is
- *       not replaced by another: what was encrypted with it could not be read, and nobody would
- *       know why.
- *   <li>What somebody else made is left as it is.
+ *   <li>An invalid spec changes nothing.
+ *   <li>The namespace is created first, and everything else once it exists.
+ *   <li>A missing encryption key is created, but only once for each namespace. A key that was
+ *       deleted isn't replaced, because what it encrypted would become unreadable without an
+ *       explanation.
+ *   <li>Objects that someone else created are left alone.
  * </ol>
  */
 final class DecideProject {
@@ -42,7 +42,8 @@ final class DecideProject {
     if (view.isTerminating()) {
       return ProjectDecision.nothing(
           List.of(),
-          "namespace %s is being deleted: it is made again when it is gone".formatted(view.name()));
+          "namespace %s is being deleted, and will be recreated when it is gone"
+              .formatted(view.name()));
     }
     var namespace = Optional.of(ProjectObjects.namespace(view.project()));
     if (view.namespace().isEmpty()) {
@@ -72,7 +73,7 @@ final class DecideProject {
     return view.key() == ProjectView.KeyState.MISSING && !wasMade();
   }
 
-  /** Whether there was a key in this namespace. */
+  /** Whether this namespace has had a key before. */
   private boolean wasMade() {
     ProjectStatus status = view.project().getStatus();
     ProjectStatus.KeyStatus key = status == null ? null : status.key();
@@ -88,7 +89,7 @@ final class DecideProject {
     return authority == null ? List.of() : ProjectObjects.authority(view.project(), authority);
   }
 
-  /** The Secret that cert-manager wrote stays: certificates were issued by it. */
+  /** The Secret that cert-manager wrote is kept, because certificates were issued with it. */
   private List<GenericKubernetesResource> surplus(List<GenericKubernetesResource> wanted) {
     return view.authority().stream()
         .filter(live -> wanted.stream().noneMatch(one -> same(one, live)))
@@ -99,7 +100,8 @@ final class DecideProject {
   private String trouble(List<AddOnKind> missing) {
     return switch (view.key()) {
       case UNUSABLE ->
-          "Secret %s/%s has no key %s of %d characters: it is left as it is; correct it, or delete it"
+          ("Secret %s/%s has no key %s of %d characters, and is left unchanged:"
+                      + " correct it, or delete it")
                   .formatted(
                       view.name(),
                       ProjectNames.KEY_SECRET,
@@ -108,9 +110,10 @@ final class DecideProject {
               + " if nothing was encrypted with it";
       case MISSING ->
           wasMade()
-              ? "Secret %s/%s is gone: restore it from a backup, since what was encrypted with its key"
+              ? ("Secret %s/%s was deleted: restore it from a backup, because what was"
+                          + " encrypted with its key")
                       .formatted(view.name(), ProjectNames.KEY_SECRET)
-                  + " can't be read without it; to have a new one made, delete the Project and make"
+                  + " can't be read without it; to get a new key, delete the Project and create"
                   + " it again"
               : noAuthority(missing);
       case USABLE -> noAuthority(missing);
@@ -120,9 +123,10 @@ final class DecideProject {
   private static String noAuthority(List<AddOnKind> missing) {
     return missing.isEmpty()
         ? ""
-        : "spec.ca needs cert-manager, whose kinds Issuer and Certificate (%s) are not there:"
+        : ("spec.ca needs cert-manager, but the CRDs Issuer and Certificate (%s) are"
+                    + " not installed:")
                 .formatted(AddOnKind.CERTIFICATE.apiVersion())
-            + " install it, or set spec.ca.enabled to false";
+            + " install cert-manager, or set spec.ca.enabled to false";
   }
 
   private boolean isOurs(HasMetadata object) {

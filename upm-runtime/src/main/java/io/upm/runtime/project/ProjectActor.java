@@ -19,9 +19,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what was decided for a Project. The only place that writes; each write is idempotent. */
+/**
+ * Carries out a {@link ProjectDecision}. All writes for a Project are here, and each is idempotent.
+ */
 final class ProjectActor {
-  /** Field manager of what is made for Projects. */
+  /** The field manager for the objects that are created for Projects. */
   static final String FIELD_MANAGER = "upm-project";
 
   private static final Logger LOG = LoggerFactory.getLogger(ProjectActor.class);
@@ -39,9 +41,9 @@ final class ProjectActor {
   }
 
   /**
-   * Acts.
+   * Carries out the decision.
    *
-   * @return one sentence for each thing that was refused
+   * @return a message for each write that was refused
    */
   List<String> act(ProjectView view, ProjectDecision decision) {
     var attempts = new Attempts();
@@ -69,8 +71,8 @@ final class ProjectActor {
   }
 
   /**
-   * Rights come before a new account, and only then: none that is in use gets more by an upgrade,
-   * and what an administrator takes away stays away.
+   * Creates the Role and RoleBinding only just before a new ServiceAccount. So an upgrade gives an
+   * existing account no new permissions, and those that an administrator removed stay removed.
    */
   private void account(ProjectView view, ServiceAccount account) {
     if (view.account().isEmpty()) {
@@ -79,7 +81,7 @@ final class ProjectActor {
     applier.apply(account, view.account().orElse(null));
   }
 
-  /** Whether it was made now; one of that name stays as it is. */
+  /** Returns whether the object was created. An existing one is left unchanged. */
   private boolean createOnce(HasMetadata object) {
     try {
       client.resource(object).create();
@@ -92,9 +94,9 @@ final class ProjectActor {
     }
   }
 
-  /** Only ever created: one that is there, whosever it is, stays as it is. */
+  /** Never updates the Secret. An existing one is left unchanged, whoever created it. */
   private void makeKey(ProjectView view) {
-    // 32 characters are the key itself, as the former operator has it.
+    // The 32 characters are the key itself, as in the legacy operator.
     byte[] bytes = new byte[ProjectNames.KEY_LENGTH * 3 / 4];
     random.nextBytes(bytes);
     byte[] key = Base64.getUrlEncoder().withoutPadding().encode(bytes);
@@ -110,7 +112,7 @@ final class ProjectActor {
             .withData(Map.of(ProjectNames.KEY, Base64.getEncoder().encodeToString(key)))
             .build();
     if (createOnce(secret)) {
-      LOG.info("made a key in Secret {}/{}", view.name(), ProjectNames.KEY_SECRET);
+      LOG.info("created an encryption key in Secret {}/{}", view.name(), ProjectNames.KEY_SECRET);
     }
   }
 

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done for a Project.
+ * What to do for a Project.
  *
- * @param problems why its spec can't be carried out; nothing is made or changed then
- * @param namespace the namespace as it should be; empty when nothing is done to it
- * @param account the service account as it should be
- * @param makesKey whether a key is made now
- * @param authority Issuer and Certificate as they should be
- * @param surplus those that go
- * @param missing kinds that are needed and not there
- * @param trouble what somebody has to do; empty when nothing
+ * @param problems why its spec is invalid; if there are any, nothing is created or changed
+ * @param namespace the desired namespace; empty to leave it unchanged
+ * @param account the desired ServiceAccount
+ * @param createsKey whether to create the encryption key now
+ * @param caObjects the desired Issuer and Certificate
+ * @param surplus the Issuer and Certificate to delete
+ * @param missing the required kinds whose CRDs aren't installed
+ * @param requiredAction what the user has to do; empty if nothing
  */
 record ProjectDecision(
     List<Problem> problems,

@@ -2,20 +2,22 @@ package io.upm.runtime.project;
 
 import io.upm.api.SecretSpec.CipherSpec;
 
-/** Names and labels of what is made for a Project. */
+/** The names and labels of the objects that are created for a Project. */
 final class ProjectNames {
-  /** On everything that is made for a Project; its value is the Project's name. */
+  /**
+   * Every object that is created for a Project has this label, with the Project's name as value.
+   */
   static final String LABEL = "unit-operator/project";
 
-  /** Secret with the key, and the key in it. */
+  /** The Secret with the encryption key, and the name of the key in it. */
   static final String KEY_SECRET = CipherSpec.OF_PROJECT.name();
 
   static final String KEY = CipherSpec.OF_PROJECT.key();
 
-  /** Role and RoleBinding by which the service account makes Secrets. */
+  /** The Role and RoleBinding that let the ServiceAccount create Secrets. */
   static final String RIGHTS = "upm-project-secrets";
 
-  /** Characters of an AES-256 key. */
+  /** The number of characters in an AES-256 key. */
   static final int KEY_LENGTH = 32;
 
   private ProjectNames() {}

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is made for a Project. Nothing refers to the Project as its owner: it would go with it.
+ * Builds the objects of a Project. None has the Project as its owner, so that they outlive it.
  * Pure.
  */
 final class ProjectObjects {
@@ -41,7 +41,7 @@ final class ProjectObjects {
         .build();
   }
 
-  /** For a team's own tools; databases have no account at the API server. */
+  /** The account is for a team's own tools. Databases have no access to the API server. */
   static ServiceAccount account(Project project) {
     String namespace = project.getMetadata().getName();
     return new ServiceAccountBuilder()
@@ -54,7 +54,7 @@ final class ProjectObjects {
         .build();
   }
 
-  /** What a Job needs that makes the Secret with encrypted passwords by {@code kubectl apply}. */
+  /** Grants what a Job needs to {@code kubectl apply} a Secret with encrypted passwords. */
   static List<HasMetadata> rights(Project project) {
     String namespace = project.getMetadata().getName();
     ObjectMeta metadata =
@@ -79,7 +79,7 @@ final class ProjectObjects {
             .build());
   }
 
-  /** An authority that signs itself. */
+  /** Builds the Issuer and Certificate of a self-signed CA. */
   static List<GenericKubernetesResource> authority(Project project, AuthoritySpec authority) {
     String name = project.getMetadata().getName();
     var spec = new TreeMap<String, Object>();
@@ -98,7 +98,7 @@ final class ProjectObjects {
         object(project, AddOnKind.CERTIFICATE, name, spec));
   }
 
-  /** Whether an object has kind and name of one that {@link #authority} makes. */
+  /** Whether an object has the kind and name of one that {@link #caObjects} builds. */
   static boolean isOfAuthority(String project, HasMetadata object) {
     String name = object.getMetadata().getName();
     String kind = object.getKind();

@@ -35,7 +35,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Brings one Project to what its spec says. Deleting a Project deletes nothing that it has made.
+ * Reconciles a Project: its namespace, ServiceAccount, encryption key and CA. Deleting a Project
+ * deletes none of these.
  */
 @ControllerConfiguration(
     name = "project",
@@ -44,7 +45,9 @@ import java.util.stream.Stream;
 public final class ProjectReconciler implements Reconciler<Project> {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** A key that somebody puts there, or corrects, may have no label, so nothing tells of it. */
+  /**
+   * A key Secret that a user creates or corrects may lack the label, and then triggers no event.
+   */
   private static final Duration LOOK_FOR_KEY = Duration.ofSeconds(30);
 
   private final KubernetesClient client;
@@ -95,7 +98,7 @@ public final class ProjectReconciler implements Reconciler<Project> {
         "Project", () -> Guard.contain(project, () -> look(project, context)));
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because existing objects then seem to be missing. */
   public void stop() {
     stopping = true;
   }
@@ -130,8 +133,8 @@ public final class ProjectReconciler implements Reconciler<Project> {
   }
 
   /**
-   * What somebody else made has no label, so it is in no cache: the API server is asked. What only
-   * has the label, as others may have given it, is none of the Project's: names tell.
+   * Objects that someone else created lack the label and aren't cached, so a cache miss asks the
+   * API server. Others may also have set the label, so only objects with the expected name count.
    */
   private ProjectView observe(Project project, Context<Project> context) {
     String name = project.getMetadata().getName();

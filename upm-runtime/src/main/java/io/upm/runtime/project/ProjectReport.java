@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a Project. Pure. */
+/** Derives the status of a Project. Pure. */
 final class ProjectReport {
   static final String READY = ConditionTypes.READY;
 
@@ -28,15 +28,15 @@ final class ProjectReport {
     this.failures = failures;
   }
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the condition types whose transitions are published as Events. */
   static Set<String> told() {
     return Set.of(READY);
   }
 
   /**
-   * What is told about a Project.
+   * Returns the Project's status.
    *
-   * @param failures what could not be done, one sentence each
+   * @param failures a message for each write that was refused
    */
   static ProjectStatus status(ProjectView view, ProjectDecision decision, List<String> failures) {
     return new ProjectReport(view, decision, failures).status();
@@ -54,7 +54,7 @@ final class ProjectReport {
             last == null ? null : last.conditions(), List.of(ready()), generation, view.now()));
   }
 
-  /** What was said about a key stays said, so that nobody makes another one in its place. */
+  /** The key's status is never cleared, so that a deleted key isn't replaced by a new one. */
   private ProjectStatus.@Nullable KeyStatus key(@Nullable ProjectStatus last) {
     return view.key() == ProjectView.KeyState.USABLE && view.namespace().isPresent()
         ? new ProjectStatus.KeyStatus(
@@ -76,15 +76,15 @@ final class ProjectReport {
       return Wanted.not(READY, "HelpNeeded", decision.trouble());
     }
     if (view.namespace().isEmpty() || view.account().isEmpty()) {
-      return Wanted.not(READY, "Progressing", "namespace %s is being made".formatted(view.name()));
+      return Wanted.not(
+          READY, "Progressing", "namespace %s is being created".formatted(view.name()));
     }
     if (view.key() != ProjectView.KeyState.USABLE) {
-      return Wanted.not(READY, "Progressing", "the key is being made");
+      return Wanted.not(READY, "Progressing", "the encryption key is being created");
     }
     return notIssued()
         .map(reason -> Wanted.not(READY, "NotIssued", reason))
-        .orElseGet(() ->
-            Wanted.is(READY, "Ready", "namespace %s has all it needs".formatted(view.name())));
+        .orElseGet(() -> Wanted.is(READY, "Ready", "namespace %s is ready".formatted(view.name())));
   }
 
   private Optional<String> notIssued() {
@@ -103,10 +103,10 @@ final class ProjectReport {
     return issued
         ? Optional.empty()
         : Optional.of(
-            "the certificate of the authority is not issued yet: "
+            "the CA's certificate is not issued yet: "
                 + condition
                     .map(one -> one.path("message").asText())
                     .filter(message -> !message.isEmpty())
-                    .orElse("cert-manager has said nothing about it"));
+                    .orElse("cert-manager has not reported a status"));
   }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What may stand in a Project. Pure. */
+/** Validates a Project. Pure. */
 public final class ProjectRules {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
   private static final Pattern DURATION = Pattern.compile("(\\d{1,9}(\\.\\d{1,3})?(ms|s|m|h))+");
@@ -33,7 +33,7 @@ public final class ProjectRules {
 
   private ProjectRules() {}
 
-  /** Everything that is wrong; empty when the Project can be carried out. */
+  /** Returns all problems, or an empty list if the Project is valid. */
   public static List<Problem> check(String name, @Nullable ProjectSpec spec) {
     var problems = new ArrayList<Problem>();
     if (name.length() > Names.LIMIT || !NAME.matcher(name).matches()) {
@@ -46,7 +46,9 @@ public final class ProjectRules {
     } else if (name.startsWith("kube-")) {
       problems.add(
           new Problem(
-              "metadata.name", name, "a name that doesn't begin with kube-, Kubernetes' own"));
+              "metadata.name",
+              name,
+              "a name that doesn't start with kube-, which Kubernetes reserves"));
     }
     AuthoritySpec authority = spec == null ? null : spec.authority();
     if (authority != null) {
@@ -76,7 +78,8 @@ public final class ProjectRules {
                   .formatted(Names.LIMIT)));
     } else if (secret.equals(ProjectNames.KEY_SECRET)) {
       problems.add(
-          new Problem("spec.ca.secretName", secret, "another Secret: that one holds the key"));
+          new Problem(
+              "spec.ca.secretName", secret, "another Secret: this one holds the encryption key"));
     }
     times(authority, problems);
     if (authority.privateKey() != null) {
@@ -103,14 +106,14 @@ public final class ProjectRules {
     }
   }
 
-  /** In seconds; null when it isn't given or is wrong. */
+  /** Returns the duration in seconds, or null if it is missing or invalid. */
   private static @Nullable BigDecimal time(
       String field, @Nullable String text, BigDecimal shortest, List<Problem> problems) {
     if (text == null) {
       return null;
     }
     if (!DURATION.matcher(text).matches()) {
-      problems.add(new Problem(field, text, "a time in h, m and s, such as 8760h"));
+      problems.add(new Problem(field, text, "a duration in h, m and s, such as 8760h"));
       return null;
     }
     BigDecimal seconds = seconds(text);
@@ -154,7 +157,7 @@ public final class ProjectRules {
               "spec.ca.privateKey.size",
               size.toString(),
               sizes.isEmpty()
-                  ? "no size: a key of Ed25519 has only one"
+                  ? "no size: Ed25519 keys have a fixed size"
                   : "one of "
                       + String.join(
                           ", ", sizes.stream().sorted().map(one -> one.toString()).toList())));

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that a decision about a Project depends on.
+ * All inputs of a decision about a Project.
  *
- * @param namespace its namespace; empty when there is none
- * @param account its service account
- * @param key what is known of the Secret with the key
- * @param addOns kinds of other products that are there
- * @param authority Issuer and Certificate of its authority
+ * @param namespace its namespace; empty if that doesn't exist
+ * @param account its ServiceAccount
+ * @param key the state of the Secret with the encryption key
+ * @param addOns the add-on kinds that are installed
+ * @param caObjects the Issuer and Certificate of its CA
  */
 record ProjectView(
     Project project,
@@ -28,7 +28,7 @@ record ProjectView(
     List<GenericKubernetesResource> authority,
     Instant now) {
 
-  /** What is known of the key; its value is not kept. */
+  /** The state of the encryption key. Its value isn't kept. */
   enum KeyState {
     MISSING,
     UNUSABLE,

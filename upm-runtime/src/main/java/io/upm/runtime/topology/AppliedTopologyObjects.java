@@ -25,20 +25,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Topology objects of UnitSets. The spec is the plugin's whole answer: it is written as such, and
- * only in the state of the object that the plugin was shown, so that a source which the user chose
- * meanwhile is not undone.
+ * Creates and updates the topology objects of UnitSets.
+ *
+ * <p>The plugin returns the whole spec, which replaces the existing one. The update is conditional
+ * on the resource version that the plugin was shown, so it can't undo a primary that the user chose
+ * in the meantime.
  */
 final class AppliedTopologyObjects implements TopologyObjects {
-  /** What this process knows of the objects. */
+  /** This process's cache of the topology objects. */
   interface Known {
-    /** Empty for one that isn't there, or isn't managed here. */
+    /** Returns empty if the object doesn't exist or isn't managed by this process. */
     Optional<TopologyResource> find(String kind, ObjectKey key);
 
-    /** Whether the object's last look saw the engine that the node has now. */
+    /** Whether the object's last reconciliation observed the node's current engine process. */
     boolean hasSeen(String kind, ObjectKey key, String node);
 
-    /** The last reports of a namespace's objects; several kinds may have an object of one name. */
+    /**
+     * Returns the last reports of a namespace's objects. Several kinds may share an object name.
+     */
     Map<ObjectKey, List<FollowedTopology>> reports(String namespace);
   }
 
@@ -49,10 +53,10 @@ final class AppliedTopologyObjects implements TopologyObjects {
   private final Known cache;
   private final List<BiConsumer<String, String>> listeners = new CopyOnWriteArrayList<>();
 
-  /** An object, and what manages its kind. */
+  /** A topology object and the manager of its kind. */
   private record Managed(ManagedTopology topology, TopologyResource object) {}
 
-  /** What is to be written, or what is wrong. */
+  /** The spec to write, or the problems that prevent writing it. */
   private record Wanted(Map<String, Object> spec, boolean differs, List<Problem> problems) {}
 
   AppliedTopologyObjects(KubernetesClient client, TopologyCatalog catalog, Known cache) {
@@ -75,7 +79,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
                 new Problem(
                     "spec.topology.mode",
                     set.mode(),
-                    "no topology of engine %s serves it".formatted(engine))));
+                    "engine %s has no topology for this mode".formatted(engine))));
   }
 
   @Override
@@ -97,7 +101,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
     return nodes;
   }
 
-  /** A report says nothing of a spec that was changed since, or of an engine that was restarted. */
+  /** A node is unfit if the spec has changed or its engine has restarted since the report. */
   private Map<String, NodeFitness> fitness(ObjectKey key, FollowedTopology last) {
     boolean specSeen =
         cache.find(last.kind(), key).filter(AppliedTopologyObjects::isObserved).isPresent();
@@ -129,7 +133,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
       try {
         listener.accept(key.namespace(), key.name());
       } catch (RuntimeException e) {
-        LOG.warn("a listener failed on a change of {} {}", kind, key, e);
+        LOG.warn("a listener failed to handle a change of {} {}", kind, key, e);
       }
     }
   }
@@ -150,7 +154,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
           new Problem(
               "metadata.name",
               set.name(),
-              "there is a %s of this name that was not made for this UnitSet: rename or delete it"
+              "a %s of this name exists and doesn't belong to this UnitSet: rename or delete it"
                   .formatted(topology.kind().name())));
     }
     Wanted wanted = wanted(topology, set, Optional.ofNullable(live));
@@ -166,8 +170,9 @@ final class AppliedTopologyObjects implements TopologyObjects {
     Record next =
         topology
             .specFor(set, held, memory)
-            .orElseThrow(
-                () -> new IllegalStateException(topology.plugin() + " no longer serves its mode"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    topology.plugin() + " no longer supports the UnitSet's mode"));
     List<Problem> problems = topology.validate(next);
     Map<String, Object> spec = topology.write(next);
     boolean differs = held.map(record -> !topology.write(record).equals(spec)).orElse(true);
@@ -203,7 +208,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
     } else {
       resource.update();
     }
-    LOG.info("{} {} is as its UnitSet wants", topology.kind().name(), key);
+    LOG.info("updated {} {} to match its UnitSet", topology.kind().name(), key);
   }
 
   private void disownOthers(
@@ -226,7 +231,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
                 .inNamespace(namespace)
                 .resource(object.raw())
                 .delete();
-            LOG.info("{} {} is removed", topology.kind().name(), key);
+            LOG.info("deleted {} {}", topology.kind().name(), key);
           });
     }
   }
@@ -289,7 +294,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
           .flatMap(spec -> topology.successor(spec, node));
     } catch (PluginFault | PluginException | PluginDrainedException e) {
       LOG.error(
-          "plugin {} does not say who can take over from {} in {} {}",
+          "plugin {} failed to choose a successor for {} in {} {}",
           topology.plugin(),
           node,
           topology.kind().name(),

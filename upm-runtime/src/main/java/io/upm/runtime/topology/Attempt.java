@@ -7,9 +7,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Something that runs on a virtual thread of its own, and is interrupted when it takes too long.
- */
+/** A task that runs on its own virtual thread and is interrupted when it times out. */
 final class Attempt<T> {
   private final FutureTask<T> task;
   private final Thread thread;
@@ -25,8 +23,8 @@ final class Attempt<T> {
   }
 
   /**
-   * The result. After the limit, or when the caller is interrupted, the thread is interrupted and
-   * left to end by itself.
+   * Waits for the result. On a timeout, or if the caller is interrupted, the task's thread is
+   * interrupted but not waited for.
    */
   T within(Duration limit) throws ExecutionException, TimeoutException, InterruptedException {
     boolean ended = false;
@@ -44,12 +42,12 @@ final class Attempt<T> {
     }
   }
 
-  /** Waits for its end, and leaves it alone if that doesn't come. */
+  /** Waits for the task to finish. A timeout doesn't interrupt it. */
   boolean endsWithin(Duration limit) throws InterruptedException {
     return thread.join(limit);
   }
 
-  /** Whether it still runs, although nobody waits for it. */
+  /** Whether the task is still running, which it may be after a timeout. */
   boolean running() {
     return thread.isAlive();
   }

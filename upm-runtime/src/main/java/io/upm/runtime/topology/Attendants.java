@@ -14,7 +14,10 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import java.util.Optional;
 
-/** Units that a topology names beside its own nodes, as their instance documents describe them. */
+/**
+ * Reads auxiliary units (attendants) from their instance documents. These are the Units that a
+ * topology uses in addition to its own nodes.
+ */
 final class Attendants {
   private final KubernetesClient client;
   private final EngineRegistry engines;
@@ -25,9 +28,10 @@ final class Attendants {
   }
 
   /**
-   * Empty for a Unit without a document.
+   * Returns empty if the Unit has no instance document.
    *
-   * @throws PluginException when that can't be told: it must not be taken for gone
+   * @throws PluginException if the document can't be read, which must not be mistaken for a deleted
+   *     Unit
    */
   Optional<Node> find(ObjectKey topology, String unit, Optional<Health> health) {
     return document(topology.namespace(), unit)
@@ -44,7 +48,10 @@ final class Attendants {
                         document.parameters()))));
   }
 
-  /** A Unit goes on when its plugin is removed, which alone knows what each port is for. */
+  /**
+   * Falls back to the lowest port. A Unit keeps running after its plugin is removed, and only the
+   * plugin knows which port is for clients.
+   */
   private int port(InstanceDocument document) {
     return engines
         .find(document.engine())

@@ -7,17 +7,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is asked of a plugin for one object: one call at a time, each with a limit. A call that does
- * not end when it is interrupted keeps the lane to itself, so that a plugin never works on one
- * object twice at a time. Used by one thread.
+ * Runs the plugin calls for one topology object, one at a time and each with a timeout. A call that
+ * ignores its interruption blocks all later calls, so a plugin never works on the same object twice
+ * at once. Not thread-safe.
  */
 final class CallLane {
   private @Nullable StuckCallException stuck;
 
   /**
-   * Runs the work on a thread of the plugin.
+   * Runs the work on one of the plugin's threads.
    *
-   * @throws StuckCallException when it takes too long, or the one before still runs
+   * @throws StuckCallException if the call times out, or the previous call is still running
    */
   <T> T call(LoadedPlugin plugin, String operation, Duration limit, Supplier<T> work)
       throws InterruptedException {

@@ -25,38 +25,39 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Services and EndpointSlices of a topology object. Pure.
+ * Builds the Services and EndpointSlices of a topology object. Pure.
  *
  * @param owner the topology object
- * @param labels its labels on Pods
- * @param ports those for clients, the usual one first
+ * @param labels the labels that it puts on Pods
+ * @param ports the client ports, with the main port first
  */
 record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
-  /** Labels by which a child leads back to its topology object. */
+  /** This label and the next identify the topology object that owns a child. */
   static final String LABEL_KIND = Names.LABEL_TOPOLOGY_KIND;
 
   static final String LABEL_NAME = Names.LABEL_TOPOLOGY;
 
-  /** Which node has which addresses in an EndpointSlice. */
+  /** Maps node names to their addresses in an EndpointSlice. */
   static final String ANNOTATION_NODES = "upm.syntropycloud.io/nodes";
 
   private static final String SERVICE = "kubernetes.io/service-name";
 
   /**
-   * Marks EndpointSlices that were made here; those that Kubernetes makes copy a Service's labels.
+   * Marks the EndpointSlices that UPM creates. The other labels aren't enough, because Kubernetes
+   * copies a Service's labels to its own slices.
    */
   static final String LABEL_SLICE = "endpointslice.kubernetes.io/managed-by";
 
   static final String SLICES_MANAGED_BY = "topology.upm.syntropycloud.io";
 
-  /** Names of Services have at most 63 characters. */
+  /** A Service name has at most 63 characters. */
   static final int NAME_LIMIT = 63 - "-readwrite".length();
 
   static String serviceName(String topology, Route route) {
     return topology + (route == Route.READWRITE ? "-readwrite" : "-readonly");
   }
 
-  /** The topology object that a child leads back to; empty when it was not made here. */
+  /** Returns the topology object that owns a child, or empty if none of this kind created it. */
   static Optional<ObjectKey> ownerOf(HasMetadata child, String kind) {
     Map<String, String> labels = child.getMetadata().getLabels();
     if (labels == null || !kind.equals(labels.get(LABEL_KIND))) {
@@ -71,11 +72,11 @@ record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
   }
 
   /**
-   * Whom a Service leads to.
+   * The Pods that a Service selects.
    *
-   * @param alone whether it is one Pod and there is no other to turn to. Clients are led to it then
-   *     even when it isn't ready: its closed port answers at once, while those of a Service without
-   *     endpoints are kept waiting for a second by their own kernel
+   * @param singlePod whether it selects one Pod and there is no alternative. The Service then
+   *     routes to the Pod even if it isn't ready: a closed port refuses a connection at once, while
+   *     the client's kernel waits a second if the Service has no endpoints
    */
   record Target(Map<String, String> selector, boolean alone) {
     Target {
@@ -84,7 +85,9 @@ record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
   }
 
   /**
-   * @param port number of the usual port; where Pods have the others, their names say
+   * Builds the Service for a route.
+   *
+   * @param port the number of the main port; the other ports are targeted by name
    */
   Service service(Route route, String type, int port, Target target) {
     var all = new ArrayList<>(List.of(port(ports.getFirst().name(), port, new IntOrString(port))));
@@ -97,7 +100,7 @@ record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
         .withNewSpec()
         .withType(type)
         .withSelector(target.selector())
-        // Not false but unset: what an earlier build made need not be written again.
+        // Unset rather than false, so that existing Services don't have to be rewritten.
         .withPublishNotReadyAddresses(target.alone() ? true : null)
         .withPorts(all)
         .endSpec()
@@ -113,7 +116,7 @@ record Children(HasMetadata owner, RoutePlan.Labels labels, List<Port> ports) {
         .build();
   }
 
-  /** Slices for nodes without Pods: one for each address family and port. */
+  /** Builds the EndpointSlices for nodes without Pods, one for each address family and port. */
   List<EndpointSlice> slices(Route route, List<Member> members) {
     var groups =
         members.stream()

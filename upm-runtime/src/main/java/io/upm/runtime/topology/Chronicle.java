@@ -22,20 +22,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is told of one change of who takes writes, while it goes on. No I/O; for one thread. */
+/**
+ * Builds the FailoverRecord of one change of primary while it is in progress. Does no I/O, and is
+ * not thread-safe.
+ */
 final class Chronicle {
   static final String WAIT = "wait";
   static final String REMEMBER = "remember";
 
-  /** From the last step until a node was seen to take writes. */
+  /** The phase from the last step until a node is observed to be writable. */
   static final String OPEN = "see-it-open";
 
-  /** Further ones are left out: what is decided for ever says nothing new. */
+  /** Later steps are dropped, so that an endless retry doesn't make the record grow. */
   private static final int MOST_STEPS = 200;
 
   private static final int LONGEST_POSITION = 4096;
 
-  /** What is known when it begins. */
+  /** What is known when the change starts. */
   private record Beginning(
       String kind,
       String topology,
@@ -61,8 +64,8 @@ final class Chronicle {
   }
 
   /**
-   * Whether what is remembered next begins to change who takes writes: at an epoch of its own. An
-   * intent may raise the epoch again on its way.
+   * Whether the next memory starts a change of primary, which is a new intent at a higher epoch. An
+   * existing intent may raise the epoch again, and that starts no new change.
    */
   static boolean begins(Memory before, Memory next) {
     return before.source().isPresent()
@@ -79,9 +82,9 @@ final class Chronicle {
   }
 
   /**
-   * One that begins.
+   * Starts a new record.
    *
-   * @param lastSeen when the former node was last seen to take writes
+   * @param lastSeen when the old primary was last observed to be writable
    */
   static Chronicle begin(
       FailoverObservation observed, Remember remembered, Optional<Instant> lastSeen, Instant now) {
@@ -103,7 +106,7 @@ final class Chronicle {
     return chronicle;
   }
 
-  /** One that another process, which is gone, had begun. */
+  /** Continues a record that a previous runtime process started. */
   static Chronicle resume(FailoverRecordSpec spec) {
     var chronicle =
         new Chronicle(
@@ -130,9 +133,9 @@ final class Chronicle {
   }
 
   /**
-   * A step was tried.
+   * Records an attempted step.
    *
-   * @return whether that is worth telling at once
+   * @return whether the record should be written now
    */
   boolean did(Step step, Duration took, Optional<String> failure, Instant now) {
     message = step.node() + ": " + failure.orElse(step.reason());
@@ -148,12 +151,12 @@ final class Chronicle {
   }
 
   /**
-   * Something is awaited.
+   * Records a wait.
    *
-   * @return whether that is worth telling at once
+   * @return whether the record should be written now
    */
   boolean awaits(WaitFor awaited, Instant now) {
-    message = "waits until " + awaited.predicate();
+    message = "waiting until " + awaited.predicate();
     return add(new Deed(WAIT, null, awaited.predicate(), after(now), null, null, null));
   }
 
@@ -166,24 +169,24 @@ final class Chronicle {
     add(new Deed(REMEMBER, null, reason, after(now), null, null, null));
   }
 
-  /** A node was seen to take writes, and nothing is under way any more. */
+  /** Completes the record, once a node is observed to be writable and no intent is left. */
   void over(String writer, Instant now) {
     ended = now;
-    // An intent may have been for the writes to stay where they were, as that of a restart.
+    // Some intents, such as a restart, are meant to keep the same primary.
     boolean same = writer.equals(beginning.from()) && !writer.equals(notes.get(Intent.SUCCESSOR));
     result = same ? Result.ABANDONED : Result.DONE;
     to = same ? to : writer;
     message =
         same
-            ? "%s takes writes again: %s".formatted(writer, lastWords())
-            : "%s takes writes".formatted(writer);
+            ? "%s is the primary again: %s".formatted(writer, lastWords())
+            : "%s is the primary".formatted(writer);
   }
 
-  /** Something else is begun before it came to an end. */
+  /** Abandons the record, because another intent started before this one finished. */
   void replacedBy(Intent next, Instant now) {
     ended = now;
     result = Result.ABANDONED;
-    message = "went over into %s at epoch %d".formatted(next.kind(), next.epoch());
+    message = "superseded by %s at epoch %d".formatted(next.kind(), next.epoch());
   }
 
   FailoverRecordSpec spec() {
@@ -226,7 +229,7 @@ final class Chronicle {
         .orElse(beginning.reason());
   }
 
-  /** What is done again and again is told once; returns whether it is something new. */
+  /** Adds a step, or merges it with an identical previous one. Returns whether it was added. */
   private boolean add(Deed next) {
     if (steps.isEmpty() || !isSame(steps.getLast(), next)) {
       boolean room = steps.size() < MOST_STEPS;
@@ -256,7 +259,10 @@ final class Chronicle {
         && Objects.equals(last.failure(), next.failure());
   }
 
-  /** What follows a semicolon often moves from look to look, such as what is left to be applied. */
+  /**
+   * Drops the text after a semicolon, which often changes between reconciliations (for example, how
+   * much is left to apply).
+   */
   private static String withoutDetails(String sentence) {
     int end = sentence.indexOf(';');
     return end < 0 ? sentence : sentence.substring(0, end);

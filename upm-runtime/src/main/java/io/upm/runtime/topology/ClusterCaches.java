@@ -25,14 +25,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What the topology loops know of Units, Pods, Services, EndpointSlices and their own GrpcCalls
- * without asking. Of Units and Pods only names and labels are kept, and whether a Pod runs.
+ * Informer caches of the Units, Pods, Services, EndpointSlices and GrpcCalls that the topology
+ * reconcilers read. For Units and Pods, only names, labels and whether the Pod has started are
+ * kept.
  */
 final class ClusterCaches implements AutoCloseable {
-  /** Told of changes. */
+  /** Callbacks for changes of cached objects. */
   record Listener(Consumer<UnitKey> unitOrPod, Consumer<HasMetadata> child) {}
 
-  /** Only ever in this cache. */
+  /** Marks a Unit of unit-operator. This label exists only in the cache. */
   private static final String FORMER = "former";
 
   private final SharedIndexInformer<Unit> units;
@@ -75,7 +76,7 @@ final class ClusterCaches implements AutoCloseable {
     records = new RecordShelf(client);
   }
 
-  /** Begins to watch, and returns when all is known. */
+  /** Starts the informers and waits until they have synced. */
   void start() throws InterruptedException {
     for (var informer : List.of(units, pods, services, slices, calls)) {
       Informers.start(informer);
@@ -91,19 +92,19 @@ final class ClusterCaches implements AutoCloseable {
     return units.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name)) != null;
   }
 
-  /** Whether a Unit has a Pod with a container that was started. */
+  /** Whether a Unit has a Pod in which a container has started. */
   boolean hasRunningPod(String namespace, String name) {
     Pod pod = pods.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name));
     return pod != null && pod.getStatus() != null;
   }
 
-  /** Whether the operator before this one runs a Unit. */
+  /** Whether a Unit belongs to the legacy unit-operator. */
   boolean isFormerUnit(String namespace, String name) {
     Unit unit = units.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name));
     return unit != null && unit.getMetadata().getLabels().containsKey(FORMER);
   }
 
-  /** Pods of Units in a namespace. */
+  /** Returns the Pods of all Units in a namespace. */
   List<LabelledPod> pods(String namespace) {
     return Indexes.in(pods, namespace).stream().map(ClusterCaches::labelled).toList();
   }
@@ -113,12 +114,12 @@ final class ClusterCaches implements AutoCloseable {
         services.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name)));
   }
 
-  /** EndpointSlices that the loops made in a namespace. */
+  /** Returns the EndpointSlices that UPM created in a namespace. */
   List<EndpointSlice> slices(String namespace) {
     return Indexes.in(slices, namespace);
   }
 
-  /** GrpcCalls that an object of the loops controls. */
+  /** Returns the GrpcCalls that a topology object controls. */
   List<GrpcCall> calls(HasMetadata owner) {
     return Indexes.in(calls, owner.getMetadata().getNamespace()).stream()
         .filter(call -> Owners.controls(owner, call))
@@ -173,7 +174,7 @@ final class ClusterCaches implements AutoCloseable {
         .build();
   }
 
-  /** A Pod is pending until all of its containers were started. */
+  /** A Pod stays Pending until all of its containers have started, so check the containers too. */
   private static boolean hasStarted(Pod pod) {
     PodStatus status = pod.getStatus();
     return status != null

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees to it that the API server knows the kinds that a plugin brings. */
+/** Installs and updates the CRDs of a plugin's topology kinds. */
 final class CrdInstaller {
   private static final Logger LOG = LoggerFactory.getLogger(CrdInstaller.class);
   private static final long ESTABLISHED_SECONDS = 30;
@@ -23,7 +23,7 @@ final class CrdInstaller {
   private final Applier applier;
   private volatile Optional<Settled> settled = Optional.empty();
 
-  /** That this version of the definition is served, and is as that plugin wants it. */
+  /** Records that this resource version of the CRD is established and matches the plugin's. */
   private record Settled(PluginKey plugin, String version) {}
 
   CrdInstaller(KubernetesClient client) {
@@ -32,11 +32,11 @@ final class CrdInstaller {
   }
 
   /**
-   * Applies the definition of a topology's kind from its plugin, if the cluster's differs and takes
-   * no more than it, and returns when it is served. Only the definition of that kind: a plugin
-   * changes no other.
+   * Applies the plugin's CRD for a topology kind, and waits until it is established. The cluster's
+   * CRD is only updated if the plugin's differs and accepts everything that it accepts. A plugin
+   * can't change any other CRD.
    *
-   * @throws IllegalStateException when the plugin has none, or it is not served in time
+   * @throws IllegalStateException if the plugin has no such CRD, or it isn't established in time
    */
   void install(ManagedTopology topology) {
     String name = TopologyKind.definition(topology.kind());
@@ -49,7 +49,7 @@ final class CrdInstaller {
         definitionOf(topology)
             .orElseThrow(() ->
                 new IllegalStateException(
-                    "plugin %s has no definition %s in crds/".formatted(topology.plugin(), name)));
+                    "plugin %s has no CRD %s in crds/".formatted(topology.plugin(), name)));
     if (live == null || keepsAll(live, desired)) {
       applier.apply(desired, live);
     }
@@ -58,13 +58,14 @@ final class CrdInstaller {
           CrdInstaller::established, ESTABLISHED_SECONDS, TimeUnit.SECONDS);
     } catch (KubernetesClientException e) {
       throw new IllegalStateException(
-          "definition %s is not served after %d s".formatted(name, ESTABLISHED_SECONDS), e);
+          "CRD %s is not established after %d s".formatted(name, ESTABLISHED_SECONDS), e);
     }
   }
 
   /**
-   * Whether there is a definition of a topology's kind, be it this plugin's or another's. Finds out
-   * whether it is to be changed, which a standby then need not while clients wait for it to lead.
+   * Whether the CRD of a topology kind is established, whichever plugin installed it. Also checks
+   * whether it is up to date, so that a standby can skip that check when it becomes the leader and
+   * clients are waiting.
    */
   boolean isServed(ManagedTopology topology) {
     CustomResourceDefinition live =
@@ -99,13 +100,16 @@ final class CrdInstaller {
   }
 
   /**
-   * An older version of a plugin knows less than the objects that are there may say. Their
-   * definition stays then: a field that it didn't name would be dropped when they are written.
+   * An older plugin version may not know fields that existing objects use. The live CRD is kept in
+   * that case, because the API server would prune those fields on the next write.
    */
   private static boolean keepsAll(CustomResourceDefinition live, CustomResourceDefinition desired) {
     List<String> narrower = Narrowing.between(Definitions.tree(live), Definitions.tree(desired));
     if (!narrower.isEmpty()) {
-      LOG.info("definition {} stays: {}", live.getMetadata().getName(), narrower);
+      LOG.info(
+          "keeping CRD {}, because the plugin's version is narrower: {}",
+          live.getMetadata().getName(),
+          narrower);
     }
     return narrower.isEmpty();
   }

@@ -19,11 +19,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Credentials of one topology object during one look at it. Secrets are asked for by name, so the
- * runtime need not be allowed to list or watch them; a changed one is seen with the next look.
+ * Reads the credentials of one topology object for one reconciliation. Secrets are fetched by name,
+ * so the runtime needs no permission to list or watch them. The next reconciliation picks up a
+ * changed Secret.
  */
 final class CredentialReader implements Function<String, Credential> {
-  /** A Secret, or why there is none. */
+  /** A Secret, or the reason why it couldn't be read. */
   private record Found(@Nullable Secret secret, @Nullable PluginException failure) {}
 
   private static final SecretKeyRef PROJECT_KEY =
@@ -34,7 +35,9 @@ final class CredentialReader implements Function<String, Credential> {
   private final FormerPasswords former;
   private final Map<String, Found> secrets = new TreeMap<>();
 
-  /** Reads all Secrets now: a plugin that asks for a credential must not wait for Kubernetes. */
+  /**
+   * Reads all Secrets up front, so that a plugin never waits for Kubernetes to get a credential.
+   */
   CredentialReader(
       KubernetesClient client,
       String namespace,
@@ -50,7 +53,7 @@ final class CredentialReader implements Function<String, Credential> {
     }
   }
 
-  /** A password that is no text is encrypted with the Project's key, unless another is named. */
+  /** A binary password is encrypted with the Project's key, unless the reference names another. */
   private Optional<SecretKeyRef> cipher(CredentialRef reference) {
     return reference
         .cipher()
@@ -61,7 +64,9 @@ final class CredentialReader implements Function<String, Credential> {
   }
 
   /**
-   * @throws PluginException of kind USER, naming Secret and key, when there is none
+   * Returns the credential for a purpose.
+   *
+   * @throws PluginException of kind USER, naming the Secret and key, if the credential is missing
    */
   @Override
   public Credential apply(String purpose) {
@@ -71,7 +76,7 @@ final class CredentialReader implements Function<String, Credential> {
             .findFirst()
             .orElseThrow(() ->
                 PluginException.internal(
-                    "the plugin names no credential for \"" + purpose + "\"", null));
+                    "the plugin declares no credential for \"" + purpose + "\"", null));
     byte[] value = value(reference.secret(), reference.key());
     Optional<byte[]> cipher = cipher(reference).map(key -> value(key.name(), key.key()));
     try {

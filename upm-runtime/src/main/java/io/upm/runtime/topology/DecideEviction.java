@@ -15,47 +15,48 @@ import java.util.Optional;
  * Decides whether a unit's Pod may be evicted now. Pure. The rules:
  *
  * <ol>
- *   <li>Before the unit that takes the writes is evicted, another one takes them: one that has
- *       everything and isn't to be evicted itself, rather one whose node stays.
- *   <li>While writes change hands nobody is evicted: the one that takes them might be it.
+ *   <li>The primary is switched over before it is evicted. Its successor must be caught up and not
+ *       be due for eviction itself. A unit whose node isn't being drained is preferred.
+ *   <li>No unit is evicted during a change of primary, because it might be the next primary.
  *   <li>A unit that its topology can't spare isn't evicted.
- *   <li>What a disruption budget refuses anyway is left to it. Otherwise units that are evicted at
- *       the same time would hand the writes to each other until one may go.
- *   <li>An eviction is put off for {@link #LIMIT}, and then for {@link #PASSING} not again:
- *       whatever is in the way, a drain goes on.
- *   <li>Where nobody can take over, ever, it isn't put off at all.
- *   <li>Nor where the Pod's node isn't being emptied. Anybody who reaches the webhook can ask it,
- *       and must not be able to have writes change hands that needn't.
+ *   <li>An eviction that a PodDisruptionBudget refuses anyway is left to the budget. Otherwise,
+ *       units that are evicted at the same time would switch over back and forth until one of them
+ *       may go.
+ *   <li>An eviction is delayed for at most {@link #MAX_DELAY}, and then not again for {@link
+ *       #COOLDOWN}, so a drain always makes progress.
+ *   <li>An eviction isn't delayed if no unit can ever take over.
+ *   <li>An eviction isn't delayed unless the Pod's node is being drained. Anyone who can reach the
+ *       webhook can call it, and must not be able to cause a needless switchover.
  * </ol>
  */
 final class DecideEviction {
-  /** A switchover takes a second or two, and is given up after 20. */
+  /** A switchover takes a second or two, and times out after 20 seconds. */
   static final Duration LIMIT = Duration.ofMinutes(1);
 
-  /** Long enough for whoever tries again now and then. */
+  /** Long enough for a client that retries the eviction only occasionally. */
   static final Duration PASSING = Duration.ofMinutes(10);
 
   /**
-   * What is known when a Pod is to be evicted.
+   * The inputs of the decision.
    *
-   * @param pod the Pod
-   * @param others those of the other units
-   * @param refused whether a disruption budget refuses it now
+   * @param pod the Pod to be evicted
+   * @param others the Pods of the set's other units
+   * @param blockedByBudget whether a PodDisruptionBudget refuses the eviction now
    */
   record View(
       TopologyResource topology, UnitPod pod, List<UnitPod> others, boolean refused, Instant now) {}
 
-  /** What is done about a request. */
+  /** The answer to an eviction request. */
   sealed interface Verdict {
-    /** Nothing: it is evicted, if its disruption budget allows that. */
+    /** The Pod is evicted if its PodDisruptionBudget allows it. */
     record Pass() implements Verdict {}
 
     /**
-     * It is refused for now.
+     * The eviction is refused for now.
      *
-     * @param deadline from when on it isn't
-     * @param why one sentence
-     * @param spec that has another unit take the writes; empty when nothing is to be changed
+     * @param deadline when it will no longer be refused
+     * @param message the reason, for the user
+     * @param spec the topology spec that requests a switchover; empty if the spec stays as it is
      */
     record PutOff(Instant deadline, String why, Optional<Map<String, Object>> spec)
         implements Verdict {}
@@ -80,8 +81,8 @@ final class DecideEviction {
   }
 
   /**
-   * Whether the Pod takes the writes, or somebody is about to, or it is needed: any other may be
-   * evicted.
+   * Whether the Pod is the primary, the primary is changing, or the topology needs the Pod. Any
+   * other Pod can be evicted without further checks.
    */
   static boolean concerns(TopologyResource topology, String pod) {
     Memory memory = MemoryFields.read(topology.status());
@@ -114,7 +115,7 @@ final class DecideEviction {
   }
 
   private Verdict changing(Intent intent) {
-    return putOff("%s is about to take the writes".formatted(intent.target()), Optional.empty());
+    return putOff("%s is about to become the primary".formatted(intent.target()), Optional.empty());
   }
 
   private Verdict handOver() {
@@ -129,7 +130,7 @@ final class DecideEviction {
     Optional<String> paused = view.topology().paused();
     if (paused.isPresent()) {
       return putOff(
-          "%s takes the writes, and nobody takes over while there is the annotation %s"
+          "%s is the primary, and the annotation %s prevents a switchover"
               .formatted(view.pod().name(), paused.get()),
           Optional.empty());
     }
@@ -141,17 +142,19 @@ final class DecideEviction {
                 .thenComparing(UnitPod::name))
         .map(heir ->
             putOff(
-                "%s takes the writes; %s is to take them before"
+                "%s is the primary; switching over to %s first"
                     .formatted(view.pod().name(), heir.name()),
                 changed(heir)))
         .orElseGet(() ->
             putOff(
-                "%s takes the writes, and no other unit can take them yet"
+                "%s is the primary, and no other unit can take over yet"
                     .formatted(view.pod().name()),
                 Optional.empty()));
   }
 
-  /** Whom somebody asked to take over already is asked no more, and no other one is. */
+  /**
+   * A unit that was already asked to take over stays the choice, so no second switchover starts.
+   */
   private boolean isPreferred(UnitPod heir) {
     return preference.node().filter(heir.name()::equals).isPresent();
   }
@@ -176,7 +179,7 @@ final class DecideEviction {
   private Verdict putOff(String why, Optional<Map<String, Object>> spec) {
     return new Verdict.PutOff(
         deadline,
-        "%s %s: %s. It is evicted by %s at the latest"
+        "%s %s: %s. The eviction is allowed from %s at the latest"
             .formatted(
                 view.topology().raw().getKind(),
                 view.topology().name(),

@@ -15,9 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Reads the passwords of a namespace's DatabaseUser objects, for proxies that need them in clear.
- */
+/** Reads the passwords of a namespace's DatabaseUser objects, for proxies that need plain text. */
 record DeclaredPasswords(KubernetesClient client, String namespace) {
 
   /** A missing Secret or key is skipped, because the DatabaseUser reports it. */

@@ -32,9 +32,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has another unit take the writes before the Pod of the one that takes them is evicted. Asked by
- * the API server at each request, so it needs nothing that only the leader knows: it changes the
- * spec of the set's topology object, and the leader's loop does the rest.
+ * Handles Pod evictions, and switches the primary over before its Pod is evicted.
+ *
+ * <p>The API server may call any runtime replica, so this class needs nothing that only the leader
+ * knows. It changes the spec of the set's topology object, and the leader's reconciler does the
+ * switchover.
  */
 final class Evictions {
   private static final Logger LOG = LoggerFactory.getLogger(Evictions.class);
@@ -44,7 +46,7 @@ final class Evictions {
   private final Events events;
   private final InstantSource clock;
 
-  /** The topology object of a Pod's UnitSet, as it is now. */
+  /** The current topology object of a Pod's UnitSet. */
   private record Found(ManagedTopology.Kind kind, TopologyResource object) {}
 
   Evictions(KubernetesClient client, TopologyCatalog catalog, Events events, InstantSource clock) {
@@ -54,7 +56,7 @@ final class Evictions {
     this.clock = clock;
   }
 
-  /** Why a Pod is not to be evicted yet; empty when it may be. */
+  /** Returns why a Pod must not be evicted yet, or empty if it may be. */
   Optional<String> refusal(String namespace, String name) {
     Pod pod = client.pods().inNamespace(namespace).withName(name).get();
     return pod == null
@@ -66,7 +68,7 @@ final class Evictions {
                     .flatMap(topology -> refusal(topology, pod)));
   }
 
-  /** A claim that somebody has deleted is there for as long as the Pod, and so are the data. */
+  /** A deleted PVC, and its data, last only as long as the Pod that uses it. */
   private Optional<String> leavingVolume(Pod pod) {
     String namespace = pod.getMetadata().getNamespace();
     Map<String, String> labels = ClusterCaches.labelled(pod).labels();
@@ -78,8 +80,8 @@ final class Evictions {
         .filter(name -> isLeaving(namespace, name))
         .findFirst()
         .map(name ->
-            ("volume claim %s is being deleted, and its volume would go with the Pod. What to do:"
-                    + " upm status %s -n %s")
+            ("PVC %s is being deleted, so evicting the Pod would delete its volume. For"
+                    + " next steps, run: upm status %s -n %s")
                 .formatted(
                     name,
                     labels.getOrDefault(Names.LABEL_SET, pod.getMetadata().getName()),
@@ -108,8 +110,9 @@ final class Evictions {
   }
 
   /**
-   * One that somebody made by hand is left alone: its spec is theirs. A Pod's labels don't lead to
-   * it, as they come and go while writes change hands.
+   * Finds the topology object that the Pod's UnitSet owns. One that a user created is ignored,
+   * because its spec belongs to that user. The Pod's routing labels can't be used for the search,
+   * because they are removed during a change of primary.
    */
   private Optional<Found> topology(Pod pod) {
     return Optional.ofNullable(ClusterCaches.labelled(pod).labels().get(Names.LABEL_SET))
@@ -172,7 +175,7 @@ final class Evictions {
         .anyMatch(budget -> selects(budget, pod));
   }
 
-  /** The API server knows how selectors work. */
+  /** Lets the API server evaluate the budget's selector. */
   private boolean selects(PodDisruptionBudget budget, Pod pod) {
     return budget.getSpec().getSelector() != null
         && !client
@@ -185,7 +188,7 @@ final class Evictions {
             .isEmpty();
   }
 
-  /** Before anything is changed: without the note a drain might be held up for ever. */
+  /** Must run before any other change: without the deadline, a drain could be blocked forever. */
   private void note(Pod pod, Instant deadline) {
     if (EvictionDeadline.of(pod).filter(deadline::equals).isEmpty()) {
       client
@@ -201,7 +204,7 @@ final class Evictions {
     }
   }
 
-  /** Whoever is refused asks again, so one that was changed meanwhile is looked at then. */
+  /** A conflict is ignored, because the client retries a refused eviction. */
   private void change(Found topology, Map<String, Object> spec, String why, Instant now) {
     GenericKubernetesResource object = topology.object().raw();
     GenericKubernetesResource next =
@@ -214,13 +217,13 @@ final class Evictions {
           .inNamespace(object.getMetadata().getNamespace())
           .resource(next)
           .update();
-      LOG.info("a Pod is to be evicted: {}", why);
+      LOG.info("delaying an eviction: {}", why);
       events.publish(object, List.of(new Note(false, "EvictionPutOff", why)), now);
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;
       }
-      LOG.debug("{} changed meanwhile", topology.object().key());
+      LOG.debug("{} was changed concurrently", topology.object().key());
     }
   }
 }

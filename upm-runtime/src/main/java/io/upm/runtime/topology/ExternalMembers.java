@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds where clients of nodes without Pods are to be sent, by address. */
+/** Resolves the addresses that Services route to for nodes without Pods. */
 final class ExternalMembers {
   private final Publisher.Request request;
   private final Map<String, List<String>> writes;
@@ -18,7 +18,9 @@ final class ExternalMembers {
   private final HostAddresses addresses;
 
   /**
-   * @param existing the object's EndpointSlices
+   * Creates a resolver for one request.
+   *
+   * @param existing the topology object's EndpointSlices
    */
   ExternalMembers(
       Publisher.Request request, List<EndpointSlice> existing, HostAddresses addresses) {
@@ -29,8 +31,10 @@ final class ExternalMembers {
   }
 
   /**
-   * @param problems gets a sentence for each host whose address can't be found; the addresses that
-   *     it had stay
+   * Returns the members of each route.
+   *
+   * @param problems receives a message for each host that can't be resolved; such a node keeps its
+   *     previous addresses
    */
   EnumMap<Route, List<Member>> find(List<String> problems) throws InterruptedException {
     var members = new EnumMap<Route, List<Member>>(Route.class);
@@ -56,7 +60,8 @@ final class ExternalMembers {
     if (!found.isEmpty()) {
       return found;
     }
-    problems.add("host %s of node %s has no address".formatted(endpoint.host(), endpoint.name()));
+    problems.add(
+        "host %s of node %s can't be resolved".formatted(endpoint.host(), endpoint.name()));
     return writes.getOrDefault(endpoint.name(), reads.getOrDefault(endpoint.name(), List.of()));
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Nodes without Pods, as they stand in EndpointSlices. Pure. */
+/** Records in EndpointSlices which addresses belong to which node without a Pod. Pure. */
 final class ExternalNodes {
   /**
    * One address of a node.
@@ -23,7 +23,7 @@ final class ExternalNodes {
 
   private ExternalNodes() {}
 
-  /** Members as text for an annotation: {@code node=address,address node=address}. */
+  /** Formats members as an annotation value: {@code node=address,address node=address}. */
   static String write(List<Member> members) {
     var byNode = new TreeMap<String, List<String>>();
     for (Member member : members) {
@@ -37,7 +37,7 @@ final class ExternalNodes {
         .collect(Collectors.joining(" "));
   }
 
-  /** Addresses by node, as the slices say. */
+  /** Returns each node's addresses from the slices' annotations. */
   static Map<String, List<String>> read(List<EndpointSlice> slices) {
     var byNode = new TreeMap<String, List<String>>();
     for (EndpointSlice slice : slices) {

@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What one look at a topology found. Holds an object of the plugin, its spec, so it lives no longer
- * than the look.
+ * What one reconciliation of a topology observed and decided. It holds the spec, which is an object
+ * of the plugin's class loader, so it must not outlive the reconciliation.
  *
- * @param spec as the plugin reads it
+ * @param spec the spec as the plugin parsed it
  * @param nodes the nodes that were observed
- * @param report what is told of them
- * @param decision what is to be done
- * @param services the Services that it asks for
- * @param switchingOver whether a planned change interrupts writes
+ * @param report the plugin's report about them
+ * @param decision the plugin's decision
+ * @param services the Services that the topology asks for
+ * @param switchingOver whether a planned switchover is interrupting writes
  */
 record Finding(
     Record spec,
@@ -31,7 +31,7 @@ record Finding(
     Decision decision,
     ServiceOptions services,
     boolean switchingOver) {
-  /** The same, with another decision. */
+
   Finding with(Decision other) {
     return new Finding(spec, nodes, report, other, services, switchingOver);
   }
@@ -62,7 +62,7 @@ record Finding(
         && node.process() != Node.ProcessPhase.STARTING;
   }
 
-  /** Without attendants: no client is sent to those. */
+  /** Returns the nodes without the auxiliary units, to which no client is routed. */
   private Stream<Node> members() {
     return nodes.all().stream().filter(node -> node.attendant().isEmpty());
   }
@@ -71,7 +71,6 @@ record Finding(
     return members().map(Node::endpoint).toList();
   }
 
-  /** Members that could not be read. */
   Set<String> unread() {
     return members()
         .map(Node::name)
@@ -79,7 +78,7 @@ record Finding(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** All whose news concern the topology. */
+  /** Returns all nodes whose changes should trigger a reconciliation, including auxiliary units. */
   Set<String> names() {
     return nodes.all().stream().map(Node::name).collect(Collectors.toUnmodifiableSet());
   }
@@ -88,7 +87,7 @@ record Finding(
     return members().filter(Node::managed).map(Node::name).collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether every node has an agent that says it is well, and there is nothing to do. */
+  /** Whether every node has an agent that reports it ready, and there is nothing to do. */
   boolean calm() {
     // No agent reports the changes that a follower copies, such as new users.
     return report.ready()

@@ -5,16 +5,17 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Whether a topology object speaks of databases that the operator before this one runs. It may be
- * wrong in all else, or be for a kind of servers that its plugin doesn't know: so the spec is
- * searched as it stands. Pure.
+ * Detects a topology object that refers to databases of the legacy unit-operator. The raw spec is
+ * searched, because it may be invalid or be for servers that the plugin doesn't support. Pure.
  */
 final class FormerNodes {
   private FormerNodes() {}
 
   /**
-   * @param spec of the object
-   * @param former whether a name is that of such a Unit
+   * Whether the spec names a legacy Unit anywhere.
+   *
+   * @param spec the object's spec, or a part of it
+   * @param isLegacyUnit whether a name is that of a legacy Unit
    */
   static boolean isNamedIn(Object spec, Predicate<String> former) {
     return switch (spec) {

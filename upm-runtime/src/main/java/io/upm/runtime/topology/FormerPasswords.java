@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the credentials of one topology object were, as long as this process lives: a changed Secret
- * is read here before databases have been given its passwords, and they are not to be unreachable
- * meanwhile. Safe for concurrent use.
+ * Remembers the previous passwords of one topology object, in memory only. The runtime reads a
+ * changed Secret before the databases have its new passwords, and must still be able to log in
+ * until they do. Thread-safe.
  */
 final class FormerPasswords {
-  /** A Secret may be corrected several times before a database takes it. */
+  /** A Secret may be corrected several times before a database accepts it. */
   private static final int MOST = 3;
 
   private final Map<String, Credential> last = new HashMap<>();
 
-  /** The credential of a purpose, with those it had before. */
+  /** Returns the credential for a purpose, with its previous passwords. */
   synchronized Credential credential(String purpose, String user, Password password) {
     Credential before = last.get(purpose);
     if (before != null && before.user().equals(user) && before.password().equals(password)) {
@@ -37,10 +37,10 @@ final class FormerPasswords {
   }
 
   /**
-   * Adds the passwords that agents report their engines still have. This process has never seen
-   * those if the Secret changed while the set was stopped or deleted.
+   * Adds the old passwords that the agents report their engines still use. This process has never
+   * seen those if the Secret changed while the set was stopped or deleted.
    *
-   * @param outdated by user, of each agent
+   * @param outdated for each agent, the old passwords by user
    */
   static Credential withOutdated(Credential credential, List<Map<String, Password>> outdated) {
     List<Password> former =

@@ -9,16 +9,16 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Addresses of host names. */
+/** Resolves host names. */
 interface HostAddresses {
-  /** Addresses of a host, sorted; empty when they can't be found. */
+  /** Returns a host's addresses in sorted order, or an empty list if it can't be resolved. */
   List<String> of(String host) throws InterruptedException;
 
   /**
-   * Only those that a Service can lead to. When it can to none, or there is none yet, they are of
-   * one family, IPv4 before IPv6.
+   * Returns a resolver for only the addresses that a Service can route to. If there are none, or
+   * the Service doesn't exist yet, it returns the addresses of one family, preferably IPv4.
    *
-   * @param families {@code spec.ipFamilies} of the Service, as Kubernetes filled it in
+   * @param families the Service's {@code spec.ipFamilies}, as Kubernetes defaulted it
    */
   default HostAddresses within(List<String> families) {
     return host -> {
@@ -29,7 +29,7 @@ interface HostAddresses {
     };
   }
 
-  /** Asks the system's resolver, and waits two seconds at most. */
+  /** Uses the system's resolver, with a timeout of two seconds. */
   static HostAddresses system() {
     Logger log = LoggerFactory.getLogger(HostAddresses.class);
     return host -> {
@@ -39,7 +39,7 @@ interface HostAddresses {
                 .within(Duration.ofSeconds(2));
         return Arrays.stream(found).map(InetAddress::getHostAddress).sorted().toList();
       } catch (ExecutionException | TimeoutException e) {
-        log.debug("host {} has no address", host, e);
+        log.debug("host {} can't be resolved", host, e);
         return List.of();
       }
     };

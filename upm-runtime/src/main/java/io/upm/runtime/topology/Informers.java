@@ -5,17 +5,17 @@ import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starting informers that never give up. */
+/** Starts informers that retry forever. */
 final class Informers {
   private static final Logger LOG = LoggerFactory.getLogger(Informers.class);
 
   private Informers() {}
 
-  /** Starts an informer and returns when it has seen everything that is there. */
+  /** Starts an informer and waits until it has synced. */
   static void start(SharedIndexInformer<?> informer) throws InterruptedException {
     informer.exceptionHandler((started, failure) -> {
       LOG.warn(
-          "watching {} failed and is tried again: {}",
+          "the watch of {} failed and will be retried: {}",
           informer.getApiTypeClass().getSimpleName(),
           failure.getMessage());
       return true;
@@ -23,7 +23,7 @@ final class Informers {
     try {
       informer.start().toCompletableFuture().get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("watching " + informer.getApiTypeClass(), e.getCause());
+      throw new IllegalStateException("can't watch " + informer.getApiTypeClass(), e.getCause());
     }
   }
 }

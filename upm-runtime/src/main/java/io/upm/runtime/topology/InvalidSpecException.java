@@ -4,7 +4,7 @@ import io.upm.spi.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The spec is wrong; the message says all that is wrong with it. */
+/** Thrown for an invalid spec. The message lists all its problems. */
 final class InvalidSpecException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what happens to one topology object when another node is to take writes, from the intent on
- * until a node is seen to take them. Only listens, and waits for no write: nothing that it does
- * holds up a failover. For one thread.
+ * Records each change of primary of one topology object, from the intent until a node is observed
+ * to be writable. It only listens and writes asynchronously, so it never delays a failover. Not
+ * thread-safe.
  */
 final class Journal {
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
@@ -35,7 +35,7 @@ final class Journal {
     this.clock = clock;
   }
 
-  /** After each look, and before anything is done about it. */
+  /** Called after each observation, before anything is done about it. */
   void looked(FailoverObservation observed, Decision decision) {
     resume(observed);
     Memory memory = observed.memory();
@@ -62,7 +62,7 @@ final class Journal {
     }
   }
 
-  /** After something was written to the object's memory. */
+  /** Called after the object's memory was written. */
   void remembered(FailoverObservation before, Decision.Remember remembered) {
     Memory next = remembered.memory();
     Chronicle chronicle = current;
@@ -82,7 +82,7 @@ final class Journal {
     }
   }
 
-  /** After a step was tried. */
+  /** Called after a step succeeded or failed. */
   void tried(FailoverObservation observed, Step step, Duration took, Optional<String> failure) {
     Chronicle chronicle = current;
     if (chronicle != null && chronicle.did(step, took, failure, clock.instant())) {
@@ -90,7 +90,9 @@ final class Journal {
     }
   }
 
-  /** Goes on with what another process had begun, as soon as it is known whether there is any. */
+  /**
+   * Continues a record that another process started, as soon as the cache of records has synced.
+   */
   private void resume(FailoverObservation observed) {
     if (resumed || !shelf.isKnown()) {
       return;
@@ -106,7 +108,7 @@ final class Journal {
       resumed = true;
     } catch (KubernetesClientException e) {
       LOG.debug(
-          "what was begun for {} can't be read yet",
+          "the unfinished FailoverRecord of {} can't be read yet",
           Cache.metaNamespaceKeyFunc(observed.owner()),
           e);
     }

@@ -22,11 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All objects of one topology kind: watched in all namespaces, each with a loop. When another
- * version of the plugin takes over, the loops go on with it; watching is not interrupted.
+ * Watches the objects of one topology kind in all namespaces, and runs a {@link TopologyReconciler}
+ * for each. When another version of the plugin takes over, the reconcilers continue with it and the
+ * watch isn't interrupted.
  *
- * <p>A process that stands by watches, and does nothing else. So there is nothing to wait for when
- * it is to lead, which may be because the leader was lost together with a node that took writes.
+ * <p>A standby runtime watches the objects but changes nothing. It can therefore act as soon as it
+ * becomes the leader, which matters when the old leader was lost together with a primary.
  */
 final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
   private static final Logger LOG = LoggerFactory.getLogger(KindLoop.class);
@@ -47,8 +48,11 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
   private volatile boolean closed;
 
   /**
-   * @param statusChanged told after each change of an object's status, and of what was looked at
-   * @param choice the topology of an object, which may be that of a version that is tried on some
+   * Creates a controller that doesn't run yet.
+   *
+   * @param statusChanged called after an object's status or its observed engines have changed
+   * @param versionSelector chooses an object's topology manager, which may be that of a canary
+   *     version
    */
   KindLoop(
       ManagedTopology topology,
@@ -71,17 +75,16 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
         Thread.ofVirtual().name("topology-" + topology.kind().name()).unstarted(this::open);
   }
 
-  /** Begins to watch; returns at once. */
+  /** Starts watching in the background. */
   void start() {
     starter.start();
   }
 
-  /** Has the objects managed from now on; returns at once. May be repeated. */
+  /** Starts reconciling the objects in the background. Idempotent. */
   void lead() {
     lead.countDown();
   }
 
-  /** Goes on with another version of the plugin. */
   void swap(ManagedTopology next) {
     topology = next;
     rehearsed.set(false);
@@ -90,11 +93,12 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     loops.values().forEach(ObjectLoop::wake);
   }
 
-  /** Some objects go on with a version that is tried on them, or back when there is none. */
+  /** Moves the selected objects to a canary version of the plugin, or back if there is none. */
   void tries(Optional<ManagedTopology> next) {
     if (!tried.equals(next)) {
       tried = next;
-      // It takes no less than the one that serves, so it may be there before that version serves.
+      // The canary's CRD accepts everything that the active version's does, so it can be installed
+      // early.
       changeDefinition();
       loops.values().forEach(ObjectLoop::wake);
     }
@@ -127,7 +131,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     statusChanged.accept(key);
   }
 
-  /** Whether the object's last look saw the engine that the node has now. */
+  /** Whether the object's last reconciliation observed the node's current engine process. */
   boolean hasSeen(ObjectKey key, String node) {
     ObjectLoop loop = loops.get(key);
     return loop != null && loop.hasSeen(node);
@@ -146,7 +150,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     }
   }
 
-  /** Wakes the loops of all objects that name this node. */
+  /** Triggers a reconciliation of every object that has this node. */
   void wake(UnitKey unit) {
     loops.forEach((key, loop) -> {
       if (key.namespace().equals(unit.namespace()) && loop.names(unit.name())) {
@@ -155,7 +159,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     });
   }
 
-  /** Ends all loops; a step that is being done is interrupted, and waited for a little. */
+  /** Stops all reconcilers. A running step is interrupted and briefly waited for. */
   @Override
   public void close() {
     closed = true;
@@ -189,22 +193,22 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
       } else {
         Informers.start(informer);
       }
-      LOG.info("topologies of kind {} are managed", topology.kind().name());
+      LOG.info("reconciling topologies of kind {}", topology.kind().name());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       if (!closed) {
-        LOG.error("topologies of kind {} are not managed", topology.kind().name(), e);
+        LOG.error("can't reconcile topologies of kind {}", topology.kind().name(), e);
       }
     }
   }
 
-  /** A kind that isn't there yet is for the leader to define. */
+  /** Only the leader installs a missing CRD. */
   private boolean isServed() {
     try {
       return definitions.isServed(topology);
     } catch (RuntimeException e) {
-      LOG.debug("{} is watched from when this process leads", topology.kind().name(), e);
+      LOG.debug("{} will be watched once this process is the leader", topology.kind().name(), e);
       return false;
     }
   }
@@ -213,15 +217,16 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     var object = new TopologyResource(raw);
     loops.computeIfAbsent(object.key(), this::open).wake();
     if (find(object.key()).isEmpty()) {
-      // Deleted while this was done.
+      // The object was deleted while its reconciler was starting.
       end(object.key());
     }
     statusChanged.accept(object.key());
   }
 
   /**
-   * One look at one object, of which nothing comes: a plugin's first look takes a second or more,
-   * which nobody then has to wait for. Only servers that answer have all of it done.
+   * Observes one object on a standby and discards the result. A plugin's first observation takes a
+   * second or more, which would otherwise delay a failover. The object must be ready, because only
+   * servers that answer exercise all of the code.
    */
   private void rehearse(GenericKubernetesResource raw) {
     var object = new TopologyResource(raw);
@@ -238,13 +243,13 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      LOG.debug("nothing was seen of {}", object.key(), e);
+      LOG.debug("the warm-up observation of {} failed", object.key(), e);
     } finally {
       observer.rest();
     }
   }
 
-  /** Applies the definition of the plugin of the moment, until that is done; false at the end. */
+  /** Applies the current plugin's CRD until that succeeds. Returns false if closed before. */
   private boolean installDefinition() {
     var pace = new Pace();
     while (!closed) {
@@ -253,7 +258,7 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
         definitions.install(wanted);
         return true;
       } catch (RuntimeException e) {
-        LOG.error("the definition of kind {} could not be applied", wanted.kind().name(), e);
+        LOG.error("can't apply the CRD of kind {}", wanted.kind().name(), e);
       }
       try {
         Thread.sleep(pace.afterFailure());
@@ -292,12 +297,13 @@ final class KindLoop implements AutoCloseable, ObjectLoop.Siblings {
           try {
             tools.publisher().withdraw(object.namespace(), labels);
           } catch (RuntimeException e) {
-            LOG.warn("labels of deleted topology {} stay on Pods", object.key(), e);
+            LOG.warn(
+                "can't remove the labels of deleted topology {} from its Pods", object.key(), e);
           }
         });
   }
 
-  /** Runs on the informer's thread: only notes what is to be done. */
+  /** Runs on the informer's thread, so it only schedules work. */
   private final class Handler implements ResourceEventHandler<GenericKubernetesResource> {
     @Override
     public void onAdd(GenericKubernetesResource raw) {

@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one look at a topology object came to; its status says so.
+ * The outcome of one reconciliation, from which the object's status is rendered.
  *
- * @param generation of the spec that was looked at
- * @param ready whether all is as the spec wants
- * @param message one sentence
- * @param observation what was observed; empty when that was not possible, so that status keeps what
- *     was known before
- * @param memory what is remembered
- * @param awaited what is awaited
+ * @param generation the generation of the reconciled spec
+ * @param ready whether the topology matches its spec
+ * @param message a summary for the user
+ * @param observation what was observed; empty if observing failed, in which case status keeps the
+ *     previous observation
+ * @param memory the persisted state
+ * @param awaited what the topology is waiting for
  * @param conditions all conditions
  */
 record Look(
@@ -30,10 +30,12 @@ record Look(
     Optional<WaitFor> awaited,
     List<Wanted> conditions) {
   /**
-   * @param endpoints nodes that the spec names
-   * @param report what the plugin says of them
-   * @param services Services that lead to them
-   * @param unread nodes that could not be read
+   * What was observed.
+   *
+   * @param endpoints the nodes in the spec
+   * @param report the plugin's report about them
+   * @param services the Services that route to them
+   * @param unreachable the nodes that could not be read
    */
   record Observation(
       List<Endpoint> endpoints, TopologyReport report, ServiceNames services, Set<String> unread) {}

@@ -18,14 +18,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is said of a look, in conditions and Events. Pure. */
+/** Derives a topology object's conditions and Events from a reconciliation. Pure. */
 final class Looks {
   static final String TOPOLOGY_READY = "TopologyReady";
   static final String RESOURCE_READY = "ResourceReady";
   static final String DEGRADED = ConditionTypes.DEGRADED;
   static final String PAUSED = ConditionTypes.PAUSED;
 
-  /** Conditions whose transitions are worth an Event. */
+  /** The condition types whose transitions are published as Events. */
   private static final Set<String> TOLD = Set.of(TOPOLOGY_READY, RESOURCE_READY, DEGRADED);
 
   private static final String PENDING = "SyncTopologyPending";
@@ -34,7 +34,7 @@ final class Looks {
 
   private Looks() {}
 
-  /** Nothing could be observed. */
+  /** Returns the status for a reconciliation that couldn't observe the nodes. */
   static Look unobserved(TopologyResource object, Memory memory, TopologyTrouble trouble) {
     return new Look(
         object.generation(),
@@ -50,8 +50,10 @@ final class Looks {
   }
 
   /**
-   * @param unpublished what could not be published
-   * @param trouble what came of the step when it was tried last
+   * Returns the status for a reconciliation that observed the nodes.
+   *
+   * @param routingProblems why Services or Pod labels couldn't be updated
+   * @param failure the failure of the step's last attempt
    */
   static Look observed(
       Turn turn, Finding finding, List<String> unpublished, Optional<TopologyTrouble> trouble) {
@@ -81,14 +83,14 @@ final class Looks {
             finding.decision()));
   }
 
-  /** Events for a change of conditions; that a new topology is not ready yet is no change. */
+  /** Returns the Events for changed conditions. A new topology that isn't ready yet gets none. */
   static List<Note> transitions(List<Condition> before, List<Condition> after) {
     return Events.transitions(before, after, TOLD).stream()
         .filter(note -> !before.isEmpty() || !UNDER_WAY.contains(note.reason()))
         .toList();
   }
 
-  /** An Event for a step that was done, or that failed. */
+  /** Returns the Event for a step that succeeded or failed. */
   static Note note(Step step, Optional<String> failure) {
     String reason = camelCase(step.kind());
     return failure
@@ -101,7 +103,7 @@ final class Looks {
     return new Note(false, kind + "Remembered", remember.reason());
   }
 
-  /** {@code set-read-only} as {@code SetReadOnly}. */
+  /** Converts {@code set-read-only} to {@code SetReadOnly}. */
   static String camelCase(String words) {
     var text = new StringBuilder();
     for (String word : words.split("[^A-Za-z0-9]+", -1)) {
@@ -130,7 +132,7 @@ final class Looks {
         ? Wanted.is(
             RESOURCE_READY,
             "SyncResourceSucceed",
-            "Services lead where the nodes' roles were observed")
+            "the Services match the observed roles of the nodes")
         : Wanted.not(RESOURCE_READY, "SyncResourceFailed", obstacle);
   }
 
@@ -138,7 +140,7 @@ final class Looks {
     return trouble
         .filter(one -> one.kind() == TopologyTrouble.Kind.FAULT)
         .map(one -> Wanted.is(DEGRADED, "PluginFault", one.message()))
-        .orElseGet(() -> Wanted.not(DEGRADED, "AsExpected", "the plugin works"));
+        .orElseGet(() -> Wanted.not(DEGRADED, "AsExpected", "the plugin works normally"));
   }
 
   private static ServiceNames services(TopologyResource object, Finding finding) {
@@ -159,16 +161,19 @@ final class Looks {
                 Wanted.is(
                     PAUSED,
                     "SkipReconcile",
-                    "annotation %s: nothing is done%s".formatted(annotation, next(heldBack)))));
+                    "the annotation %s pauses reconciliation%s"
+                        .formatted(annotation, next(heldBack)))));
     return all;
   }
 
   private static String next(Decision heldBack) {
     return switch (heldBack) {
       case Decision.Perform perform ->
-          "; next would be: %s: %s".formatted(perform.step().node(), perform.step().reason());
-      case Decision.Remember remember -> "; next would be: " + remember.reason();
-      case Decision.Call call -> "; next would be: %s: %s".formatted(call.node(), call.reason());
+          "; the next step would be on %s: %s"
+              .formatted(perform.step().node(), perform.step().reason());
+      case Decision.Remember remember -> "; the next step would be: " + remember.reason();
+      case Decision.Call call ->
+          "; the next step would be on %s: %s".formatted(call.node(), call.reason());
       case Decision.Nothing nothing -> "";
       case Decision.WaitFor awaited -> "";
     };

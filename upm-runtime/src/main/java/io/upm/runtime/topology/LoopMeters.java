@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 
-/** What the topology loops measure. No series per object, so that their number is bounded. */
+/** The metrics of the topology reconcilers. No series is per object, so cardinality is bounded. */
 final class LoopMeters {
   private final CompositeMeterRegistry registry = new CompositeMeterRegistry();
 
@@ -14,13 +14,13 @@ final class LoopMeters {
   }
 
   /**
-   * One look, without publishing what it found.
+   * Records one observation, excluding the time to update Services.
    *
    * @param outcome {@code ready}, {@code not-ready} or {@code failed}
    */
   void look(String kind, String outcome, Duration took) {
     Timer.builder("upm_topology_look")
-        .description("Looks at topologies")
+        .description("Observations of topologies")
         .tag("kind", kind)
         .tag("outcome", outcome)
         .register(registry)
@@ -28,9 +28,9 @@ final class LoopMeters {
   }
 
   /**
-   * One step.
+   * Counts one step.
    *
-   * @param step a kind of step; how many there are is up to the plugin, and few
+   * @param step the kind of step, of which each plugin has a small number
    */
   void step(String kind, String step, boolean done) {
     registry

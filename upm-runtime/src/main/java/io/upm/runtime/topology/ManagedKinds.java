@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The kinds that are watched, and managed while this process leads. Follows the catalogue: kinds
- * begin, go on with another plugin version, and end. What a removed plugin managed is left as it
- * is.
+ * Runs a {@link TopologyController} for each topology kind in the catalog. The controllers always
+ * watch, and reconcile while this process is the leader. They are started, switched to another
+ * plugin version and stopped as the catalog changes. The objects of a removed plugin are left as
+ * they are.
  */
 final class ManagedKinds implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ManagedKinds.class);
@@ -30,8 +31,11 @@ final class ManagedKinds implements AutoCloseable {
   private volatile boolean leads;
 
   /**
-   * @param makeTools makes what the loops use; its caches are started here
-   * @param statusChanged told kind and object after each change of an object's status
+   * Creates an instance that doesn't run yet.
+   *
+   * @param dependenciesFactory creates the reconcilers' dependencies, whose caches this class
+   *     starts
+   * @param statusChanged called with kind and object after each change of an object's status
    */
   ManagedKinds(
       TopologyCatalog catalog,
@@ -43,12 +47,12 @@ final class ManagedKinds implements AutoCloseable {
     this.thread = Thread.ofVirtual().name("topologies").unstarted(this::run);
   }
 
-  /** Begins to watch; returns at once. */
+  /** Starts watching in the background. */
   void start() {
     thread.start();
   }
 
-  /** Has all that is watched managed from now on; returns at once. May be repeated. */
+  /** Starts reconciling all watched kinds in the background. Idempotent. */
   void lead() {
     leads = true;
     refresh();
@@ -58,7 +62,7 @@ final class ManagedKinds implements AutoCloseable {
     return leads;
   }
 
-  /** Has the catalogue looked at again. */
+  /** Asks for the catalog to be read again. */
   void refresh() {
     refresh.release();
   }
@@ -76,7 +80,7 @@ final class ManagedKinds implements AutoCloseable {
     kinds.values().forEach(kind -> kind.wake(unit));
   }
 
-  /** Wakes the loop that a Service or EndpointSlice was made by. */
+  /** Triggers a reconciliation of the object that owns a Service, EndpointSlice or GrpcCall. */
   void wakeOwner(HasMetadata child) {
     kinds.forEach((name, kind) -> Children.ownerOf(child, name).ifPresent(kind::wake));
   }
@@ -99,7 +103,7 @@ final class ManagedKinds implements AutoCloseable {
       } catch (InterruptedException e) {
         break;
       } catch (RuntimeException e) {
-        LOG.error("topologies are not managed for now", e);
+        LOG.error("the topology controllers failed and will be restarted", e);
       }
       try {
         Thread.sleep(pace.afterFailure());
@@ -108,7 +112,7 @@ final class ManagedKinds implements AutoCloseable {
         break;
       }
     }
-    LOG.info("topologies are no longer managed here");
+    LOG.info("the topology controllers have stopped");
   }
 
   private void manage(Tools tools) throws InterruptedException {
@@ -133,7 +137,7 @@ final class ManagedKinds implements AutoCloseable {
     for (String kind : ended) {
       KindLoop loop = kinds.remove(kind);
       if (loop != null) {
-        LOG.info("no plugin manages {} any more: its topologies are left as they are", kind);
+        LOG.info("no plugin manages {} any more, so its objects are left as they are", kind);
         loop.close();
       }
     }

@@ -23,11 +23,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One topology manager of a loaded plugin, called through the plugin's handle. Specs and what was
- * observed are objects of the plugin: they are handed back to it, and never kept.
+ * One topology manager of a loaded plugin, called through the plugin's handle. Specs and
+ * observations are objects of the plugin's class loader: they are passed back to it and never
+ * stored.
  */
 final class ManagedTopology {
-  /** What the runtime keeps of a manager's descriptor. */
+  /** The parts of a manager's descriptor that the runtime copies. */
   record Kind(String name, String plural, String labelPrefix) {}
 
   private final PluginEngine engine;
@@ -65,7 +66,7 @@ final class ManagedTopology {
     return engine.loaded();
   }
 
-  /** Ports for clients, the usual one first. */
+  /** Returns the client ports, with the main port first. */
   List<Port> ports() {
     return engine.descriptor().ports().stream().filter(Port::client).toList();
   }
@@ -141,8 +142,8 @@ final class ManagedTopology {
   }
 
   /**
-   * The casts are the host's side of the manager's type parameters: what goes in as spec or
-   * observation came out of the same manager.
+   * The unchecked cast is safe, because every spec and observation that is passed to the manager
+   * came from the same manager.
    */
   @SuppressWarnings("unchecked")
   private <R> R call(String operation, Function<TopologyManager<Record, Object>, R> use) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a topology remembers, as fields of its status: {@code epoch}, {@code source}, {@code intent}
- * and {@code facts}. Written and read without loss.
+ * Stores a topology's memory, which is its persisted state, in the status fields {@code epoch},
+ * {@code source}, {@code intent} and {@code facts}. The conversion is lossless.
  */
 final class MemoryFields {
   private static final String EPOCH = "epoch";
@@ -31,7 +31,7 @@ final class MemoryFields {
     }
   }
 
-  /** What is there; a field that can't be read counts as not there. */
+  /** Reads the memory. A malformed field counts as absent. */
   static Memory read(JsonNode status) {
     return new Memory(
         status.path(EPOCH).asLong(0),

@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Has actions done beside the nodes of topologies, each by a GrpcCall, and follows them. */
+/**
+ * Runs actions in the Pods of a topology's nodes, each as a GrpcCall, and tracks their progress.
+ */
 final class NodeActions {
   private static final String FIELD_MANAGER = "upm-topology-calls";
 
@@ -24,11 +26,11 @@ final class NodeActions {
   }
 
   /**
-   * Sees to the calls of a topology object after a look at it. What the plugin itself waits for
-   * matters more than a call that goes on.
+   * Creates, cancels and deletes a topology object's GrpcCalls after an observation. What the
+   * plugin itself waits for takes precedence over a running call.
    *
-   * @return the finding; its decision says what is awaited of a call where there is nothing else to
-   *     do, and is never one for a call
+   * @return the result with an adjusted decision: never a call, and a wait for a running call if
+   *     there is nothing else to do
    */
   Finding follow(Turn turn, Finding finding) {
     var calls = new NodeCalls(turn.object().raw(), turn.memory().epoch());
@@ -50,9 +52,10 @@ final class NodeActions {
   private WaitFor have(Turn turn, Finding finding, GrpcCall call, Decision.Call wanted) {
     if (!finding.managed().contains(wanted.node())) {
       return new WaitFor(
-          "%s is looked after by hand: %s".formatted(wanted.node(), wanted.reason()),
+          "you have fixed %s by hand: %s".formatted(wanted.node(), wanted.reason()),
           now().plus(Pace.CALM),
-          "it has no agent that could do \"%s\"".formatted(wanted.action()));
+          "do it yourself, because the node has no agent that could run \"%s\""
+              .formatted(wanted.action()));
     }
     Optional<GrpcCall> there = NodeCalls.same(tools.caches().calls(turn.object().raw()), call);
     if (there.isEmpty() && applier.create(call)) {

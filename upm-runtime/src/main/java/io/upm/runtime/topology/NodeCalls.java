@@ -20,35 +20,36 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The GrpcCalls by which a topology has actions done beside its nodes, and what is said of them.
- * Pure.
+ * Builds the GrpcCalls that run actions in a topology's Pods, and describes their progress. Pure.
  *
  * @param owner the topology object
- * @param epoch that its memory is at
+ * @param epoch the current epoch of its memory
  */
 record NodeCalls(HasMetadata owner, long epoch) {
 
   private static final int UID_DIGITS = 8;
 
-  /** Attempts after failures that may pass. */
+  /** The number of retries after transient failures. */
   private static final int RETRIES = 3;
 
-  /** So many that were done stay to be looked at, as many as records of who took writes. */
+  /**
+   * How many successful calls of earlier epochs are kept, which is the same as for FailoverRecords.
+   */
   static final int KEPT = RecordShelf.KEPT;
 
-  /** Of the present epoch, too. */
+  /** The limit for all successful calls, including those of the current epoch. */
   private static final int MOST = 10 * KEPT;
 
-  /** Nothing but the call's end changes anything, and that wakes the loop. */
+  /** This can be long, because the end of a call triggers a reconciliation. */
   private static final Duration LOOK = Duration.ofMinutes(1);
 
   /**
-   * Until then after its end, what a call did may not have been seen yet: the agent tells of it
-   * with its next probe, and the decision may be one about a look from before.
+   * How long after a call's end its effect may still be unobserved. The agent reports it with its
+   * next probe, and the decision may be based on an earlier observation.
    */
   private static final Duration SEEN = Duration.ofSeconds(15);
 
-  /** The one call for what is wanted: whoever makes it again finds it there. */
+  /** Builds the call for a request. Its name is deterministic, so creating it is idempotent. */
   GrpcCall call(Decision.Call wanted, String engine) {
     ObjectNode parameters = JsonNodeFactory.instance.objectNode();
     wanted.parameters().forEach(parameters::put);
@@ -94,8 +95,8 @@ record NodeCalls(HasMetadata owner, long epoch) {
   }
 
   /**
-   * The call that does what another one is to do: that one itself, or one that runs already, or is
-   * about to at the same epoch.
+   * Finds a call that does the same as the requested one: the call of that name, or one with the
+   * same unit and action that is running, or is pending at the same epoch.
    */
   static Optional<GrpcCall> same(List<GrpcCall> calls, GrpcCall wanted) {
     String name = wanted.getMetadata().getName();
@@ -111,8 +112,8 @@ record NodeCalls(HasMetadata owner, long epoch) {
   }
 
   /**
-   * Those that were wanted at an earlier epoch and have not begun: who takes writes may be another
-   * node by now, and this might be the one that they are about.
+   * Returns the calls of earlier epochs that haven't started. They must be cancelled, because their
+   * target may have become the primary since.
    */
   List<GrpcCall> outdated(List<GrpcCall> calls) {
     return calls.stream()
@@ -122,9 +123,9 @@ record NodeCalls(HasMetadata owner, long epoch) {
   }
 
   /**
-   * The oldest of those that were done, one at a time: a source that is killed now and then leaves
-   * one each time. Those that failed wait for the user; and those of the present epoch keep what
-   * they did from being done again, unless there are very many.
+   * Returns the oldest successful call if there are too many, as each crash of a primary leaves one
+   * behind. Failed calls are kept for the user. Calls of the current epoch prevent their action
+   * from being repeated, so they are only pruned beyond the hard limit.
    */
   Optional<GrpcCall> surplus(List<GrpcCall> calls) {
     List<GrpcCall> done =
@@ -146,12 +147,12 @@ record NodeCalls(HasMetadata owner, long epoch) {
     return Objects.requireNonNullElse(call.getMetadata().getLabels().get(Names.LABEL_EPOCH), "");
   }
 
-  /** What is awaited of the calls that go on; empty when none does. */
+  /** Returns a wait for the first unfinished call, or empty if all have finished. */
   static Optional<WaitFor> underWay(List<GrpcCall> calls, Instant now) {
     return calls.stream().filter(call -> !ended(call)).findFirst().map(call -> awaited(call, now));
   }
 
-  /** What is awaited of a call. */
+  /** Describes what the topology waits for, given the state of a call. */
   static WaitFor awaited(GrpcCall call, Instant now) {
     String name = call.getMetadata().getName();
     GrpcCallSpec spec = call.getSpec();
@@ -159,27 +160,27 @@ record NodeCalls(HasMetadata owner, long epoch) {
     String what = "%s of %s".formatted(spec.action(), spec.targetUnit());
     if (!ended(call)) {
       return new WaitFor(
-          "%s has ended, which GrpcCall %s does".formatted(what, name),
+          "%s has finished (GrpcCall %s)".formatted(what, name),
           now.plus(LOOK),
-          "nothing to do: " + progress(status));
+          "wait: " + progress(status));
     }
     boolean done = status != null && status.result() == GrpcCallStatus.Result.SUCCESS;
     Optional<Instant> seen = done ? endOf(status).map(end -> end.plus(SEEN)) : Optional.empty();
     if (seen.filter(now::isBefore).isPresent()) {
       return new WaitFor(
-          "what %s did is seen, which GrpcCall %s has done".formatted(what, name),
+          "the effect of %s is visible (GrpcCall %s)".formatted(what, name),
           seen.get(),
-          "nothing to do: it has just ended");
+          "wait: the call has just finished");
     }
     return new WaitFor(
-        "GrpcCall %s is deleted by you: it %s"
+        "you delete GrpcCall %s, which %s"
             .formatted(
                 name,
                 done
-                    ? "is done, but its effect is gone"
+                    ? "succeeded, but its effect is gone"
                     : "failed: " + (status == null ? "" : status.message())),
         now.plus(LOOK),
-        "look at why, then have it done once more: kubectl delete grpccall " + name);
+        "find the cause, then run the action again: kubectl delete grpccall " + name);
   }
 
   private static Optional<Instant> endOf(GrpcCallStatus status) {
@@ -194,14 +195,14 @@ record NodeCalls(HasMetadata owner, long epoch) {
     return call.getStatus() != null && call.getStatus().ended();
   }
 
-  /** In tens of percent: status is not written for less. */
+  /** Rounds down to tens of percent, to limit the number of status writes. */
   private static String progress(GrpcCallStatus status) {
     if (status == null || status.phase() == null) {
-      return "it is about to begin";
+      return "the call is about to start";
     }
     String message = status.message() == null ? "" : status.message();
     return status.progress() == null || status.progress().percent() == null
         ? message
-        : "%d %% are done; %s".formatted(status.progress().percent() / 10 * 10, message);
+        : "%d %% done; %s".formatted(status.progress().percent() / 10 * 10, message);
   }
 }

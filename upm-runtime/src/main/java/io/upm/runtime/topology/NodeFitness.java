@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a node has the current data of its topology, judged by its plugin's report. Pure.
+ * Whether a node has its topology's current data, according to the plugin's report. Pure.
  *
- * <p>Readiness alone doesn't tell. A fenced replica is ready, because it does what the spec wants,
- * and a primary that lacks replicas is not. The route does: plugins send no clients to a node that
- * is fenced, empty, diverged or far behind.
+ * <p>Readiness alone doesn't show that. A fenced replica is ready, because it matches the spec, and
+ * a primary that lacks replicas is not. The route does show it: plugins route no clients to a node
+ * that is fenced, empty, diverged or far behind.
  */
 public enum NodeFitness {
-  /** It is the only node that takes writes. */
+  /** The node is the only writable one. */
   PRIMARY,
-  /** It is healthy, serves clients and doesn't lag. */
+  /** The node is healthy, serves clients and doesn't lag. */
   CURRENT,
-  /** It may lack data, or have other data. */
+  /** The node may lack data or have diverged. */
   UNFIT;
 
-  /** Applies also where the user lets replicas that are further behind serve reads. */
+  /** Applies even if the user lets replicas with more lag serve reads. */
   private static final long MAX_LAG_SECONDS = 60;
 
   private static final String NO_ROLE = "None";

@@ -26,39 +26,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop of one topology object, on a virtual thread of its own. It looks whenever it is woken,
- * and after a pause:
+ * Reconciles one topology object, on its own virtual thread. A reconciliation runs when one is
+ * requested, and otherwise after the delay that {@link RequeuePolicy} chooses:
  *
- * <pre>observe → decide → report → publish → write status → act</pre>
+ * <pre>observe → decide → report → update routing → write status → act</pre>
  *
  * <ol>
- *   <li>At most one step is done for each look; then it looks again at once.
- *   <li>What is to be remembered is in status before anything that builds on it is done: a step is
- *       only ever decided on by a look that read the memory from there.
- *   <li>No step is done by a runtime that can't write status. One that did so a moment ago needn't
- *       show it again: steps that follow each other are told of by one write.
- *   <li>Whatever leaves the plugin ends here, in a condition and a pause.
+ *   <li>Each reconciliation performs at most one step, and the next one follows immediately.
+ *   <li>Memory is persisted in status before any step that depends on it, because a step is only
+ *       decided by a reconciliation that read the memory from status.
+ *   <li>A runtime that can't write status performs no step. A very recent write counts as proof, so
+ *       consecutive steps share one write.
+ *   <li>Every failure of the plugin is caught here, and results in a condition and a backoff.
  * </ol>
  */
 final class ObjectLoop implements AutoCloseable {
   /**
-   * What the loops of one kind share.
-   *
-   * @param topology the manager of the moment for an object
-   * @param names names of all topology objects of the kind in a namespace
+   * What a reconciler needs from its kind's controller: the current topology manager of an object,
+   * and the names of all objects of the kind in a namespace.
    */
   interface Siblings {
     ManagedTopology topology(ObjectKey key);
 
     Collection<String> names(String namespace);
 
-    /** Called after the first look that saw a node's new engine. */
+    /** Called after the first reconciliation that observed a node's new engine process. */
     void sawEngines(ObjectKey key);
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(ObjectLoop.class);
 
-  /** After a longer wait for proxies, a step is decided again. */
+  /** After a longer wait for proxies, the observation is stale and the step is decided again. */
   private static final Duration STALE_AFTER = Duration.ofSeconds(3);
 
   private final ObjectKey key;
@@ -80,7 +78,7 @@ final class ObjectLoop implements AutoCloseable {
   private @Nullable TopologyTrouble trouble;
   private long epoch;
 
-  /** Whether the last reconcile ended in a conflict, and is repeated at once. */
+  /** Whether the last reconciliation ended in a conflict and is retried immediately. */
   private boolean retrying;
 
   ObjectLoop(ObjectKey key, Tools tools, Siblings siblings, TopologyStatusWriter status) {
@@ -99,18 +97,17 @@ final class ObjectLoop implements AutoCloseable {
     thread.start();
   }
 
-  /** Has the object looked at soon. */
   void wake() {
     wake.release();
   }
 
-  /** Has the object looked at soon, as there are news of one of its nodes. */
+  /** Requests a reconciliation, and lets a running observation know that a node has changed. */
   void tell() {
     told = true;
     wake();
   }
 
-  /** Has the object looked at, unless this is how the loop itself left it. */
+  /** Requests a reconciliation, unless the change is this reconciler's own status write. */
   void changed(TopologyResource object) {
     if (!status.wrote(object)) {
       wake();
@@ -121,7 +118,7 @@ final class ObjectLoop implements AutoCloseable {
     return nodes.contains(node);
   }
 
-  /** Whether a look that came to its end saw the engine that the node has now. */
+  /** Whether a completed reconciliation observed the node's current engine process. */
   boolean hasSeen(String node) {
     SeenEngines last = seen;
     return last != null && last.isCurrent(node);
@@ -134,7 +131,7 @@ final class ObjectLoop implements AutoCloseable {
     thread.interrupt();
   }
 
-  /** Waits until nothing is done any more. */
+  /** Waits until the reconciler's thread has ended. */
   void awaitEnd(Duration limit) throws InterruptedException {
     thread.join(limit);
   }
@@ -158,7 +155,7 @@ final class ObjectLoop implements AutoCloseable {
     }
   }
 
-  /** One look. */
+  /** Runs one reconciliation, and returns the delay until the next. */
   private Duration turn() throws InterruptedException {
     retrying = false;
     try {
@@ -183,13 +180,15 @@ final class ObjectLoop implements AutoCloseable {
       status.forget();
       return pace.afterFailure();
     } catch (RuntimeException e) {
-      LOG.error("topology {} failed", key, e);
+      LOG.error("the reconciliation of topology {} failed", key, e);
       status.forget();
       return pace.afterFailure();
     }
   }
 
-  /** Its databases may be managed by somebody else, too: two would undo each other's work. */
+  /**
+   * The legacy operator may manage these databases too, and the two would undo each other's work.
+   */
   private boolean isLeftAlone(TopologyResource object) {
     return FormerNodes.isNamedIn(
         object.spec(), name -> tools.caches().isFormerUnit(object.namespace(), name));
@@ -278,14 +277,14 @@ final class ObjectLoop implements AutoCloseable {
     return next.equals(turn.memory()) ? rest(finding, Optional.empty()) : pace.afterProgress();
   }
 
-  /** A step that failed before is told about as failed until it is done. */
+  /** Performs a step. If it failed before, status keeps showing that until it succeeds. */
   private Duration perform(Turn turn, Finding finding, List<String> unpublished, Step step)
       throws InterruptedException, ChangedMeanwhile {
     String kind = turn.topology().kind().name();
     Optional<TopologyTrouble> before =
         Optional.ofNullable(trouble).filter(last -> last.step().equals(Optional.of(step.kind())));
-    // What is to be remembered is there already. All else can be told afterwards, as clients wait;
-    // but nobody may be left to rely on a topology that is no longer ready.
+    // The memory is already persisted, and clients are waiting, so the rest of the status can be
+    // written after the step. But status must not still say ready, because others rely on that.
     Turn written =
         before.isEmpty() && !turn.object().ready() && status.hasJustWritten(turn.object())
             ? turn
@@ -351,7 +350,7 @@ final class ObjectLoop implements AutoCloseable {
                 .request(siblings.names(turn.object().namespace()), trouble != null, now()));
   }
 
-  /** Writes status if that is worth it, and tells what changed; returns the turn as it is then. */
+  /** Writes status if needed, publishes Events, and returns the context with the updated object. */
   private Turn write(Turn turn, Look look, List<Note> notes) throws ChangedMeanwhile {
     JsonNode before = turn.object().status();
     JsonNode after = StatusDocument.render(look, before, now());
@@ -374,7 +373,7 @@ final class ObjectLoop implements AutoCloseable {
     return raised(MemoryFields.read(object.status()));
   }
 
-  /** The epoch only grows, whoever writes the status. */
+  /** Keeps the epoch from decreasing, even if someone else writes an older status. */
   private Memory raised(Memory memory) {
     epoch = Math.max(epoch, memory.epoch());
     return memory.withEpoch(epoch);

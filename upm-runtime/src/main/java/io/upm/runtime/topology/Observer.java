@@ -29,9 +29,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at a topology and does single steps, by asking its plugin; every call has a limit. */
+/** Calls the plugin to observe a topology and to perform steps. Every call has a timeout. */
 final class Observer {
-  /** Pure methods think; they don't wait for anything. */
+  /** The plugin's pure methods do no I/O. */
   private static final Duration THINKING = Duration.ofSeconds(10);
 
   private static final Duration OBSERVING = Duration.ofSeconds(60);
@@ -51,7 +51,9 @@ final class Observer {
   private boolean retrySoon;
 
   /**
-   * @param reports what the topologies of these names reported last
+   * Creates an observer for one topology object.
+   *
+   * @param reports returns the last reports of the topologies with the given names
    */
   Observer(
       Tools tools,
@@ -64,14 +66,14 @@ final class Observer {
   }
 
   /**
-   * Parse, validate, observe, decide, report.
+   * Parses and validates the spec, observes the nodes, and gets the plugin's decision and report.
    *
-   * <p>A node that doesn't answer gets much time, as it may be slow. If the others' agents say
-   * something while it is waited for, such as that they don't hear it either, the plugin may know
-   * better how long to wait: all is looked at once more.
+   * <p>A node that doesn't answer gets a long timeout, because it may only be slow. If another
+   * agent reports a change during that wait, for example that it has lost its connection to the
+   * node too, the plugin may choose a shorter timeout. The observation is therefore repeated once.
    *
-   * @param said whether an agent has said anything since the look began
-   * @throws InvalidSpecException when the spec is wrong
+   * @param agentUpdate whether an agent has reported a change since the observation started
+   * @throws InvalidSpecException if the spec is invalid
    */
   Finding look(
       ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier said)
@@ -83,7 +85,7 @@ final class Observer {
     Record spec = spec(topology, object.spec());
     ReachedNodes first = nodes(topology, object.key(), spec, memory).until(said);
     Object hasty = observe(topology, spec, first);
-    // Steps are done with these nodes, too, and wait for all of them.
+    // Steps use these nodes too, and an agent's report must not cut their reads short.
     first.until(() -> false);
     ReachedNodes nodes = first.overtaken() ? nodes(topology, object.key(), spec, memory) : first;
     Object observed = first.overtaken() ? observe(topology, spec, nodes) : hasty;
@@ -119,7 +121,7 @@ final class Observer {
         .toList();
   }
 
-  /** Prepares for the pause before the next reconcile, and returns how long that may be. */
+  /** Closes the cached sessions before a long delay, and returns the delay to use. */
   Duration pause(Duration planned) {
     Duration pause = retrySoon && planned.compareTo(Pace.BRISK) > 0 ? Pace.BRISK : planned;
     retrySoon = false;
@@ -131,7 +133,7 @@ final class Observer {
     return pause;
   }
 
-  /** Ends the sessions that were kept for the next look. */
+  /** Closes the sessions that were cached for the next reconciliation. */
   void rest() {
     sessions.close();
     sessions = new SessionShelf();
@@ -220,7 +222,7 @@ final class Observer {
     return credentials.andThen(credential -> FormerPasswords.withOutdated(credential, outdated));
   }
 
-  /** A call that doesn't end is a fault, too; those within it are counted where they happen. */
+  /** Counts a timeout as a plugin fault. Faults inside the call are counted where they happen. */
   private <T> T ask(ManagedTopology topology, String operation, Duration limit, Supplier<T> work)
       throws InterruptedException {
     try {

@@ -7,18 +7,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When to look again. Whatever a plugin decides, a loop never spins: a step that is decided on once
- * more although it was done, and failures in a row, make the pauses double up to a minute. Not safe
- * for concurrent use.
+ * Chooses the delay until a topology's next reconciliation. A reconciler never spins, whatever the
+ * plugin decides: repeated steps and consecutive failures back off exponentially, up to a minute.
+ * Not thread-safe.
  */
 final class Pace {
-  /** A topology in which every node reports by itself, and nothing is amiss. */
+  /** For a healthy topology whose nodes all have agents that report changes. */
   static final Duration CALM = Duration.ofSeconds(30);
 
-  /** One with nodes that don't, or with something amiss. */
+  /** For a topology that is unhealthy or has nodes without agents. */
   static final Duration WATCHFUL = Duration.ofSeconds(5);
 
-  /** One in which something is under way that may keep clients waiting. */
+  /** For a topology with an operation in progress that may keep clients waiting. */
   static final Duration BRISK = Duration.ofMillis(250);
 
   private static final Duration BREATH = Duration.ofMillis(20);
@@ -26,7 +26,7 @@ final class Pace {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
 
-  /** Different steps that may follow each other without a pause. */
+  /** How many different steps may follow each other without a delay. */
   private static final int BURST = 64;
 
   private @Nullable Step last;
@@ -35,7 +35,7 @@ final class Pace {
   private int failures;
   private int expired;
 
-  /** After a look that found nothing to do. */
+  /** Returns the delay after a reconciliation that found nothing to do. */
   Duration afterLook(boolean calm, Optional<Instant> deadline, Instant now) {
     last = null;
     repeats = 0;
@@ -51,7 +51,7 @@ final class Pace {
     return expired == 1 ? SHORTEST : shorter(doubled(expired), usual);
   }
 
-  /** After a look that found an intent under way, and nothing to do for it yet. */
+  /** Returns the delay while an intent is in progress and there is no step to perform yet. */
   Duration afterLookUnderWay(Optional<Instant> deadline, Instant now) {
     last = null;
     repeats = 0;
@@ -64,7 +64,7 @@ final class Pace {
         .orElse(BRISK);
   }
 
-  /** After a step that was done: at once, if it is not the one that was done just before. */
+  /** Returns the delay after a successful step: none, unless it repeats the previous step. */
   Duration afterStep(Step step) {
     failures = 0;
     repeats = step.equals(last) ? repeats + 1 : 0;
@@ -72,13 +72,15 @@ final class Pace {
     return repeats > 0 ? doubled(repeats) : afterProgress();
   }
 
-  /** After something was remembered. */
+  /** Returns the delay after the memory was persisted. */
   Duration afterProgress() {
     failures = 0;
     return afterConflict();
   }
 
-  /** After somebody else changed the object or the plugin: at once, unless that goes on. */
+  /**
+   * Returns the delay after a concurrent change of the object or plugin: none, unless it recurs.
+   */
   Duration afterConflict() {
     burst++;
     return burst > BURST ? WATCHFUL : Duration.ZERO;

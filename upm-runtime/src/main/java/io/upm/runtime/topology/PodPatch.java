@@ -5,22 +5,22 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Patches of Pods. A merge patch, not server-side apply: labels that another field manager set,
- * such as the Go system's, must go too.
+ * Builds JSON merge patches for Pods. Server-side apply won't do, because labels of other field
+ * managers, such as the legacy operator, must be removed too.
  */
 final class PodPatch {
   private PodPatch() {}
 
   /**
-   * A merge patch that sets labels of one Pod and no other of the same name.
+   * Returns a patch that sets labels. The UID keeps it from applying to another Pod of that name.
    *
-   * @param labels null removes one
+   * @param labels a null value removes the label
    */
   static String labels(String uid, Map<String, @Nullable String> labels) {
     return metadata(uid, "labels", labels);
   }
 
-  /** The same for one annotation. */
+  /** Returns a patch that sets one annotation, with the same UID check. */
   static String annotation(String uid, String key, String value) {
     return metadata(uid, "annotations", Map.of(key, value));
   }

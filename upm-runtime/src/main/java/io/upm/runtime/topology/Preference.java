@@ -9,22 +9,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which node a topology's spec prefers for writes, told by the fields to which {@link
- * io.upm.spi.topology.TopologyDescriptor} gives a meaning: what {@code upm switchover} changes.
- * Pure.
+ * Reads and changes the preferred primary in a topology's spec, as {@code upm switchover} does. It
+ * uses the fields that {@link io.upm.spi.topology.TopologyDescriptor} defines. Pure.
  *
- * @param spec of the topology object
- * @param epoch of its status
+ * @param spec the topology object's spec
+ * @param epoch the epoch in its status
  */
 record Preference(Map<String, Object> spec, long epoch) {
   private static final String SOURCE = "source";
   private static final String PRIMARY = "primary";
   private static final String NAME = "name";
 
-  /** A node that may take writes, and the list that it is in. */
+  /** A node that could become the primary, and the list in the spec that contains it. */
   private record Place(String list, List<?> nodes, Map<?, ?> node) {}
 
-  /** The node that is preferred now; empty for a kind that can't be told of one. */
+  /** Returns the preferred primary, or empty if the kind has no such field. */
   Optional<String> node() {
     Object name =
         spec.get(field()) instanceof Map<?, ?> source ? source.get(NAME) : spec.get(PRIMARY);
@@ -32,8 +31,8 @@ record Preference(Map<String, Object> spec, long epoch) {
   }
 
   /**
-   * The spec that prefers a node; the present one when nothing has to change for that. Empty when
-   * it can't be preferred: the kind knows no such thing, or the node isn't there, or is fenced.
+   * Returns the spec that prefers a node, which is the current spec if it already does. Returns
+   * empty if the kind has no preferred primary, or the node is missing or fenced.
    */
   Optional<Map<String, Object>> of(String node) {
     if (spec.get(field()) instanceof Map<?, ?> source) {
@@ -46,17 +45,22 @@ record Preference(Map<String, Object> spec, long epoch) {
         .map(place -> with(Map.of(PRIMARY, node, "promotion", demand(node))));
   }
 
-  /** The field that holds the preferred node itself, where a kind has one. */
+  /** Returns the name of the field that holds the whole preferred node, for kinds that have one. */
   private String field() {
     return spec.get(PRIMARY) instanceof Map ? PRIMARY : SOURCE;
   }
 
-  /** The name may stand there since before another node took over: it says nothing new then. */
+  /**
+   * Setting the name isn't enough, because the spec may still name this node from before a
+   * failover.
+   */
   private Map<String, Object> demand(String node) {
     return Map.of("to", node, "epoch", epoch, "acceptDataLoss", false);
   }
 
-  /** The former source takes the place of the next one, of which it may not have all fields. */
+  /**
+   * Swaps the old primary with the new one, which loses the fields that the old one doesn't have.
+   */
   private Map<String, Object> exchange(Map<?, ?> source, Place place) {
     var others = new ArrayList<Object>(place.nodes());
     others.set(others.indexOf(place.node()), source);

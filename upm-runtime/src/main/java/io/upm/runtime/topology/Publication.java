@@ -4,7 +4,7 @@ import io.upm.spi.topology.Decision;
 import java.time.Instant;
 import java.util.Collection;
 
-/** Turns the result of a reconcile into what the {@link Publisher} is asked for. Pure. */
+/** Turns the result of a reconciliation into a request for the {@link ServiceRouter}. Pure. */
 record Publication(Turn turn, Finding finding) {
 
   /**

@@ -31,36 +31,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes Services lead where clients are to be sent:
+ * Updates a topology's Services, EndpointSlices and Pod labels, in this order:
  *
  * <ol>
- *   <li>the Service for writes names the one Pod that takes them. So a change of who does is one
- *       change, which kube-proxy carries out at once; it would let a second pass between taking
- *       writes away and giving them. While nobody takes writes it leads to who took them last, and
- *       to the successor as soon as one is remembered, which opens while kube-proxy is at work;
- *   <li>Pods and addresses that are no longer to get writes are told so, then those that get them
- *       now, then those for reads.
+ *   <li>The read-write Service selects the primary's Pod by name. A change of primary is then a
+ *       single update, which kube-proxy applies at once. With two updates, it would wait a second
+ *       between removing the old primary and adding the new one. While there is no primary, the
+ *       Service selects the old one, and then the successor as soon as that is persisted. The
+ *       successor becomes writable while kube-proxy applies the change.
+ *   <li>Pods and addresses that must no longer get writes are removed. Then those that now get
+ *       writes are added, and last those that get reads.
  * </ol>
  *
- * <p>Where it isn't one Pod, writes are taken away first, and the Service leads to whoever is said
- * to get them. So at no moment do two nodes get writes unless both were observed to take them.
- * Nothing is written when nothing changed, and nothing is touched that belongs to somebody else.
+ * <p>If the primary isn't a single Pod, writes are withdrawn first, and the Service selects by the
+ * role label. So two nodes never get writes at once, unless both were observed to be writable.
+ * Nothing is written if nothing changed, and objects of other owners aren't touched.
  *
- * <p>While one step follows another and nobody takes writes yet, all else stays as it is:
- * kube-proxy would be busy with that when it is told who is to take the writes.
+ * <p>While steps follow each other and there is no primary yet, all other updates are postponed.
+ * They would keep kube-proxy busy just when it has to route to the new primary.
  */
 final class Publisher {
-  /** Name under which the topology loops write. */
+  /** The field manager of the topology reconcilers. */
   static final String FIELD_MANAGER = "upm-topology";
 
   /**
-   * What is to be published.
+   * The desired routing of one topology object.
    *
-   * @param children makes the objects
-   * @param endpoints nodes of the spec
-   * @param managed those that have a Unit
-   * @param others names of other topology objects of the kind in the namespace
-   * @param passing whether the next look follows at once
+   * @param builder builds its Services and EndpointSlices
+   * @param endpoints the nodes in the spec
+   * @param managed the nodes that have a Unit
+   * @param others the names of the other topology objects of this kind in the namespace
+   * @param transitional whether the next reconciliation follows immediately
    */
   record Request(
       Children children,
@@ -82,7 +83,7 @@ final class Publisher {
       return owner().getMetadata().getName();
     }
 
-    /** Whether it is about to be settled who takes writes. */
+    /** Whether there is no primary, and the next steps are about to establish one. */
     boolean isUndecided() {
       return passing && !routes.served();
     }
@@ -111,14 +112,12 @@ final class Publisher {
     this.applier = new Applier(client, FIELD_MANAGER);
   }
 
-  /**
-   * @return what could not be published, one sentence each
-   */
+  /** Updates the routing, and returns a message for each thing that couldn't be updated. */
   List<String> publish(Request request) throws InterruptedException {
     var problems = new ArrayList<String>();
     if (request.name().length() > Children.NAME_LIMIT) {
       problems.add(
-          "metadata.name has %d characters: its Services need names of at most %d"
+          "metadata.name has %d characters, but the names of its Services allow at most %d"
               .formatted(request.name().length(), Children.NAME_LIMIT));
       return problems;
     }
@@ -162,7 +161,7 @@ final class Publisher {
     return problems;
   }
 
-  /** Takes the object's labels off all Pods; its Services go by themselves, being owned. */
+  /** Removes a deleted object's labels from all Pods. Its Services are garbage-collected. */
   void withdraw(String namespace, RoutePlan.Labels labels) {
     var nobody = new Routes(Map.of(), Set.of(), false, Optional.empty());
     for (Change change :
@@ -172,8 +171,8 @@ final class Publisher {
   }
 
   /**
-   * The plan by the cache; when somebody is to get writes, it is made again by what the API server
-   * says now, as a cache that is behind may not know who has them.
+   * Plans from the cache. If a Pod is to get writes, plans again from the API server's current
+   * state, because a stale cache may miss the Pod that has them now.
    */
   private RoutePlan plan(Request request) {
     var labels = request.children().labels();
@@ -230,12 +229,14 @@ final class Publisher {
       if (!GONE.contains(e.getCode())) {
         throw e;
       }
-      // Another Pod of the name, or none: it comes back as a change of the Pod.
-      LOG.debug("Pod {}/{} is not the one that was looked at", namespace, change.pod());
+      // The Pod was deleted or replaced, and that event triggers another reconciliation.
+      LOG.debug("Pod {}/{} was deleted or replaced since it was observed", namespace, change.pod());
     }
   }
 
-  /** Of the addresses that its Services have; empty while there is none. */
+  /**
+   * Returns the IP families of the read-write Service, or an empty list if it doesn't exist yet.
+   */
   private List<String> families(Request request) {
     return caches
         .service(request.namespace(), writes(request))
@@ -252,10 +253,10 @@ final class Publisher {
   }
 
   /**
-   * Whoever is said to get writes. Where that is nobody for now, because the Pod of who takes them
-   * next is being replaced, it stays as it is.
+   * Selects Pods by the read-write label. Keeps the current selector while the Pod of the next
+   * primary is being replaced.
    *
-   * @param led whether the Service leads to addresses
+   * @param hasExternalPrimary whether the Service routes to addresses of nodes without Pods
    */
   private Target several(Request request, boolean led) {
     Optional<Target> before =
@@ -285,7 +286,7 @@ final class Publisher {
     attempt(problems, () -> applier.apply(desired, known.orElse(null)));
   }
 
-  /** Reduces the slices for writes to those that had them before and keep them. */
+  /** Reduces the read-write slices to the addresses that had writes before and keep them. */
   private void withdrawWrites(
       Request request,
       List<EndpointSlice> existing,
@@ -352,7 +353,7 @@ final class Publisher {
     try {
       write.run();
     } catch (ForeignObjectException | KubernetesClientException e) {
-      LOG.debug("publishing failed", e);
+      LOG.debug("a routing update failed", e);
       problems.add(String.valueOf(e.getMessage()));
     }
   }

@@ -31,16 +31,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of one topology object during one look at it. Calls run on virtual threads, inside the
- * plugin's handle, and are interrupted at their limit.
+ * The nodes of one topology object during one reconciliation. Calls run on virtual threads inside
+ * the plugin's handle, and are interrupted when they time out.
  */
 final class ReachedNodes implements Nodes {
-  /** What a call came to: a value of the plugin, or a failure. */
+  /** The result of a call: a value from the plugin, or a failure. */
   private record Outcome<T>(@Nullable T value, @Nullable Exception failure) {}
 
   private static final Duration MOMENT = Duration.ofMillis(100);
 
-  /** What a node that is well takes at most; one that is busy may take longer. */
+  /** A healthy node answers within this time. A busy one may take longer. */
   private static final Duration USUAL = Duration.ofMillis(300);
 
   private static final Duration GLANCE = Duration.ofMillis(20);
@@ -61,8 +61,10 @@ final class ReachedNodes implements Nodes {
   private volatile boolean overtaken;
 
   /**
-   * @param credentials credential by purpose
-   * @param engines processes of the nodes' engines
+   * Creates the nodes for one reconciliation.
+   *
+   * @param credentials returns the credential for a purpose
+   * @param engines the nodes' engine processes
    */
   ReachedNodes(
       List<Node> nodes,
@@ -78,12 +80,12 @@ final class ReachedNodes implements Nodes {
   }
 
   /**
-   * Nodes that did not answer at the last look get a moment more than the others take, and not the
-   * whole limit: clients may be waiting for what comes of these looks. Those without a Pod get
-   * less.
+   * Marks the nodes that didn't answer the last observation. They get only a little more time than
+   * the others take, instead of the full timeout, because clients may be waiting for a failover.
+   * Nodes without a Pod get even less.
    *
-   * @param hurried whether this look follows a step at once, so that they were given up a moment
-   *     ago; they get less then, too
+   * @param followsImmediately whether this reconciliation directly follows a step, so that these
+   *     nodes have only just timed out; they then get less time too
    */
   ReachedNodes withSilent(Set<String> names, boolean hurried) {
     this.hurried = hurried;
@@ -92,10 +94,10 @@ final class ReachedNodes implements Nodes {
   }
 
   /**
-   * Has a reading end as soon as there are news, when nothing but nodes that take unusually long is
-   * waited for. What was read is good for nothing then: {@link #overtaken}.
+   * Aborts a read when an agent reports a change while only unusually slow nodes are outstanding.
+   * The readings must then be discarded: see {@link #wasAborted}.
    *
-   * @param said whether an agent has said anything since the look began
+   * @param updated whether an agent has reported a change since the observation started
    */
   ReachedNodes until(BooleanSupplier said) {
     news = said;
@@ -103,8 +105,8 @@ final class ReachedNodes implements Nodes {
   }
 
   /**
-   * With a place for sessions that are used again. Not for those with a Pod that is gone: its
-   * process may answer in them for ever, though no client reaches it.
+   * Enables the reuse of sessions, except for nodes whose Pod is gone. Such a process may keep
+   * answering in an open session, although no client can reach it.
    */
   ReachedNodes keeping(SessionShelf sessions) {
     nodes.stream().filter(Node::withdrawn).map(Node::endpoint).forEach(sessions::drop);
@@ -123,10 +125,10 @@ final class ReachedNodes implements Nodes {
   }
 
   /**
-   * For a step: who answered the look gets its full time.
+   * Prepares the nodes for a step. Those that answered the observation get the full timeout.
    *
-   * @param mayAct waits while this process must not act. It may have been frozen within the step,
-   *     so that is asked again before each call, and when the plugin looks at the clock
+   * @param awaitLeadership blocks while this process must not act. The process may be frozen during
+   *     the step, so this runs before each call and whenever the plugin reads the clock
    */
   ReachedNodes acting(Runnable mayAct) {
     silent = silent.stream().filter(unread::contains).collect(Collectors.toSet());
@@ -135,7 +137,7 @@ final class ReachedNodes implements Nodes {
     return this;
   }
 
-  /** With the reports of the topologies that this one follows, by name. */
+  /** Sets the reports of the topologies that this one follows, by name. */
   ReachedNodes following(Map<String, Reading<FollowedTopology>> followed) {
     reports = Map.copyOf(followed);
     return this;
@@ -144,10 +146,10 @@ final class ReachedNodes implements Nodes {
   @Override
   public Reading<FollowedTopology> report(String topology) {
     return reports.getOrDefault(
-        topology, Reading.unknown(now(), topology + " is none of the topologies that it follows"));
+        topology, Reading.unknown(now(), "this topology doesn't follow " + topology));
   }
 
-  /** Whether news ended a reading: the nodes are to be looked at anew. */
+  /** Whether an agent's report aborted a read, so that the nodes have to be observed again. */
   boolean overtaken() {
     return overtaken;
   }
@@ -200,7 +202,7 @@ final class ReachedNodes implements Nodes {
     return readings;
   }
 
-  /** Until all have answered that are waited for; returns how long the others may still take. */
+  /** Waits for all responsive nodes, and returns the deadline for the remaining ones. */
   private long awaitNews(Map<String, ? extends Attempt<?>> attempts, long began, long deadline) {
     try {
       for (var attempt : attempts.entrySet()) {
@@ -219,7 +221,7 @@ final class ReachedNodes implements Nodes {
     return deadline;
   }
 
-  /** A call without a result, which is none by mistake, was done all the same. */
+  /** A call that returns null by mistake has still run, so it doesn't count as failed. */
   @Override
   @SuppressWarnings("NullAway")
   public <T> T on(String node, Duration limit, NodeCall<T> call) {
@@ -265,12 +267,15 @@ final class ReachedNodes implements Nodes {
     return engines;
   }
 
-  /** Nodes that the last reading of all did not reach. */
+  /** Returns the nodes that the last {@link #readAll} couldn't reach. */
   Set<String> unread() {
     return unread;
   }
 
-  /** Whether a node answered whose Pod is gone: it is about to end, and no agent will say so. */
+  /**
+   * Whether a node answered although its Pod is gone. It will stop soon, and no agent will report
+   * that.
+   */
   boolean hasEnding() {
     return !unread.containsAll(withdrawn());
   }
@@ -286,7 +291,7 @@ final class ReachedNodes implements Nodes {
     }
     T value = outcome.value();
     return value == null
-        ? Reading.unknown(now(), "the plugin read nothing")
+        ? Reading.unknown(now(), "the plugin's read returned null")
         : Reading.of(value, now());
   }
 
@@ -296,14 +301,14 @@ final class ReachedNodes implements Nodes {
         operation + "-" + node.name(), () -> plugin.callback(operation, () -> outcome(node, call)));
   }
 
-  /** An exception is how a node that is away shows: no fault of the plugin. */
+  /** An exception here means that the node is unavailable, and is not a plugin fault. */
   private static <T> Outcome<T> outcome(Node node, NodeCall<T> call) throws InterruptedException {
     try {
       return new Outcome<>(call.on(node), null);
     } catch (PluginException | InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      // Its text only: the exception is an object of the plugin.
+      // Keep only the text, because the exception would keep the plugin's class loader alive.
       return new Outcome<>(null, new IOException(sentence(e)));
     }
   }
@@ -331,7 +336,7 @@ final class ReachedNodes implements Nodes {
     return new Outcome<>(null, failure);
   }
 
-  /** Its message, and that of its root cause, which is often the one that says something. */
+  /** Returns the failure's message with that of its root cause, which is often more informative. */
   private static String sentence(Throwable failure) {
     Throwable root = failure;
     for (int depth = 0; root.getCause() != null && depth < 20; depth++) {

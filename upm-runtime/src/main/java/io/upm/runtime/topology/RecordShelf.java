@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The FailoverRecords of all topology objects. They are written behind the backs of those who tell
- * what happened: one at a time, and of each only its latest state. Safe for concurrent use.
+ * Writes the FailoverRecords of all topology objects in the background, one at a time. Only the
+ * latest state of each record is written. Thread-safe.
  */
 final class RecordShelf implements AutoCloseable {
-  /** Records of one object that are kept. */
+  /** How many records are kept for each topology object. */
   static final int KEPT = 20;
 
-  /** On a record that has no end yet, so that the cache needs nothing but names and labels. */
+  /** Marks an unfinished record, so that the cache needs only names and labels. */
   static final String LABEL_UNDER_WAY = "upm.syntropycloud.io/under-way";
 
   private static final Logger LOG = LoggerFactory.getLogger(RecordShelf.class);
@@ -56,23 +56,20 @@ final class RecordShelf implements AutoCloseable {
     known.itemStore(new ReducedItemStore<>(RecordShelf::reduced));
   }
 
-  /**
-   * Begins to watch. Nobody waits for it: topologies are managed where the kind is missing, too.
-   */
+  /** Starts the informer without waiting for it, so topologies work even if this CRD is missing. */
   void start() {
     known.exceptionHandler((started, failure) -> {
-      LOG.warn("FailoverRecords can't be watched for now: {}", failure.getMessage());
+      LOG.warn("the watch of FailoverRecords failed and will be retried: {}", failure.getMessage());
       return true;
     });
     var unused = known.start();
   }
 
-  /** Whether it is known which records there are. */
   boolean isKnown() {
     return known.hasSynced();
   }
 
-  /** The record of an object that has no end yet. */
+  /** Returns the latest unfinished record of a topology object. */
   Optional<FailoverRecord> underWay(HasMetadata owner) {
     return of(owner).stream()
         .filter(one -> one.getMetadata().getLabels().containsKey(LABEL_UNDER_WAY))
@@ -80,7 +77,7 @@ final class RecordShelf implements AutoCloseable {
         .map(one -> client.resource(one).get());
   }
 
-  /** Removes the oldest ones of an object, so that there is room for one more. */
+  /** Deletes an object's oldest records, so that one more stays within the limit. */
   void makeRoom(HasMetadata owner) {
     List<FailoverRecord> all =
         of(owner).stream().sorted(Comparator.comparingLong(RecordShelf::epoch)).toList();
@@ -96,11 +93,12 @@ final class RecordShelf implements AutoCloseable {
     try {
       client.resource(record).delete();
     } catch (KubernetesClientException e) {
-      LOG.warn("FailoverRecord {} stays: {}", record.getMetadata().getName(), e.getMessage());
+      LOG.warn(
+          "can't delete FailoverRecord {}: {}", record.getMetadata().getName(), e.getMessage());
     }
   }
 
-  /** Has a record written soon. */
+  /** Queues a record for writing. */
   void put(HasMetadata owner, FailoverRecordSpec spec) {
     FailoverRecord record = record(owner, spec);
     lock.lock();
@@ -115,7 +113,7 @@ final class RecordShelf implements AutoCloseable {
     }
   }
 
-  /** What was not written by now is left to whoever manages the objects next. */
+  /** Stops writing. Pending records are left to the next leader. */
   @Override
   public void close() {
     closed = true;
@@ -136,7 +134,7 @@ final class RecordShelf implements AutoCloseable {
         failures = 0;
       } catch (KubernetesClientException e) {
         failures++;
-        LOG.warn("FailoverRecord {} is not written: {}", key(next.get()), e.getMessage());
+        LOG.warn("can't write FailoverRecord {}: {}", key(next.get()), e.getMessage());
         if (failures < ATTEMPTS) {
           again(next.get());
         }
@@ -180,7 +178,7 @@ final class RecordShelf implements AutoCloseable {
   }
 
   /**
-   * The name follows from object and epoch, so a runtime that starts anew goes on with the same.
+   * The name depends only on object and epoch, so a restarted runtime continues the same record.
    */
   static FailoverRecord record(HasMetadata owner, FailoverRecordSpec spec) {
     var labels =

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The last report of each topology, for those that follow it. Not read from status: that has no
- * routes, and may be from a runtime that ended long ago.
+ * Holds the last report of each topology, for the topologies that follow it (such as proxies).
+ * Status can't be used instead: it has no routes, and may have been written by a runtime that
+ * stopped long ago.
  */
 final class ReportBoard {
   private final Set<Seat> seats = ConcurrentHashMap.newKeySet();
@@ -29,7 +30,9 @@ final class ReportBoard {
   }
 
   /**
-   * @param wake called when a topology that this one follows has changed
+   * Registers a topology object.
+   *
+   * @param onChange called when a topology that this one follows has changed
    */
   Seat seat(ObjectKey key, Runnable wake) {
     var seat = new Seat(key, wake);
@@ -37,7 +40,7 @@ final class ReportBoard {
     return seat;
   }
 
-  /** The valid reports of a namespace, by their topology objects. */
+  /** Returns the valid reports of a namespace, by topology object. */
   Map<ObjectKey, List<FollowedTopology>> in(String namespace) {
     return seats.stream()
         .filter(seat -> seat.key.namespace().equals(namespace))
@@ -68,7 +71,7 @@ final class ReportBoard {
         .isPresent();
   }
 
-  /** What followers are woken for; lag and positions move all the time. */
+  /** Returns the fields whose changes are notified. Lag and positions change all the time. */
   private static Optional<List<?>> outline(Reading<FollowedTopology> reading) {
     return reading
         .value()
@@ -84,7 +87,7 @@ final class ReportBoard {
                     .toList()));
   }
 
-  /** Without objects of a plugin, which would keep it loaded. */
+  /** Copies a report without the plugin's objects, which would keep its class loader alive. */
   private static NodeReport plain(NodeReport node) {
     var details = new HashMap<>(node.details());
     details.replaceAll((name, value) ->
@@ -100,26 +103,26 @@ final class ReportBoard {
         details);
   }
 
-  /** The place of one topology object, for as long as its loop runs. */
+  /** The registration of one topology object, which lasts as long as its reconciler runs. */
   final class Seat implements AutoCloseable {
     private final ObjectKey key;
     private final Runnable wake;
     private volatile Set<ObjectKey> followed = Set.of();
     private volatile Reading<FollowedTopology> last;
 
-    /** The followers that this topology's switchover waits for. Guarded by this seat. */
+    /** The followers that this topology's switchover waits for. Guarded by this subscription. */
     private final Set<Seat> awaited = new HashSet<>();
 
-    /** The switchovers that this follower's current reconcile has seen. */
+    /** The switchovers that this follower's current reconciliation has seen. */
     private List<Seat> switchovers = List.of();
 
     private Seat(ObjectKey key, Runnable wake) {
       this.key = key;
       this.wake = wake;
-      this.last = Reading.unknown(clock.instant(), key.name() + " has not been looked at yet");
+      this.last = Reading.unknown(clock.instant(), key.name() + " has not been observed yet");
     }
 
-    /** Reports by name. It follows them before it reads them, so that no change is missed. */
+    /** Returns the reports by name. Subscribes before reading them, so that no change is missed. */
     Map<String, Reading<FollowedTopology>> follow(List<String> names) {
       Set<ObjectKey> keys =
           names.stream()
@@ -135,7 +138,7 @@ final class ReportBoard {
       return keys.stream().collect(Collectors.toMap(ObjectKey::name, ReportBoard.this::read));
     }
 
-    /** Lets the switchovers continue that the reconcile which just ended has seen. */
+    /** Releases the switchovers that the reconciliation which just ended has seen. */
     void reconciled() {
       switchovers.forEach(seat -> seat.release(this));
       switchovers = List.of();
@@ -178,10 +181,9 @@ final class ReportBoard {
               clock.instant()));
     }
 
-    /** Takes the last report back: roles may have changed since. */
+    /** Invalidates the last report, because roles may have changed since. */
     void withdraw(String why) {
-      show(
-          Reading.unknown(clock.instant(), "%s can't be looked at: %s".formatted(key.name(), why)));
+      show(Reading.unknown(clock.instant(), "%s can't be observed: %s".formatted(key.name(), why)));
     }
 
     private synchronized void show(Reading<FollowedTopology> next) {

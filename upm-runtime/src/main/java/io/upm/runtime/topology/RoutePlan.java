@@ -14,19 +14,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes to the labels on Pods by which Services find them. Only what differs is changed, and
- * writes are taken away from a Pod before they are given to another, so that there are never two at
- * a time. Pure.
+ * The changes to the Pod labels that Services select by. Only labels that differ are changed.
+ * Writes are withdrawn from one Pod before they are granted to another, so two Pods never get them
+ * at once. Pure.
  *
- * @param changes in the order in which they are to be made
- * @param foreign Pods that carry the label of another topology object, and are left alone
- * @param writer the one Pod that writes lead to, whether it takes them yet or not; empty when there
- *     is none, or several
- * @param reader the one Pod that reads lead to; empty when there is none, or several
+ * @param changes the changes, in the order in which to apply them
+ * @param foreign Pods that have another topology object's label, and are left alone
+ * @param writeTarget the only Pod that writes are routed to, whether it is writable yet or not;
+ *     empty if there is none or several
+ * @param readTarget the only Pod that reads are routed to; empty if there is none or several
  */
 record RoutePlan(
     List<Change> changes, List<String> foreign, Optional<String> writer, Optional<String> reader) {
-  /** What a change does about writes; in the order in which changes are made. */
+  /** How a change affects writes. Changes are applied in the order of these constants. */
   enum Effect {
     WITHDRAWS_WRITES,
     GRANTS_WRITES,
@@ -34,17 +34,17 @@ record RoutePlan(
   }
 
   /**
-   * New labels of one Pod.
+   * The new labels of one Pod.
    *
-   * @param uid of the Pod that was looked at; another Pod of the name is left alone
-   * @param labels null removes one
+   * @param uid the UID of the observed Pod; another Pod of that name is left alone
+   * @param labels a null value removes the label
    */
   record Change(String pod, String uid, Map<String, @Nullable String> labels, Effect effect) {}
 
   /** A Pod and its labels. */
   record LabelledPod(String name, String uid, Map<String, String> labels) {}
 
-  /** The two labels of one topology object. */
+  /** The two labels that a topology object puts on its Pods. */
   record Labels(String prefix, String name) {
     String nameKey() {
       return prefix + ".name";
@@ -54,12 +54,12 @@ record RoutePlan(
       return prefix + ".readonly";
     }
 
-    /** What a Service selects. */
+    /** Returns the selector for all Pods with a route. */
     Map<String, String> selector(Route route) {
       return Map.of(nameKey(), name, readonlyKey(), value(route));
     }
 
-    /** What a Service selects that leads to one of them, whatever its route is. */
+    /** Returns the selector for one unit's Pod, whatever its route is. */
     Map<String, String> selector(String unit) {
       return Map.of(nameKey(), name, Names.LABEL_UNIT, unit);
     }
@@ -85,8 +85,10 @@ record RoutePlan(
   }
 
   /**
-   * @param pods Pods of the nodes, and all others that carry the object's label
-   * @param others names of other topology objects of the kind in the namespace
+   * Plans the label changes.
+   *
+   * @param pods the nodes' Pods, and all other Pods with this object's label
+   * @param others the names of the other topology objects of this kind in the namespace
    */
   static RoutePlan of(
       Labels labels, Routes routes, List<LabelledPod> pods, Collection<String> others) {
@@ -128,8 +130,10 @@ record RoutePlan(
   }
 
   /**
-   * @param stays whether it stays one of the object's Pods without a route, for the Service for
-   *     writes leads to it
+   * Returns the label change for one Pod, or empty if none is needed.
+   *
+   * @param isNextPrimary whether the Pod keeps the object's name label even without a route,
+   *     because the read-write Service selects it
    */
   private static Optional<Change> change(
       Labels labels, Optional<Route> wanted, boolean stays, LabelledPod pod) {

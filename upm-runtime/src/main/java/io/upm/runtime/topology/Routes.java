@@ -11,18 +11,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Where clients are to be sent.
+ * Decides which nodes get reads and writes.
  *
- * <p>A node that could not be read has no observed role. It keeps the route that it had, as an
- * unreachable observer must not stop a healthy database; whether it can serve is for its own
- * readiness to say. What it does not keep is being the one for writes while another node is, or is
- * to be.
+ * <p>An unreachable node has no observed role. It keeps its previous route, because a runtime that
+ * is cut off must not stop a healthy database. The node's own readiness decides whether it serves.
+ * It does lose the read-write route when another node is, or is about to be, the primary.
  *
- * @param observed route of each node that has one
- * @param unread nodes that could not be read
- * @param cutOff whether not one node could be read
- * @param next while no node takes writes: the one that is to take them next, be it the one that
- *     took them last or its successor
+ * @param observed the route of each node that has one
+ * @param unreachable the nodes that could not be read
+ * @param noneReachable whether no node could be read
+ * @param nextPrimary while there is no primary, the node that is expected to be next: the old
+ *     primary or its successor
  */
 record Routes(
     Map<String, Route> observed, Set<String> unread, boolean cutOff, Optional<String> next) {
@@ -32,9 +31,12 @@ record Routes(
   }
 
   /**
-   * @param source the one that is remembered as taking writes, or named as its successor
-   * @param underWay whether something is being done about it. One that answers and takes no writes
-   *     is led to only as long as that is so: it may be a server without its data
+   * Derives the routes from a report.
+   *
+   * @param source the primary in the memory, or its named successor
+   * @param primaryChanging whether a change of primary is in progress. A source that is reachable
+   *     but read-only gets writes only during one, because it may be a server that has lost its
+   *     data
    */
   static Routes of(
       TopologyReport report, Set<String> unread, Optional<String> source, boolean underWay) {
@@ -50,7 +52,9 @@ record Routes(
     return new Routes(observed, unread, unread.size() >= report.nodes().size(), next);
   }
 
-  /** The successor that an intent names, unless it is held up; else the remembered source. */
+  /**
+   * Returns the intent's successor, or the primary in the memory if there is none or it is paused.
+   */
   static Optional<String> writer(Memory memory, boolean paused) {
     return memory
         .intent()
@@ -59,12 +63,12 @@ record Routes(
         .or(memory::source);
   }
 
-  /** Whether any node is seen to take writes. */
+  /** Whether any node was observed to be writable. */
   boolean served() {
     return observed.containsValue(Route.READWRITE);
   }
 
-  /** The route of a Pod that has had the given one so far. */
+  /** Returns the route of a Pod, given its current one. */
   Optional<Route> ofPod(String node, Optional<Route> current) {
     Route route = observed.get(node);
     if (route != null) {
@@ -77,8 +81,9 @@ record Routes(
   }
 
   /**
-   * The route of a node without a Pod. No kubelet looks after its readiness, so one that serves
-   * reads keeps its route only when it is the observer that is cut off.
+   * Returns the route of a node without a Pod. No kubelet checks its readiness, so an unreachable
+   * replica keeps its route only if no node is reachable, which suggests that the runtime is cut
+   * off.
    */
   Optional<Route> ofExternal(String node, Optional<Route> current) {
     if (next.filter(node::equals).isPresent()

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The engines' processes as they were when a look began. Whatever the look leads to is about these:
- * an engine that was started since is another one.
+ * The engine processes as they were at the start of a reconciliation. Its decisions apply only to
+ * these processes, and not to an engine that has restarted since.
  */
 final class SeenEngines {
   private final Agents agents;
@@ -21,7 +21,9 @@ final class SeenEngines {
   private final String namespace;
 
   /**
-   * @param managed nodes with a Unit
+   * Records the current engine processes.
+   *
+   * @param managed the nodes that have a Unit
    */
   SeenEngines(Agents agents, String namespace, List<Endpoint> managed) {
     this.agents = agents;
@@ -33,10 +35,10 @@ final class SeenEngines {
   }
 
   /**
-   * What plugins are told of a process. An agent that waits may have found an engine running, and
-   * one that is blocked may still have one.
+   * Maps an agent's state to the process phase that plugins see. A waiting agent may have found a
+   * running engine, and a blocked one may still have one.
    *
-   * @param said the last report of an agent that is heard
+   * @param lastReport the last report, if the agent is connected
    */
   static ProcessPhase phase(Optional<AgentView.Report> said) {
     return said.map(report ->
@@ -50,7 +52,9 @@ final class SeenEngines {
         .orElse(ProcessPhase.UNKNOWN);
   }
 
-  /** Whether the node's engine is still the process that was seen; so it is if nobody can tell. */
+  /**
+   * Whether the node's engine is still the observed process. Also true for a node without an agent.
+   */
   boolean isCurrent(String node) {
     var unit = new UnitKey(namespace, node);
     Optional<AgentView.EngineRun> run = runs.get(unit);
@@ -65,19 +69,19 @@ final class SeenEngines {
     return agents.view(unit).flatMap(AgentView::report).flatMap(AgentView.Report::run);
   }
 
-  /** As {@link io.upm.spi.topology.Nodes#killEngine} has it. */
+  /** Implements {@link io.upm.spi.topology.Nodes#killEngine}. */
   void kill(String node, String reason) {
     var unit = new UnitKey(namespace, node);
     Optional<AgentView.EngineRun> run = runs.get(unit);
     if (run == null) {
       throw PluginException.user(
-          "%s has no agent that could end its engine: stop it yourself".formatted(node));
+          "%s has no agent that could kill its engine: stop the server yourself".formatted(node));
     }
     agents.kill(
         unit,
         run.orElseThrow(() ->
             PluginException.retryable(
-                "the agent of %s told of no engine that runs".formatted(node), null)),
+                "the agent of %s reported no running engine".formatted(node), null)),
         reason);
   }
 

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sessions of one version of a plugin with the nodes of one topology object, while looks and steps
- * follow each other. Logging in takes longer than most of them, and clients wait meanwhile.
+ * Caches one plugin version's sessions with a topology's nodes between consecutive reconciliations.
+ * Logging in takes longer than most reads and steps, and clients wait during a failover.
  */
 final class SessionShelf implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SessionShelf.class);
@@ -24,12 +24,12 @@ final class SessionShelf implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** False when there is one already, and for a call that outlived its look. */
+  /** Returns false if the node already has a session, or the call outlived the cache. */
   synchronized boolean put(Endpoint node, AutoCloseable session) {
     return !closed && sessions.putIfAbsent(node, session) == null;
   }
 
-  /** Returns at once: a node that hangs may hang its session's end. */
+  /** Closes the session in the background, because that may block if the node hangs. */
   synchronized void drop(Endpoint node) {
     AutoCloseable session = sessions.remove(node);
     if (session != null) {
@@ -47,8 +47,8 @@ final class SessionShelf implements AutoCloseable {
     try {
       session.close();
     } catch (Exception | LinkageError e) {
-      // Its text only: the failure is an object of the plugin.
-      LOG.debug("the session with {} did not end in order: {}", node.name(), e.toString());
+      // Log only the text, because the exception would keep the plugin's class loader alive.
+      LOG.debug("the session with {} did not close cleanly: {}", node.name(), e.toString());
     }
   }
 }

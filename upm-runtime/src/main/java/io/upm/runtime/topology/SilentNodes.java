@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Nodes that don't answer, and since when. For a while after one fell silent the looks don't wait
- * for it: clients may be waiting for what comes of them. After that it gets its time again, as it
- * may be far away or slow. For one thread.
+ * Tracks which nodes don't answer, and since when. For a while after a node stops answering,
+ * observations don't wait for it, because clients may be waiting for a failover. After that it gets
+ * the full timeout again, because it may be distant or slow. Not thread-safe.
  */
 final class SilentNodes {
   static final Duration WHILE = Duration.ofSeconds(15);
@@ -23,7 +23,7 @@ final class SilentNodes {
     this.clock = clock;
   }
 
-  /** Those that fell silent a short while ago. */
+  /** Returns the nodes that stopped answering recently. */
   Set<String> recent() {
     Instant limit = clock.instant().minus(WHILE);
     return since.entrySet().stream()
@@ -33,9 +33,9 @@ final class SilentNodes {
   }
 
   /**
-   * After each look.
+   * Called after each observation.
    *
-   * @param unread nodes that did not answer
+   * @param unreachable the nodes that didn't answer
    */
   void note(Set<String> unread) {
     since.keySet().retainAll(unread);

@@ -20,14 +20,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a topology object, and whether it is worth writing. Pure.
+ * Renders the status of a topology object, and decides whether it needs to be written. Pure.
  *
- * <p>Values that move all the time must not make the API server busy: lag, position and every other
- * number in a node's entry, and the end of a wait, are gauges, which are written when something
- * else changes, or when the last write was {@linkplain #GAUGE_INTERVAL a while} ago.
+ * <p>Values that change all the time must not load the API server. Lag, position, all other numbers
+ * in a node's entry, and the deadline of a wait are therefore gauges. They are only written when
+ * something else changes, or after {@link #GAUGE_INTERVAL}.
  */
 final class StatusDocument {
-  /** How old a gauge in status may become. */
+  /** The maximum age of a gauge in status. */
   static final Duration GAUGE_INTERVAL = Duration.ofSeconds(30);
 
   private static final JsonMapper MAPPER = new JsonMapper();
@@ -40,12 +40,12 @@ final class StatusDocument {
 
   private StatusDocument() {}
 
-  /** Status of an object as the API server gave it; an empty object when it has none. */
+  /** Converts a status from the API server to a tree. A missing status becomes an empty object. */
   static JsonNode of(@Nullable Object status) {
     return status == null ? MAPPER.createObjectNode() : normal(MAPPER.valueToTree(status));
   }
 
-  /** The whole status after a look. */
+  /** Renders the whole status after a reconciliation. */
   static JsonNode render(Look look, JsonNode previous, Instant now) {
     ObjectNode status = MAPPER.createObjectNode();
     status.put("ready", look.ready());
@@ -74,9 +74,9 @@ final class StatusDocument {
   }
 
   /**
-   * Whether a status is to be written.
+   * Whether a status needs to be written.
    *
-   * @param age how long ago status was written last
+   * @param age the time since the last status write
    */
   static boolean worthWriting(JsonNode written, JsonNode next, Duration age) {
     if (next.equals(written)) {
@@ -145,7 +145,7 @@ final class StatusDocument {
   private static JsonNode withoutGauges(JsonNode status) {
     JsonNode copy = status.deepCopy();
     if (copy.path(WAITING) instanceof ObjectNode awaited) {
-      // Often reckoned from the time of the look.
+      // The deadline is often relative to the time of the reconciliation.
       awaited.remove(DEADLINE);
     }
     for (JsonNode node : copy.path(TOPOLOGY)) {
@@ -159,12 +159,12 @@ final class StatusDocument {
     return copy;
   }
 
-  /** Numbers as a parser makes them, so that an int equals the same long. */
+  /** Parses the tree again, so that an int and a long of the same value are equal. */
   private static JsonNode normal(JsonNode tree) {
     try {
       return MAPPER.readTree(tree.toString());
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("what was just written can be read", e);
+      throw new IllegalStateException("can't parse the JSON that was just written", e);
     }
   }
 }

@@ -6,7 +6,7 @@ import io.upm.runtime.kube.Events;
 import io.upm.runtime.lease.Term;
 import java.time.InstantSource;
 
-/** What all topology loops use. */
+/** The dependencies that all topology reconcilers share. */
 record Tools(
     KubernetesClient client,
     ClusterCaches caches,

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The topology managers of all plugins that serve, by kind. Follows the plugin directory; readers
- * see a whole snapshot. One plugin that fails to say what it manages takes nothing from the others.
+ * The topology managers of all active plugins, by kind. It follows the plugin directory, and
+ * readers always see a complete snapshot. A plugin that fails to list its topologies doesn't affect
+ * the others.
  */
 final class TopologyCatalog {
   private static final Logger LOG = LoggerFactory.getLogger(TopologyCatalog.class);
@@ -53,7 +54,7 @@ final class TopologyCatalog {
     return byKind;
   }
 
-  /** Managers of one engine for one object. */
+  /** Returns an engine's managers, in the plugin version that applies to the object. */
   List<ManagedTopology> ofEngine(String engine, ObjectKey key) {
     return byKind.values().stream()
         .filter(topology -> topology.engine().descriptor().engine().equals(engine))
@@ -61,7 +62,7 @@ final class TopologyCatalog {
         .toList();
   }
 
-  /** That of a version which is tried on an object's UnitSet, or the one that serves. */
+  /** Returns the canary's manager if the object's UnitSet is in the canary, else the active one. */
   ManagedTopology chosen(ManagedTopology serving, ObjectKey key) {
     String engine = serving.engine().descriptor().engine();
     return tried(serving.kind().name())
@@ -69,7 +70,7 @@ final class TopologyCatalog {
         .orElse(serving);
   }
 
-  /** Manager of a version that is tried on some UnitSets; empty while none is. */
+  /** Returns the manager of the kind's canary version, or empty if there is no canary. */
   Optional<ManagedTopology> tried(String kind) {
     return Optional.ofNullable(tried.get(kind));
   }
@@ -78,7 +79,7 @@ final class TopologyCatalog {
     listeners.add(listener);
   }
 
-  /** What is wrong with a spec; empty when no plugin brings the kind. */
+  /** Returns the problems of a spec, or empty if no plugin provides the kind. */
   Optional<List<Problem>> check(String kind, Map<String, Object> spec) {
     return find(kind).map(topology -> check(topology, spec));
   }
@@ -100,14 +101,14 @@ final class TopologyCatalog {
           ManagedTopology other = next.putIfAbsent(topology.kind().name(), topology);
           if (other != null) {
             LOG.warn(
-                "kind {} of plugin {} is served by plugin {} already",
+                "ignoring kind {} of plugin {}, because plugin {} already provides it",
                 topology.kind().name(),
                 topology.plugin(),
                 other.plugin());
           }
         }
       }
-      // Of kinds that are managed anyway: others come when the version serves.
+      // Only for kinds that are already managed. A canary's new kinds start when it becomes active.
       plugins.engines().stream()
           .flatMap(engine -> engine.tried().stream())
           .flatMap(engine -> topologies(engine, triedBefore).stream())
@@ -138,7 +139,7 @@ final class TopologyCatalog {
       }
       return topologies;
     } catch (PluginFault | PluginException | PluginDrainedException e) {
-      LOG.error("plugin {} does not say which topologies it manages", engine.plugin(), e);
+      LOG.error("plugin {} failed to list its topologies", engine.plugin(), e);
       return List.of();
     }
   }

@@ -3,7 +3,7 @@ package io.upm.runtime.topology;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.api.Names;
 
-/** How objects of a topology's kind are addressed. */
+/** The API coordinates of a topology kind. */
 final class TopologyKind {
   static final String VERSION = "v1alpha1";
   static final String API_VERSION = Names.GROUP + "/" + VERSION;
@@ -20,7 +20,6 @@ final class TopologyKind {
         .build();
   }
 
-  /** Name of the kind's custom resource definition. */
   static String definition(ManagedTopology.Kind kind) {
     return kind.plural() + "." + Names.GROUP;
   }

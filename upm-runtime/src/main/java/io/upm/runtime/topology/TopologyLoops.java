@@ -17,8 +17,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One loop for each topology object of each kind that the plugins declare. Managing begins and ends
- * with leadership; {@link #check} and {@link #objects} work all the time.
+ * Runs a control loop for each topology object of each kind that the plugins declare. Objects are
+ * reconciled only while this process is the leader. {@link #check} and {@link #objects} work on a
+ * standby too.
  */
 public final class TopologyLoops implements AutoCloseable {
   private final KubernetesClient client;
@@ -37,8 +38,10 @@ public final class TopologyLoops implements AutoCloseable {
   private volatile @Nullable ManagedKinds kinds;
 
   /**
-   * @param instance name of this process, for Events
-   * @param term within which steps are done
+   * Creates the loops without starting them.
+   *
+   * @param instance the name of this process, for Events
+   * @param term the leader's term, within which steps are performed
    */
   public TopologyLoops(
       KubernetesClient client,
@@ -69,16 +72,15 @@ public final class TopologyLoops implements AutoCloseable {
   }
 
   /**
-   * Begins to watch what there is to be managed, so that nothing has to be waited for when this
-   * process becomes the leader. Returns at once.
+   * Starts watching in the background, so that the caches are synced when this process becomes the
+   * leader.
    */
   public void prepare() {
     watched();
   }
 
   /**
-   * Begins to manage; called when this process becomes the leader. Returns at once. May be
-   * repeated.
+   * Starts reconciling in the background. Called when this process becomes the leader. Idempotent.
    */
   public void start() {
     watched().lead();
@@ -100,8 +102,8 @@ public final class TopologyLoops implements AutoCloseable {
   }
 
   /**
-   * Ends all loops; called when this process is no longer the leader, or ends. Returns when nothing
-   * is done any more, or after five seconds.
+   * Stops all reconcilers, and waits up to five seconds for them. Called when this process loses
+   * the leadership or shuts down.
    */
   @Override
   public void close() {
@@ -117,30 +119,30 @@ public final class TopologyLoops implements AutoCloseable {
     }
   }
 
-  /** Has looks and steps measured: {@code upm_topology_look}, {@code upm_topology_steps}. */
+  /** Registers the metrics {@code upm_topology_look} and {@code upm_topology_steps}. */
   public void measure(MeterRegistry registry) {
     meters.add(registry);
   }
 
-  /** Objects that the runtime makes for UnitSets. */
+  /** Returns access to the topology objects that the runtime creates for UnitSets. */
   public TopologyObjects objects() {
     return objects;
   }
 
   /**
-   * What is wrong with the spec of a topology object, for admission.
+   * Validates the spec of a topology object, for the admission webhook.
    *
-   * @return empty when no plugin brings that kind
+   * @return the problems, or empty if no plugin provides the kind
    */
   public Optional<List<Problem>> check(String kind, Map<String, Object> spec) {
     return catalog.check(kind, spec);
   }
 
   /**
-   * Why the Pod of a unit is not to be evicted yet, for admission: another one takes the writes
-   * before, and is told to.
+   * Checks the eviction of a unit's Pod, for the admission webhook. If the Pod is the primary, this
+   * requests a switchover.
    *
-   * @return empty when it may be evicted
+   * @return why the Pod must not be evicted yet, or empty if it may be
    */
   public Optional<String> refuseEviction(String namespace, String pod) {
     return evictions.refusal(namespace, pod);
@@ -178,7 +180,7 @@ public final class TopologyLoops implements AutoCloseable {
     }
   }
 
-  /** What is known while this process leads. */
+  /** Finds objects only while this process is the leader. */
   private final class Managed implements AppliedTopologyObjects.Known {
     @Override
     public Optional<TopologyResource> find(String kind, ObjectKey key) {

@@ -8,37 +8,39 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Topology objects that the runtime makes for UnitSets with {@code spec.topology}. */
+/**
+ * Manages the topology objects that the runtime creates for UnitSets with {@code spec.topology}.
+ */
 public interface TopologyObjects {
   /**
-   * Creates or updates the topology object of a UnitSet; it has the UnitSet's name. Nothing is
-   * written when nothing changed.
+   * Creates or updates a UnitSet's topology object, which has the UnitSet's name. Writes nothing if
+   * nothing changed.
    *
-   * @param engine value of {@code spec.type}
-   * @return what is wrong; nothing was written then
+   * @param engine the value of {@code spec.type}
+   * @return the problems; if there are any, nothing was written
    */
   List<Problem> own(String engine, String namespace, SetView set, OwnerReference owner);
 
-  /** Removes the object that {@link #own} made, if there is one and this UnitSet owns it. */
+  /** Deletes the object that {@link #own} created, if it exists and this UnitSet owns it. */
   void disown(String engine, String namespace, String set, String ownerUid);
 
-  /** Readiness of a UnitSet's topology object; empty while there is none. */
+  /** Returns the state of a UnitSet's topology object, or empty if there is none. */
   Optional<TopologyState> state(String engine, String namespace, String name);
 
   /**
-   * Which nodes in a namespace have current data, by name, whatever their topology object is
-   * called. A node is missing while no topology has a valid report of it.
+   * Returns which nodes in a namespace have current data, by node name, across all topology
+   * objects. A node is missing if no topology has a valid report about it.
    */
   default Map<String, NodeFitness> fitness(String namespace) {
     return Map.of();
   }
 
   /**
-   * Node that can take over from another before that is restarted or removed. The plugin is asked,
-   * so this costs more than {@link #state}, and is only worth it when somebody is to hand over.
+   * Returns a node that can take over before another one is restarted or removed. This calls the
+   * plugin, so it costs more than {@link #state} and should only be used when a switchover is due.
    *
-   * @param node the node that takes writes
-   * @return empty for none; so it is while there is no object, and when the plugin fails
+   * @param node the primary
+   * @return empty if there is no successor or no object, or if the plugin fails
    */
   Optional<String> successor(String engine, String namespace, String name, String node);
 
@@ -46,14 +48,14 @@ public interface TopologyObjects {
   void onChange(java.util.function.BiConsumer<String, String> listener);
 
   /**
-   * What a topology object says of itself.
+   * A summary of a topology object's status.
    *
-   * @param ready whether it is as its spec wants
-   * @param message one sentence
-   * @param source node that takes writes; empty for none
-   * @param nodes names of those that it had at its last look
-   * @param pending those of them that it has not found well since their engine was started
-   * @param needed what it says of each as {@link io.upm.spi.topology.NodeReport#NEEDED}, if it does
+   * @param ready whether the topology matches its spec
+   * @param message its status message
+   * @param source the primary; empty if there is none
+   * @param nodes the names of its nodes at the last reconciliation
+   * @param pending the nodes that it hasn't observed to be ready since their engine started
+   * @param needed each node's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, if it has one
    */
   record TopologyState(
       boolean ready,
@@ -68,13 +70,13 @@ public interface TopologyObjects {
       needed = Map.copyOf(needed);
     }
 
-    /** Of one that can spare any node. */
+    /** Creates the state of a topology that can spare any node. */
     public TopologyState(
         boolean ready, String message, String source, Set<String> nodes, Set<String> pending) {
       this(ready, message, source, nodes, pending, Map.of());
     }
 
-    /** Of which it isn't known which nodes it has. */
+    /** Creates the state of a topology whose nodes are unknown. */
     public TopologyState(boolean ready, String message, String source) {
       this(ready, message, source, Set.of(), Set.of());
     }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A topology object as the API server gave it. */
+/** A topology object as the API server returned it. */
 record TopologyResource(GenericKubernetesResource raw) {
   /**
-   * Annotations that stop the runtime from acting: the one that always worked, and the one that was
-   * documented.
+   * The annotations that pause reconciliation: the one that compose-operator implemented, and the
+   * one that it documented.
    */
   private static final List<String> SKIP =
       List.of("compose-operator/skip.reconcile", "compose-operator/skip-reconcile");
@@ -47,7 +47,7 @@ record TopologyResource(GenericKubernetesResource raw) {
     return raw.getMetadata().getDeletionTimestamp() != null;
   }
 
-  /** The annotation by which the user has the runtime only look on. */
+  /** Returns the annotation that pauses reconciliation. A paused topology is still observed. */
   Optional<String> paused() {
     Map<String, String> annotations = raw.getMetadata().getAnnotations();
     if (annotations == null) {
@@ -59,7 +59,7 @@ record TopologyResource(GenericKubernetesResource raw) {
         .findFirst();
   }
 
-  /** The spec; empty when there is none. */
+  /** Returns the spec, or an empty map if there is none. */
   Map<String, Object> spec() {
     var spec = new TreeMap<String, Object>();
     if (raw.getAdditionalProperties().get("spec") instanceof Map<?, ?> fields) {
@@ -68,7 +68,7 @@ record TopologyResource(GenericKubernetesResource raw) {
     return spec;
   }
 
-  /** What status says of it. */
+  /** Whether the status says that the topology is ready. */
   boolean ready() {
     return status().path("ready").asBoolean();
   }
@@ -78,8 +78,8 @@ record TopologyResource(GenericKubernetesResource raw) {
   }
 
   /**
-   * The younger of two states of one object. Resource versions of one resource are numbers that
-   * grow, which Kubernetes promises since 1.35 and kept before.
+   * Returns the newer of two states of one object. The resource versions of one resource are
+   * increasing numbers. Kubernetes guarantees that since 1.35, and it was true before.
    */
   static TopologyResource younger(TopologyResource one, TopologyResource other) {
     return number(one.version()) >= number(other.version()) ? one : other;
@@ -93,7 +93,7 @@ record TopologyResource(GenericKubernetesResource raw) {
     }
   }
 
-  /** What its status says of each node as {@link NodeReport#NEEDED}, where it does. */
+  /** Returns each node's {@link NodeReport#NEEDED} detail from status, if it has one. */
   Map<String, String> needed() {
     return status().path("topology").properties().stream()
         .filter(node -> node.getValue().has(NodeReport.NEEDED))

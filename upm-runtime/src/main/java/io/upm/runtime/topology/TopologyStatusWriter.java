@@ -14,24 +14,28 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One topology object, as young as it is known here, and its status. Status is replaced as a whole,
- * and only in the state of the object that was looked at: whoever wrote in between wins, and the
- * look is made again. So what is remembered is never undone by a runtime that has been replaced.
+ * Reads the latest known state of one topology object, and writes its status.
  *
- * <p>Used by one thread; {@link #wrote} by others.
+ * <p>Status is replaced as a whole, on condition that the resource version is the reconciled one. A
+ * concurrent write wins, and the reconciliation is repeated. So a deposed leader can never undo the
+ * persisted memory.
+ *
+ * <p>Not thread-safe, except for {@link #isOwnWrite}.
  */
 final class TopologyStatusWriter {
-  /** Somebody else changed the object. */
+  /** Thrown if someone else has changed or deleted the object. */
   static final class ChangedMeanwhile extends Exception {
     private static final long serialVersionUID = 1L;
   }
 
-  /** What was written last, and what the API server made of it, which may prune fields. */
+  /**
+   * The last status that was sent, and the API server's response, in which fields may be pruned.
+   */
   private record Written(JsonNode desired, TopologyResource result, long nanoTime) {}
 
   private static final JsonMapper MAPPER = new JsonMapper();
 
-  /** Less than any process may go on leading without having renewed its lease. */
+  /** Shorter than the time for which any leader may act without renewing its lease. */
   private static final Duration MOMENT = Duration.ofSeconds(3);
 
   private static final int CONFLICT = 409;
@@ -54,8 +58,8 @@ final class TopologyStatusWriter {
   }
 
   /**
-   * The object: asked for the first time and after {@link #forget}, else the younger one of the
-   * cache and of what was written. Empty when it is gone.
+   * Returns the object, or empty if it was deleted. Reads from the API server the first time and
+   * after {@link #invalidate}. Otherwise returns the newer of the cached object and the last write.
    */
   Optional<TopologyResource> current() {
     TopologyResource known = fresh;
@@ -69,20 +73,20 @@ final class TopologyStatusWriter {
     return cache.get().map(cached -> TopologyResource.younger(known, cached));
   }
 
-  /** Has the API server asked next time. */
+  /** Makes the next {@link #current} read from the API server. */
   void forget() {
     fresh = null;
   }
 
-  /** Whether this is the state that was written here. */
+  /** Whether this state of the object is the result of this writer's last write. */
   boolean wrote(TopologyResource object) {
     Written last = written;
     return last != null && last.result().version().equals(object.version());
   }
 
   /**
-   * Whether the object is as it was left here by a write that was a moment ago, so that nobody else
-   * has decided anything about it.
+   * Whether the object is unchanged since a very recent write by this writer, which proves that no
+   * other runtime has made a decision about it.
    */
   boolean hasJustWritten(TopologyResource object) {
     Written last = written;
@@ -92,11 +96,11 @@ final class TopologyStatusWriter {
   }
 
   /**
-   * Writes the status if that is worth it.
+   * Writes the status if needed.
    *
-   * @param base the state of the object that the status speaks of
+   * @param base the state of the object that the status describes
    * @return whether it was written
-   * @throws ChangedMeanwhile when the object is no longer in that state
+   * @throws StatusConflictException if the object has changed since that state
    */
   boolean write(TopologyResource base, JsonNode desired) throws ChangedMeanwhile {
     Written last = written;

@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a listener of every object that came, went, or changed in a way that matters.
+ * Notifies a listener of every added or deleted object, and of every relevant update.
  *
- * @param matters whether the difference between two states of an object does
+ * @param isRelevantUpdate tests the old and the new state of an object
  */
 record TopologyTelling<T>(Consumer<? super T> listener, BiPredicate<? super T, ? super T> matters)
     implements ResourceEventHandler<T> {

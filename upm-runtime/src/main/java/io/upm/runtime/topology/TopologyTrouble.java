@@ -5,22 +5,22 @@ import io.upm.spi.PluginException;
 import java.util.Optional;
 
 /**
- * Why a look or a step failed, as users read it.
+ * Why an observation or a step failed, for users.
  *
- * @param kind who can do something about it
- * @param message one sentence
- * @param step the step that failed; empty when the look did
+ * @param kind who can fix it
+ * @param message the explanation
+ * @param step the kind of step that failed; empty if the observation failed
  */
 record TopologyTrouble(Kind kind, String message, Optional<String> step) {
-  /** Who can do something about it. */
+  /** Who can fix a failure. */
   enum Kind {
-    /** The user, by another spec. */
+    /** The user has to fix the spec. */
     SPEC("InvalidSpec"),
-    /** The user, by something beside the spec. */
+    /** The user has to fix something outside the spec, such as a Secret. */
     INPUT("InvalidInput"),
-    /** Time. */
+    /** A retry may succeed. */
     TRANSIENT("SyncTopologyFailed"),
-    /** The author of the plugin. */
+    /** The plugin has a bug. */
     FAULT("SyncTopologyFailed");
 
     private final String reason;
@@ -29,7 +29,7 @@ record TopologyTrouble(Kind kind, String message, Optional<String> step) {
       this.reason = reason;
     }
 
-    /** Reason of the condition {@code TopologyReady}. */
+    /** Returns the reason for the condition {@code TopologyReady}. */
     String reason() {
       return reason;
     }

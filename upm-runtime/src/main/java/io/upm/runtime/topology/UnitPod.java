@@ -10,15 +10,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit's Pod, as far as evictions depend on it.
+ * What an eviction decision needs to know about a unit's Pod.
  *
- * @param ready whether it is ready, and not ending
- * @param staying whether it has a node that isn't being emptied
- * @param deadline by when it is evicted, whoever takes the writes; empty when nobody asked for that
+ * @param ready whether the Pod is ready and not terminating
+ * @param nodeInService whether it has a node that isn't being drained
+ * @param deadline when its eviction is allowed even if it is the primary; empty if no eviction was
+ *     delayed
  */
 record UnitPod(String name, boolean ready, boolean staying, Optional<Instant> deadline) {
   /**
-   * @param node that it runs on; empty when there is none
+   * Reads the state of a Pod.
+   *
+   * @param node the node that it runs on; empty if there is none
    */
   static UnitPod of(Pod pod, Optional<Node> node) {
     return new UnitPod(
@@ -36,8 +39,8 @@ record UnitPod(String name, boolean ready, boolean staying, Optional<Instant> de
   }
 
   /**
-   * A node is cordoned before it is drained, and each autoscaler has a taint of its own for that.
-   * One that the Pod doesn't tolerate came after the Pod.
+   * A node is cordoned before it is drained, and each autoscaler uses its own taint for that. A
+   * taint that the Pod doesn't tolerate must have been added after the Pod was scheduled.
    */
   private static boolean isEmptied(Node node, Pod pod) {
     return Boolean.TRUE.equals(node.getSpec().getUnschedulable())

@@ -1,3 +1,3 @@
-/** The host's loop for topology kinds that plugins declare. */
+/** Reconciles the topology kinds that plugins declare: replication, failover and routing. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.topology;

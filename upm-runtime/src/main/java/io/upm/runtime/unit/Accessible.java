@@ -5,15 +5,16 @@ import io.upm.runtime.agent.AgentView;
 import java.util.Optional;
 
 /**
- * Whether an engine lets UPM look into it. One that runs a long script, or has no connection left,
- * may refuse everybody else as well, though it is ready. Pure.
+ * Derives the condition {@code Accessible}, which says whether UPM can query the engine. An engine
+ * that runs a long script or has no free connection may refuse all clients, although it is ready.
+ * Pure.
  */
 final class Accessible {
   static final String TYPE = "Accessible";
 
   private Accessible() {}
 
-  /** There only while it isn't so. */
+  /** Returns the condition only while it is false. */
   static Optional<Wanted> condition(UnitView view) {
     return AgentState.of(view) == AgentState.REPORTING
         ? view.agent()
@@ -21,7 +22,10 @@ final class Accessible {
             .map(AgentView.Report::health)
             .filter(health -> health.ready() && !health.reason().isEmpty())
             .map(health ->
-                Wanted.not(TYPE, "Refused", "the engine runs, and answers UPM: " + health.reason()))
+                Wanted.not(
+                    TYPE,
+                    "Refused",
+                    "the engine is running, but refuses UPM's queries: " + health.reason()))
         : Optional.empty();
   }
 }

@@ -22,23 +22,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates of the agents. Secrets are read one by one, never listed or watched, so that the
- * runtime needs no right to see them all; when one was found in order it isn't read again for a
- * while.
+ * Issues and renews the agents' certificates. Secrets are fetched by name and never listed or
+ * watched, so the runtime needs no permission to see all of them. A valid Secret isn't read again
+ * for a while.
  */
 final class AgentCertificates {
   private static final Logger LOG = LoggerFactory.getLogger(AgentCertificates.class);
 
-  /** A certificate lives for 90 days and is renewed after 60. */
+  /** A certificate is valid for 90 days and is renewed after 60. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(6);
 
-  /** A Unit's first Pod is made a moment after its Secret, when its volumes are there. */
+  /** A Unit's first Pod is created shortly after its Secret, once its volumes exist. */
   private static final Duration JUST_NOW = Duration.ofMinutes(1);
 
   /**
-   * When a Secret was in order.
+   * When a Secret was last found valid.
    *
-   * @param unused whether it was made then, and no Pod since
+   * @param unused whether it was created then, and no Pod has been created since
    */
   private record Found(Instant at, boolean unused) {
     boolean spares(Look look, Instant now) {
@@ -61,17 +61,17 @@ final class AgentCertificates {
     this.authority = authority;
   }
 
-  /** When the Secret is looked at. */
+  /** When to read the Secret. */
   enum Look {
-    /** When it was not for a while. */
+    /** Read it if it hasn't been read for a while. */
     NOW_AND_THEN,
-    /** Before a Pod is made: unless it was made for just that Pod. */
+    /** Read it before a Pod is created, unless it was just created for that Pod. */
     NOW,
-    /** After trying to make it: there should be none. */
+    /** Try to create it, as it shouldn't exist, and read it only if that fails. */
     LATER
   }
 
-  /** Sees to it that the agent of a Unit has a certificate that isn't due for renewal. */
+  /** Ensures that a Unit's agent has a certificate that isn't due for renewal. */
   void ensure(Unit unit, Instant now, Look look) {
     UnitKey key = UnitActor.key(unit);
     Found last = inOrder.get(key);
@@ -102,12 +102,12 @@ final class AgentCertificates {
     return secret(unit, authority.forUnit(key.namespace(), key.name()));
   }
 
-  /** A Pod is made: what becomes of the Secret from now on is not known. */
+  /** Records that a Pod is being created, so the Secret has to be read before the next one. */
   void used(UnitKey key) {
     inOrder.computeIfPresent(key, (unit, found) -> new Found(found.at(), false));
   }
 
-  /** Forgets a Unit that is gone. */
+  /** Forgets a deleted Unit. */
   void forget(UnitKey key) {
     inOrder.remove(key);
   }

@@ -3,22 +3,26 @@ package io.upm.runtime.unit;
 import io.upm.runtime.kube.Canonical;
 
 /**
- * Where agents come from.
+ * The image that agents are installed from.
  *
- * @param reference image that new Pods get the agent from
- * @param inPlace whether agents of other Pods are changed for that one, too, beside their engines
- * @param architecture the only one that this image, or those of engines, are for, as nodes name it;
- *     empty when there are images for all nodes
+ * @param reference the image for the agents of new Pods
+ * @param inPlace whether the agents of existing Pods are upgraded too, while their engines keep
+ *     running
+ * @param architecture the only node architecture that this image or the engine images support;
+ *     empty if there are images for all nodes
  */
 public record AgentImage(String reference, boolean inPlace, String architecture) {
   private static final int LENGTH = 12;
 
-  /** For all nodes. */
+  /** Creates an image that runs on all architectures. */
   public AgentImage(String reference, boolean inPlace) {
     this(reference, inPlace, "");
   }
 
-  /** Of the agent's tree that comes from an image, where others are: lower-case letters, digits. */
+  /**
+   * Returns the id of the agent installation (tree) from an image, in lower-case letters and
+   * digits.
+   */
   static String tree(String reference) {
     return Canonical.hash(reference).substring(0, LENGTH);
   }

@@ -5,21 +5,21 @@ import io.upm.runtime.agent.AgentView;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What is known of a Unit's agent. */
+/** The state of the connection to a Unit's agent. */
 enum AgentState {
-  /** Reports arrive. */
+  /** The agent is connected and sends reports. */
   REPORTING,
   /**
-   * Attached a moment ago, nothing heard yet: what was known before still holds. A restart of the
-   * runtime changes no status.
+   * The runtime has just attached and has no report yet. The previous status still holds, so a
+   * restart of the runtime changes no status.
    */
   AWAITED,
-  /** Nothing is heard from it. */
+  /** The agent doesn't answer. */
   SILENT,
-  /** There is no running Pod. */
+  /** There is no Pod with an IP address. */
   ABSENT;
 
-  /** How long an agent may take until its first report is missed. */
+  /** How long the runtime waits for an agent's first report. */
   static final Duration PATIENCE = Duration.ofSeconds(15);
 
   static AgentState of(UnitView view) {
@@ -37,7 +37,7 @@ enum AgentState {
     return first && view.now().isBefore(agent.since().plus(PATIENCE)) ? AWAITED : SILENT;
   }
 
-  /** How long to wait until an agent that is awaited is silent. */
+  /** Returns the time until a connecting agent counts as unreachable. */
   static Optional<Duration> patience(UnitView view) {
     if (of(view) != AWAITED) {
       return Optional.empty();

@@ -3,23 +3,25 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 
 /**
- * What to do about a Pod's agent that is another one than new Pods get.
+ * What to do about a Pod whose agent differs from the one that new Pods get.
  *
  * @see AgentUpgrade
  */
 public sealed interface AgentStep {
-  /** What somebody has to know: one sentence. */
+  /** Returns the message for the user. */
   String message();
 
-  /** Nothing: it changes with its Pod. */
+  /** Do nothing. The agent is upgraded when its Pod is replaced. */
   record Leave(String message) implements AgentStep {}
 
-  /** Have this container put the other one beside it, when it is this Unit's turn. */
+  /** Install the new agent with this ephemeral container, once the Unit gets an upgrade slot. */
   record Install(EphemeralContainer container, String message) implements AgentStep {}
 
-  /** That goes on; nobody else's turn comes meanwhile. */
+  /** The upgrade is in progress, and holds its slot. */
   record Await(String message) implements AgentStep {}
 
-  /** The other one doesn't serve; the former one does, and nobody else's turn comes. */
+  /**
+   * The new agent failed and the old one still runs. The Unit keeps its slot, which halts the set.
+   */
   record Refused(String message) implements AgentStep {}
 }

@@ -9,12 +9,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Whose agent is changed: one of a set at a time, and a few in all. One that doesn't come to a good
- * end keeps its turn, so that an image that is no good is tried in few Pods. Safe for concurrent
- * use.
+ * Limits concurrent agent upgrades to one in each set and a few in total. A failed upgrade keeps
+ * its slot, so a broken image reaches only a few Pods. Thread-safe.
  */
 final class AgentTurns {
-  /** In all sets together. */
+  /** The limit across all sets. */
   static final int MOST = 10;
 
   private final Map<UnitKey, UnitKey> holders = new HashMap<>();
@@ -22,13 +21,15 @@ final class AgentTurns {
   private final Consumer<UnitKey> nudge;
 
   /**
-   * @param nudge told of those who may ask again
+   * Creates a limiter.
+   *
+   * @param requestReconcile called for each waiting Unit when a slot is released
    */
   AgentTurns(Consumer<UnitKey> nudge) {
     this.nudge = nudge;
   }
 
-  /** Returns whether it is its turn; if not, it is told when it may be. */
+  /** Returns whether the Unit has a slot. If not, it is notified when one is released. */
   synchronized boolean take(UnitKey set, UnitKey unit) {
     UnitKey holder = holders.get(set);
     if (unit.equals(holder)) {
@@ -42,13 +43,15 @@ final class AgentTurns {
     return true;
   }
 
-  /** One that has begun has its turn, as after a restart of the runtime. */
+  /**
+   * Gives a slot to an upgrade that has already started, for example before the runtime restarted.
+   */
   synchronized void hold(UnitKey set, UnitKey unit) {
     waiting.remove(unit);
     holders.putIfAbsent(set, unit);
   }
 
-  /** It needs no turn any more. */
+  /** Releases the Unit's slot, if it has one. */
   void release(UnitKey unit) {
     List<UnitKey> next;
     synchronized (this) {

@@ -17,20 +17,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a Pod's agent is to be changed for that of another image, while its engine runs
- * on. Pure. An ephemeral container of that image puts its tree onto the volume that the agent runs
+ * Decides whether to upgrade a Pod's agent in place, while its engine keeps running. Pure.
+ *
+ * <p>An ephemeral container of the new image installs the agent on the volume that the agent runs
  * from (<a
  * href="https://kubernetes.io/docs/concepts/workloads/pods/ephemeral-containers/">Kubernetes,
- * Ephemeral Containers</a>); the agent makes way when nothing is being done for the engine, and the
- * launcher runs the next one, or the former one again if that doesn't serve.
+ * Ephemeral Containers</a>). The old agent exits when it has no work in progress. The launcher then
+ * starts the new agent, and falls back to the old one if that fails.
  */
 final class AgentUpgrade {
-  /** Names of the containers: this, a tree and a number that grows with each of them. */
+  /** A container's name consists of this prefix, the installation id and a sequence number. */
   private static final String PREFIX = "upm-agent-";
 
   private static final Pattern NAME = Pattern.compile(PREFIX + "[a-z0-9]+-\\d{1,6}");
 
-  /** How often an image is tried in a Pod. */
+  /** How often the installation of one image is attempted in a Pod. */
   static final int TRIES = 3;
 
   private final UnitView view;
@@ -44,16 +45,16 @@ final class AgentUpgrade {
   }
 
   /**
-   * Decides it.
+   * Returns the next step of the upgrade.
    *
-   * @param pod one that is kept
-   * @return empty when nothing is to be done
+   * @param pod a Pod that isn't being replaced
+   * @return empty if there is nothing to do
    */
   static Optional<AgentStep> decide(UnitView view, Pod pod) {
     return view.agentImage().inPlace() ? new AgentUpgrade(view, pod).decide() : Optional.empty();
   }
 
-  /** Image of the agent that reports; empty when the Pod doesn't say. */
+  /** Returns the image of the agent that sent the report, or empty if the Pod doesn't show it. */
   static Optional<String> image(Pod pod, AgentView.Report report) {
     String tree = report.tree().map(AgentView.Tree::running).orElse("");
     return tree.isEmpty()
@@ -64,7 +65,7 @@ final class AgentUpgrade {
             .findFirst();
   }
 
-  /** In the order of their numbers: a patch may put new ones first. */
+  /** Sorts by sequence number, because a patch may put new containers first. */
   private static Stream<EphemeralContainer> brought(Pod pod) {
     return pod.getSpec().getEphemeralContainers().stream()
         .filter(container -> NAME.matcher(container.getName()).matches())
@@ -85,14 +86,15 @@ final class AgentUpgrade {
             ? view.agent().flatMap(AgentView::report)
             : Optional.empty();
     if (report.isEmpty()) {
-      return last.map(one -> new AgentStep.Await(sentence("nothing is heard of it yet")));
+      return last.map(one -> new AgentStep.Await(sentence("the agent is not reporting yet")));
     }
     if (report.get().tree().isEmpty()) {
       return wanted.reference().equals(first())
           ? Optional.empty()
           : Optional.of(
               new AgentStep.Leave(
-                  "the agent is that of %s and changes with its Pod, which can't take another one"
+                  ("the agent is from %s and can't be upgraded in place; it is upgraded when"
+                          + " the Pod is replaced")
                       .formatted(first())));
     }
     AgentView.Tree tree = report.get().tree().get();
@@ -104,7 +106,7 @@ final class AgentUpgrade {
     if (tree.refused().contains(wanted.tree())) {
       return Optional.of(
           new AgentStep.Refused(
-              sentence("it did not serve, so the former one does: look at the Pod's log")));
+              sentence("the new agent failed, so the old one is running: check the Pod's log")));
     }
     return Optional.of(last.map(one -> follow(one, tries)).orElseGet(() -> install(tries)));
   }
@@ -114,14 +116,15 @@ final class AgentUpgrade {
     ContainerStateTerminated ended = state.map(ContainerState::getTerminated).orElse(null);
     if (ended == null) {
       return new AgentStep.Await(
-          sentence(state.flatMap(AgentUpgrade::waiting).orElse("it is put there")));
+          sentence(
+              state.flatMap(AgentUpgrade::waiting).orElse("the new agent is being installed")));
     }
     if (ended.getExitCode() == 0) {
       return new AgentStep.Await(
-          sentence("the present one makes way as soon as no action runs beside the engine"));
+          sentence("the new agent takes over as soon as no action is running"));
     }
     long failed = tries.stream().filter(this::isOfWanted).count();
-    String why = "it can't be put there: " + why(ended);
+    String why = "the installation failed: " + why(ended);
     return failed < TRIES ? install(tries) : new AgentStep.Refused(sentence(why));
   }
 
@@ -144,11 +147,12 @@ final class AgentUpgrade {
             .withMountPath(VolumeNames.AGENT_TARGET)
             .endVolumeMount()
             .build();
-    return new AgentStep.Install(container, sentence("it takes over when it is this Unit's turn"));
+    return new AgentStep.Install(
+        container, sentence("the upgrade starts when it is this Unit's turn"));
   }
 
   private String sentence(String how) {
-    return "the agent is to be that of %s: %s".formatted(wanted.reference(), how);
+    return "upgrading the agent to %s: %s".formatted(wanted.reference(), how);
   }
 
   private boolean isOfWanted(EphemeralContainer container) {
@@ -159,7 +163,7 @@ final class AgentUpgrade {
     return PREFIX + wanted.tree() + "-";
   }
 
-  /** Image of the agent that the container began with. */
+  /** Returns the image of the agent that the Pod started with. */
   private String first() {
     return first(pod).orElse("");
   }
@@ -180,7 +184,7 @@ final class AgentUpgrade {
             .findFirst();
   }
 
-  /** One that could not even be started is said to wait, though it is never started again. */
+  /** A container that failed to start is reported as waiting, although it is never restarted. */
   private static ContainerState state(ContainerStatus status) {
     ContainerState last = status.getLastState();
     return last != null && last.getTerminated() != null ? last : status.getState();

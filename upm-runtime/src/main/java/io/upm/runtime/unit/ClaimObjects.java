@@ -19,17 +19,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Volume claims of a Unit. Pure. */
+/** Builds the PVCs of a Unit. Pure. */
 final class ClaimObjects {
   private static final String STORAGE = "storage";
 
   private ClaimObjects() {}
 
   /**
-   * The claims as they should be.
+   * Returns the desired PVCs.
    *
-   * @param live claims that are there, by name
-   * @param fixed names of those that can't grow, and stay as they are
+   * @param live the existing PVCs by name
+   * @param notExpandable the names of the PVCs that can't be expanded, and keep their size
    */
   static List<PersistentVolumeClaim> claims(
       Unit unit, Map<String, PersistentVolumeClaim> live, Set<String> fixed) {
@@ -41,7 +41,7 @@ final class ClaimObjects {
         .toList();
   }
 
-  /** Claims that are asked to be larger than they are, by name. */
+  /** Returns the PVCs whose template requests more storage than they do, by name. */
   static Map<String, PersistentVolumeClaim> growing(
       Unit unit, Map<String, PersistentVolumeClaim> live) {
     var growing = new TreeMap<String, PersistentVolumeClaim>();
@@ -54,7 +54,9 @@ final class ClaimObjects {
     return growing;
   }
 
-  /** Which bound claim holds less than it is asked to, and what for; empty when none does. */
+  /**
+   * Describes the first bound PVC whose capacity is below its template's request, if there is one.
+   */
   static Optional<String> lacking(Unit unit, Map<String, PersistentVolumeClaim> live) {
     return unit.getSpec().volumeClaimTemplates().stream()
         .flatMap(template ->
@@ -72,7 +74,7 @@ final class ClaimObjects {
       return Optional.empty();
     }
     return Optional.of(
-        "claim %s holds %s and grows to %s%s"
+        "PVC %s is being expanded from %s to %s%s"
             .formatted(
                 claim.getMetadata().getName(),
                 Sizes.text(capacity),
@@ -86,7 +88,7 @@ final class ClaimObjects {
         : claim.getStatus().getCapacity().get(STORAGE);
   }
 
-  /** What the one who makes it grow says. */
+  /** Returns the resizer's condition, as a suffix for a message. */
   private static String told(PersistentVolumeClaim claim) {
     return claim.getStatus().getConditions().stream()
         .filter(condition -> "True".equals(condition.getStatus()))
@@ -121,7 +123,7 @@ final class ClaimObjects {
         .build();
   }
 
-  /** Nobody, unless the claims are to be deleted with somebody: the garbage collector does it. */
+  /** A PVC has an owner only if it is to be garbage-collected with that owner. */
   private static List<OwnerReference> owners(Unit unit) {
     return switch (unit.getSpec().claimOwner()) {
       case RETAIN -> List.of();
@@ -134,7 +136,7 @@ final class ClaimObjects {
     };
   }
 
-  /** A claim that somebody made larger by hand stays so; what can't change is what is there. */
+  /** Keeps the live size if someone expanded the PVC by hand, or if it can't be expanded. */
   private static PersistentVolumeClaimSpec grown(
       PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live, boolean fixed) {
     Quantity present = request(live);
@@ -154,7 +156,7 @@ final class ClaimObjects {
     return size != null && present != null && bytes(present).compareTo(bytes(size)) < 0;
   }
 
-  /** Bytes that a claim asks for; 0 when it doesn't say. */
+  /** Returns the bytes that a PVC requests, or 0 if it has no request. */
   static BigDecimal size(PersistentVolumeClaimSpec spec) {
     Quantity size = request(spec);
     return size == null ? BigDecimal.ZERO : bytes(size);

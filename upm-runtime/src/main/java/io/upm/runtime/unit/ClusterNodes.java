@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's nodes; a change of one has the Units looked at that run on it. */
+/** Watches the cluster's nodes. A change of a node triggers a reconciliation of its Units. */
 final class ClusterNodes {
   private static final String BY_NODE = "node";
 
@@ -59,7 +59,7 @@ final class ClusterNodes {
         .collect(Collectors.toSet());
   }
 
-  /** Keeps of each node what is asked for: a node lists every image that it holds. */
+  /** Keeps only the fields that are used, because a node's status lists all of its images. */
   private static final class Reduced extends BasicItemStore<Node> {
     Reduced() {
       super(Cache::metaNamespaceKeyFunc);

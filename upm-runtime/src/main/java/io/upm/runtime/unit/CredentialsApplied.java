@@ -7,23 +7,29 @@ import io.upm.runtime.agent.AgentView.Accounts;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Whether a Unit's engine takes the passwords of its Secret. Pure. */
+/**
+ * Derives the condition {@code CredentialsApplied}, which says whether a Unit's engine accepts the
+ * passwords in its Secret. Pure.
+ */
 final class CredentialsApplied {
   private CredentialsApplied() {}
 
   /**
-   * The condition.
+   * Returns the condition.
    *
-   * @param accounts what the agent says of them; empty while it says nothing
+   * @param accounts the agent's report about them; empty if the agent isn't reporting
    */
   static Wanted of(Optional<Accounts> accounts) {
     if (accounts.isEmpty()) {
       return new Wanted(
-          ConditionTypes.CREDENTIALS_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "not known");
+          ConditionTypes.CREDENTIALS_APPLIED,
+          Conditions.UNKNOWN,
+          "AgentNotConnected",
+          "the agent is not connected");
     }
     Accounts said = accounts.get();
     if (!said.refused().isEmpty()) {
-      return not("Refused", "the former passwords are in use: " + said.refused());
+      return not("Refused", "the previous passwords are still in use: " + said.refused());
     }
     if (!said.awaits().isEmpty()) {
       return not("Changing", said.awaits());
@@ -33,17 +39,17 @@ final class CredentialsApplied {
           ConditionTypes.CREDENTIALS_APPLIED,
           Conditions.UNKNOWN,
           "NotByPlugin",
-          ("the Secret's password of %s has changed, and the plugin changes none: change it in the"
-                  + " engine, too, or revert the Secret")
+          ("the password of %s has changed in the Secret, but the plugin doesn't"
+                  + " rotate passwords: change it in the engine too, or revert the Secret")
               .formatted(String.join(", ", said.unchanged())));
     }
     return said.formerUntil()
         .map(until ->
             is(
                 "Overlapping",
-                "the engine takes the passwords of the Secret, and the former ones until "
+                "the engine accepts the Secret's passwords, and the previous ones until "
                     + until.truncatedTo(ChronoUnit.SECONDS)))
-        .orElseGet(() -> is("Applied", "no change of passwords is under way"));
+        .orElseGet(() -> is("Applied", "no password rotation is in progress"));
   }
 
   private static Wanted is(String reason, String message) {

@@ -25,22 +25,21 @@ import org.jspecify.annotations.Nullable;
  * Decides what to do about a Unit's Pod. Pure. The rules:
  *
  * <ol>
- *   <li>A Pod is replaced when the hash of the template differs from the one that it carries, and
- *       for no other reason while it lives. Resources alone are changed while it runs, see {@link
- *       Resizing}.
- *   <li>The exception is a volume that has become read-only, which only a new Pod mounts anew.
- *   <li>None is made before its volumes are there, unless they come with it: it could not be
- *       scheduled, and the scheduler waits longer each time that it tries.
- *   <li>A Pod that ended or was deleted is made again; one that is ending is waited for.
- *   <li>A Pod on a lost node is replaced only when it can't write any more, see {@link LostNode}.
- *   <li>None is ended whose volumes would go with it, see {@link LeavingClaims}.
+ *   <li>A live Pod is replaced only if its template hash differs from the Unit's. If only resources
+ *       differ, it is resized in place: see {@link PodResize}.
+ *   <li>The exception is a volume that has become read-only, because only a new Pod remounts it.
+ *   <li>A Pod isn't created before its PVCs are bound, unless they wait for their first consumer.
+ *       It couldn't be scheduled, and the scheduler backs off after each attempt.
+ *   <li>A Pod that terminated or was deleted is recreated. A terminating Pod is waited for.
+ *   <li>A Pod on a lost node is replaced only when it can no longer write: see {@link LostNode}.
+ *   <li>A Pod isn't deleted if its volumes would be deleted with it: see {@link TerminatingClaims}.
  * </ol>
  */
 final class DecidePod {
-  /** A Pod that ended at once isn't made again at once. */
+  /** Keeps a Pod that fails immediately from being recreated in a tight loop. */
   private static final Duration STEP = Duration.ofSeconds(10);
 
-  /** If the storage is still away, the next Pod finds the same. */
+  /** If the storage is still unavailable, the next Pod would have the same problem. */
   private static final Duration REMOUNT = Duration.ofMinutes(2);
 
   private final UnitView view;
@@ -48,11 +47,11 @@ final class DecidePod {
   private final Unit unit;
 
   /**
-   * What was decided.
+   * The decision about the Pod.
    *
-   * @param awaited what is waited for
-   * @param recheck when to look again though nothing happened
-   * @param restart whether the engine is to be restarted if its configuration needs it
+   * @param awaited what the Unit is waiting for
+   * @param recheck when to reconcile again without an event
+   * @param restart whether to restart the engine if its configuration requires that
    */
   record Verdict(
       PodStep step, Optional<Awaited> awaited, Optional<Duration> recheck, boolean restart) {
@@ -85,9 +84,9 @@ final class DecidePod {
     if (!Owners.controls(unit, live)) {
       return Verdict.await(
           ending
-              ? Awaited.of("a Pod of this name that was not made for this Unit is ending")
+              ? Awaited.of("a Pod of this name that doesn't belong to this Unit is terminating")
               : new Awaited(
-                  "a Pod of this name is there that was not made for this Unit", "delete it"));
+                  "a Pod of this name exists and doesn't belong to this Unit", "delete that Pod"));
     }
     LostNode.Verdict place = LostNode.judge(view, live);
     if (ending) {
@@ -124,7 +123,8 @@ final class DecidePod {
       return Verdict.of(PodStep.Delete.of(live, why));
     }
     var awaited =
-        new Awaited(why + "; the Pod is made anew shortly", "if it stays so, see to the storage");
+        new Awaited(
+            why + "; the Pod will be recreated shortly", "if this persists, check the storage");
     return new Verdict(living(live).step(), Optional.of(awaited), Optional.of(left), false);
   }
 
@@ -136,8 +136,8 @@ final class DecidePod {
     String claim = unbound.getFirst();
     return Verdict.await(
         new Awaited(
-            "volume claim %s is bound".formatted(claim),
-            "if it stays so: kubectl describe pvc " + claim));
+            "waiting for PVC %s to be bound".formatted(claim),
+            "if this persists, run: kubectl describe pvc " + claim));
   }
 
   private static Verdict ending(Pod live, LostNode.Verdict place) {
@@ -146,9 +146,9 @@ final class DecidePod {
       case LostNode.Verdict.Lost lost ->
           Verdict.await(
               new Awaited(
-                  "the Pod is ending, and " + lost.awaited().predicate(),
+                  "the Pod is terminating, and " + lost.awaited().predicate(),
                   lost.awaited().unblock()));
-      case LostNode.Verdict.Fine fine -> Verdict.await(Awaited.of("the Pod is ending"));
+      case LostNode.Verdict.Fine fine -> Verdict.await(Awaited.of("the Pod is terminating"));
     };
   }
 
@@ -156,15 +156,15 @@ final class DecidePod {
     if (!unit.getSpec().replacesEndedPod()) {
       return Verdict.await(
           new Awaited(
-              "the Pod ended (%s), and is kept because of spec.failedPodRecoveryPolicy"
+              "the Pod has terminated (%s), and is kept because of spec.failedPodRecoveryPolicy"
                   .formatted(ending(live)),
-              "delete it to have another one"));
+              "delete it to have it recreated"));
     }
     Duration left = Duration.between(view.now(), since(live).plus(keptFor()));
     if (!left.isPositive()) {
-      return Verdict.of(PodStep.Delete.of(live, "it ended: " + ending(live)));
+      return Verdict.of(PodStep.Delete.of(live, "it has terminated: " + ending(live)));
     }
-    Awaited awaited = Awaited.of("the Pod ended; another one is made shortly");
+    Awaited awaited = Awaited.of("the Pod has terminated and will be recreated shortly");
     return new Verdict(
         new PodStep.Wait(awaited.sentence()), Optional.of(awaited), Optional.of(left), false);
   }
@@ -173,7 +173,10 @@ final class DecidePod {
     return STEP.multipliedBy(unit.getSpec().endedPodSteps());
   }
 
-  /** When it ended; as far as nobody asked for more patience, when it was made. */
+  /**
+   * Returns the Pod's creation time by default, or its termination time if the spec asks for a
+   * longer delay.
+   */
   private Instant since(Pod live) {
     Instant made = Instant.parse(live.getMetadata().getCreationTimestamp());
     return unit.getSpec().endedPodSteps() == 1
@@ -193,7 +196,8 @@ final class DecidePod {
       return Verdict.of(
           PodStep.Delete.of(
               live,
-              "it waits for node %s, which the Unit is not bound to".formatted(strayed.get())));
+              "it is waiting for node %s, to which the Unit is not bound"
+                  .formatted(strayed.get())));
     }
     if (isCurrent(unit, live)) {
       return Verdict.of(new PodStep.Keep(live, metadata(live, hash(live)), true));
@@ -203,7 +207,7 @@ final class DecidePod {
           new PodStep.Keep(live, metadata(live, hash(live)), false),
           Optional.of(
               new Awaited(
-                  "the Pod changes when somebody deletes it",
+                  "the Pod will be updated when you delete it",
                   "kubectl delete pod " + live.getMetadata().getName())),
           Optional.empty(),
           false);
@@ -220,7 +224,9 @@ final class DecidePod {
     return PodObjects.pod(unit, subject.container(), settings());
   }
 
-  /** The node that a Pod waits for though its Unit is no longer bound to it. */
+  /**
+   * Returns the node that an unscheduled Pod is pinned to, if its Unit is no longer bound to it.
+   */
   private Optional<String> strayed(Pod live) {
     boolean scheduled = live.getSpec() != null && live.getSpec().getNodeName() != null;
     return scheduled
@@ -247,7 +253,9 @@ final class DecidePod {
     return metadata(unit, subject.container(), live, hash);
   }
 
-  /** The template's hash stays what the Pod was made from, or last resized to. */
+  /**
+   * The template hash stays that of the template that the Pod was created from or last resized to.
+   */
   static Optional<String> metadata(Unit unit, EngineContainer engine, Pod live, String hash) {
     Pod desired = new Pod();
     desired.setMetadata(new ObjectMeta());

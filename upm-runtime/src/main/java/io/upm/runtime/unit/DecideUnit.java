@@ -31,19 +31,20 @@ import java.util.stream.Stream;
  * Decides what to do for a Unit. Pure. The rules:
  *
  * <ol>
- *   <li>What becomes of the Pod is for {@link DecidePod}.
- *   <li>While a Pod from an older template is there, its agent keeps what belongs to that Pod.
- *   <li>The engine is configured for what its container has, not for what its template wishes.
- *   <li>A spec that can't be carried out, or a plugin that is gone, changes nothing about what
- *       runs.
- *   <li>In maintenance nothing is changed at all.
+ *   <li>{@link DecidePod} decides about the Pod.
+ *   <li>While the Pod is from an older template, its agent keeps the settings that belong to that
+ *       Pod.
+ *   <li>The engine is configured for the resources that its container has, not for those in its
+ *       template.
+ *   <li>An invalid spec or a missing plugin changes nothing that is running.
+ *   <li>In maintenance, nothing is changed at all.
  * </ol>
  */
 public final class DecideUnit {
-  /** Field manager of Units' children, and of a Pod's labels. */
+  /** The field manager for a Unit's children and its Pod's labels. */
   static final String FIELD_MANAGER = "upm-unit";
 
-  /** Backups don't tell Units of themselves. */
+  /** A change of a Backup triggers no reconciliation of a Unit. */
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
 
   private final UnitView view;
@@ -75,7 +76,7 @@ public final class DecideUnit {
     };
   }
 
-  /** Whether the user wants what runs to be left alone. */
+  /** Whether the user has asked UPM not to change the Unit. */
   static boolean isMaintained(Unit unit) {
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
     return Boolean.TRUE.equals(unit.getSpec().maintenance())
@@ -85,18 +86,18 @@ public final class DecideUnit {
   private UnitDecision leaveAlone() {
     var awaited =
         new Awaited(
-            "the end of maintenance: nothing is made, changed or replaced",
+            "the Unit is in maintenance, so nothing is created, changed or replaced",
             "set spec.maintenance to false, and remove the annotation "
                 + Names.ANNOTATION_MAINTENANCE);
-    return still(List.of(), "no Pod is made: the Unit is in maintenance", Optional.of(awaited));
+    return still(List.of(), "no Pod is created: the Unit is in maintenance", Optional.of(awaited));
   }
 
-  /** Nothing is made or changed; what runs goes on with what it has. */
+  /** Creates and changes nothing. A running engine keeps its configuration. */
   private UnitDecision standStill(List<Problem> problems) {
     String why =
         problems.isEmpty()
-            ? "no Pod is made: no plugin for this engine is installed"
-            : "no Pod is made: the spec can't be carried out";
+            ? "no Pod is created: no plugin for this engine is installed"
+            : "no Pod is created: the spec is invalid";
     return still(problems, why, Optional.empty());
   }
 
@@ -147,7 +148,7 @@ public final class DecideUnit {
             .min(Comparator.naturalOrder()));
   }
 
-  /** What makes way for another claim has no say in that. */
+  /** Ignores the PVCs that are about to be replaced. */
   private List<PersistentVolumeClaim> claims() {
     var live = new TreeMap<>(view.children().claims());
     live.keySet().removeAll(UnboundClaims.obsolete(view));
@@ -184,7 +185,7 @@ public final class DecideUnit {
         : Optional.empty();
   }
 
-  /** What an agent gets beside its document. */
+  /** What an agent gets in addition to its instance document. */
   private record Extras(Optional<Engine> engine, boolean restart) {}
 
   private Optional<Attachment> attachment(InstanceDocument document, PodStep step, Extras extras) {

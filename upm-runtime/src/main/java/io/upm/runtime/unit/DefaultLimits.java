@@ -52,7 +52,7 @@ final class DefaultLimits {
     return behindRefusal(view).stream().anyMatch(DefaultLimit::isTooLow);
   }
 
-  /** The same conditions, with the LimitRange named where it may have caused the refusal. */
+  /** Returns the conditions, with the LimitRange named where it may have caused the refusal. */
   static List<Wanted> explain(UnitView view, List<Wanted> conditions) {
     List<DefaultLimit> limits = behindRefusal(view);
     return conditions.stream()
@@ -80,7 +80,7 @@ final class DefaultLimits {
         : condition.message();
   }
 
-  /** The default limits of the engine's container; empty unless its configuration is refused. */
+  /** Returns the default limits of the engine's container, if its configuration is refused. */
   private static List<DefaultLimit> behindRefusal(UnitView view) {
     boolean refused =
         AgentState.of(view) == AgentState.REPORTING

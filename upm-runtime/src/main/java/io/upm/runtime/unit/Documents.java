@@ -26,11 +26,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Instance documents of Units. Pure. */
+/** Builds and reads the instance documents of Units, which configure their agents. Pure. */
 public final class Documents {
   private Documents() {}
 
-  /** What the agent of a Unit is told, with revision 0. */
+  /** Builds a Unit's instance document, with revision 0. */
   public static InstanceDocument of(UnitSubject subject) {
     Unit unit = subject.unit();
     EngineContainer container = subject.container();
@@ -58,7 +58,7 @@ public final class Documents {
         subject.engine().plugin());
   }
 
-  /** Replication or cluster mode; empty for the engine's first. */
+  /** Returns the replication or cluster mode. An empty string means the engine's first mode. */
   static String mode(Unit unit, EngineContainer container) {
     String mode = unit.getSpec().mode();
     return mode == null || mode.isEmpty()
@@ -67,8 +67,8 @@ public final class Documents {
   }
 
   /**
-   * The document for a Pod that was made from an older template: what belongs to the Pod stays,
-   * what can change beside it is fresh.
+   * Returns the document for a Pod from an older template. The fields that depend on the Pod stay
+   * as stored, and those that can change in a running Pod are updated.
    */
   static InstanceDocument forOlderPod(InstanceDocument held, InstanceDocument fresh) {
     boolean sameVersion = held.version().equals(fresh.version());
@@ -91,26 +91,26 @@ public final class Documents {
         fresh.plugin());
   }
 
-  /** The group that a Unit's template puts it in. */
+  /** Returns the group that a Unit's template puts it in. */
   public static Optional<SetGroup> group(Unit unit, String set, Engine engine) {
     return EngineContainer.of(unit)
         .flatMap(container -> engine.group(set, mode(unit, container), container.settings()));
   }
 
-  /** What a Unit's agent was told last. */
+  /** Returns the document in the Unit's ConfigMap, which its agent was sent last. */
   static Optional<InstanceDocument> held(UnitView view) {
     return view.children().configMap().flatMap(map -> read(map.getData()));
   }
 
   /**
-   * The document with its revision: a new one when it says something new, or when the agent holds a
-   * later one from a former life of its data volume.
+   * Assigns the document's revision. It increases if the content has changed, or if the agent has a
+   * higher revision from an earlier use of its data volume.
    *
-   * @param hadData whether the unit had data, and is to wait for them on an empty volume
-   * @param held what the ConfigMap holds now
-   * @param atAgent revision that the agent reported; 0 when it didn't
-   * @param first revision for a Unit without a ConfigMap: later than any that a former Unit of this
-   *     name had
+   * @param hadData whether the unit had data, and must wait for a restore if its volume is empty
+   * @param stored the document in the ConfigMap
+   * @param agentRevision the revision that the agent reported, or 0
+   * @param initialRevision the revision for a Unit without a ConfigMap, which is higher than any of
+   *     an earlier Unit of this name
    */
   static InstanceDocument revised(
       InstanceDocument document,
@@ -122,14 +122,14 @@ public final class Documents {
       return document.withRevision(Math.max(first, atAgent + 1));
     }
     long revision = held.get().revision();
-    // Who runs has no use for being told to wait on an empty volume: the next start reads it.
+    // The flag to wait on an empty volume needs no new revision, as only the next start reads it.
     InstanceDocument last = hadData ? held.get().awaitingRestore() : held.get();
     boolean same = document.withRevision(0).equals(last.withRevision(0));
     return document.withRevision(
         same && atAgent <= revision ? revision : Math.max(revision, atAgent) + 1);
   }
 
-  /** The document in a ConfigMap; empty when there is none that can be read. */
+  /** Parses the document in a ConfigMap's data. Returns empty if it is missing or malformed. */
   public static Optional<InstanceDocument> read(Map<String, String> data) {
     String text = data == null ? null : data.get(Names.KEY_INSTANCE);
     if (text == null) {

@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a plugin says will harm its engine, which may well be ready. Pure. */
+/**
+ * Derives the condition {@code Healthy} from a plugin's warnings about its engine, which may still
+ * be ready. Pure.
+ */
 public final class EngineAdvice {
 
   private EngineAdvice() {}
 
-  /** There only while it isn't so. */
+  /** Returns the condition only while it is false. */
   static Optional<Wanted> condition(UnitView view) {
     return view.agent()
         .filter(_ -> AgentState.of(view) == AgentState.REPORTING)

@@ -23,10 +23,11 @@ final class EngineCondition {
 
   static Wanted of(Optional<AgentView.Report> report, Optional<RestoreStep> restore) {
     if (report.isEmpty()) {
-      return new Wanted(ENGINE_RUNNING, Conditions.UNKNOWN, "AgentNotConnected", "not known");
+      return new Wanted(
+          ENGINE_RUNNING, Conditions.UNKNOWN, "AgentNotConnected", "the agent is not connected");
     }
     AgentView.Process process = report.get().process();
-    // The agent only knows that its volume is empty, not what has become of the restore.
+    // The agent only knows that its volume is empty, and not the state of the restore.
     Optional<Awaited> awaited = restore.flatMap(RestoreStep::awaited);
     if (awaited.isPresent()) {
       String reason =
@@ -38,13 +39,13 @@ final class EngineCondition {
       return Wanted.not(ENGINE_RUNNING, reason, awaited.get().sentence());
     }
     return process == AgentView.Process.RUNNING
-        ? Wanted.is(ENGINE_RUNNING, "Running", "the engine's process runs")
+        ? Wanted.is(ENGINE_RUNNING, "Running", "the engine's process is running")
         : Wanted.not(ENGINE_RUNNING, reason(process), why(report.get()));
   }
 
   static String why(AgentView.@Nullable Report report) {
     if (report == null) {
-      return "the agent has not said anything yet";
+      return "the agent has not reported yet";
     }
     if (!report.reason().isEmpty()) {
       return report.reason();
@@ -55,7 +56,7 @@ final class EngineCondition {
   }
 
   private static String reason(AgentView.Process process) {
-    // As in AwaitingRestore.
+    // For example, AWAITING_RESTORE becomes AwaitingRestore.
     return Stream.of(process.name().split("_"))
         .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
         .collect(Collectors.joining());

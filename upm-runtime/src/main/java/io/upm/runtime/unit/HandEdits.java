@@ -12,23 +12,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What somebody changed in the spec of a running Pod, read from its managed fields. What was
- * changed on the way in, by an admission webhook or a LimitRange, counts as ours: it was there from
- * the start. Pure.
+ * Finds manual changes to the spec of a running Pod, from its managed fields. Changes by an
+ * admission webhook or a LimitRange count as UPM's, because they were made at creation. Pure.
  */
 final class HandEdits {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Pattern CONTAINER = Pattern.compile("k:\\{\"name\":\"([^\"]*)\"}");
 
-  /** Containers for debugging are added to look at a Pod, not to change it. */
+  /** Debug containers are added to inspect a Pod, not to change it. */
   private static final Set<String> HARMLESS = Set.of("f:ephemeralContainers");
 
   private HandEdits() {}
 
   /**
-   * Who changed what, as part of a sentence; empty when nobody did.
+   * Describes who changed what, as a clause. Returns empty if nothing was changed.
    *
-   * @param manager field manager that the Pod was made under
+   * @param manager the field manager that created the Pod
    */
   static Optional<String> find(Pod live, String manager) {
     var edits = new ArrayList<String>();

@@ -35,7 +35,7 @@ public final class InheritedMetadata {
   }
 
   private static SortedMap<String, String> own(Unit unit, SortedMap<String, String> labels) {
-    // The count changes with each scaling; nothing selects by it.
+    // The count changes whenever the set is scaled, and nothing selects by it.
     labels.remove(Names.LABEL_COUNT);
     labels.put(Names.LABEL_UNIT, unit.getMetadata().getName());
     return labels;

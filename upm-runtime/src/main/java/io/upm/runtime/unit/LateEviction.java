@@ -10,24 +10,25 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** A Pod that is evicted once another unit takes the writes, or when it is time. Pure. */
+/** Reports a primary's eviction that is delayed until after a switchover or a deadline. Pure. */
 final class LateEviction {
-  /** Of a topology's label that says whether a unit takes writes; what is before is a plugin's. */
+  /** The suffix of a topology's role label. The prefix depends on the plugin. */
   private static final String ROLE = ".readonly";
 
   private LateEviction() {}
 
-  /** What is awaited before it is evicted; empty when it isn't to be. */
+  /** Returns what the eviction is waiting for, or empty if none is delayed. */
   static Optional<Awaited> awaited(UnitView view) {
     return deadline(view)
         .map(deadline ->
             new Awaited(
-                "another unit takes the writes, so that the Pod can be evicted",
-                "it is evicted by %s at the latest; what is in the way: upm topology %s"
+                "waiting for a switchover, so that the Pod can be evicted",
+                ("the eviction is allowed from %s at the latest; to see what blocks the"
+                        + " switchover, run: upm topology %s")
                     .formatted(Conditions.time(deadline), SetRef.of(view.unit()).name())));
   }
 
-  /** When to look again though nothing happened. */
+  /** Returns the time until the deadline, when the Unit has to be reconciled again. */
   static Optional<Duration> recheck(UnitView view) {
     return deadline(view).map(deadline -> Duration.between(view.now(), deadline));
   }
@@ -47,7 +48,6 @@ final class LateEviction {
             .anyMatch(label -> isRole(label.getKey()) && "false".equals(label.getValue()));
   }
 
-  /** Whether a label of that key says so. */
   static boolean isRole(String key) {
     return key.endsWith(ROLE);
   }

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Volume claims of a Unit that somebody has deleted. Kubernetes keeps them for as long as the Pod
- * uses them: its end is the end of the data, so it is for the user to bring about. Pure.
+ * Protects a Unit's PVCs that someone has deleted. Kubernetes keeps such a PVC only as long as a
+ * Pod uses it. Deleting the Pod would delete the data, so that is left to the user. Pure.
  */
 final class LeavingClaims {
   private LeavingClaims() {}
 
-  /** There only while a claim is being deleted. */
+  /** Returns the condition {@code VolumesKept}, only while a PVC is being deleted. */
   static Optional<Wanted> condition(UnitView view) {
     List<PersistentVolumeClaim> leaving = of(view);
     return leaving.isEmpty()
@@ -28,11 +28,13 @@ final class LeavingClaims {
             Wanted.not(
                 ConditionTypes.VOLUMES_KEPT,
                 "BeingDeleted",
-                "%s, and its volume with it when the Pod ends; %s"
+                "%s, and its volume will be deleted when the Pod terminates; %s"
                     .formatted(named(leaving), way(leaving))));
   }
 
-  /** The same verdict, but that no Pod is ended or made while a claim of its is being deleted. */
+  /**
+   * Overrides a verdict, so that no Pod is deleted or created while one of its PVCs is terminating.
+   */
   static Verdict spare(UnitView view, Verdict verdict) {
     List<PersistentVolumeClaim> leaving = of(view);
     if (leaving.isEmpty()) {
@@ -45,9 +47,10 @@ final class LeavingClaims {
               view,
               delete.pod(),
               new Awaited(
-                  "the Pod is kept, though %s, since %s".formatted(delete.reason(), named(leaving)),
+                  "the Pod needs to be replaced (%s), but is kept because %s"
+                      .formatted(delete.reason(), named(leaving)),
                   way(leaving)
-                      + "; to go on with an empty volume: kubectl delete pod "
+                      + "; to continue with an empty volume: kubectl delete pod "
                       + delete.pod().getMetadata().getName()));
       default -> verdict;
     };
@@ -61,7 +64,7 @@ final class LeavingClaims {
         false);
   }
 
-  /** Whoever deleted the Pod has decided. */
+  /** If the Pod is terminating, whoever deleted it has already made the decision. */
   private static boolean isEnding(Pod pod) {
     return pod.getMetadata().getDeletionTimestamp() != null;
   }
@@ -76,7 +79,7 @@ final class LeavingClaims {
 
   private static String named(List<PersistentVolumeClaim> claims) {
     return claims.stream()
-        .map(claim -> "volume claim %s is being deleted".formatted(claim.getMetadata().getName()))
+        .map(claim -> "PVC %s is being deleted".formatted(claim.getMetadata().getName()))
         .collect(Collectors.joining(", "));
   }
 

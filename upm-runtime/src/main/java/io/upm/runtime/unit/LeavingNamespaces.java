@@ -11,15 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Namespaces that are being deleted with Units in them. Kubernetes finds out how long the Pods may
- * take to end and looks at the namespace again only after half of that, however soon they did; but
- * it also does a moment after the Namespace was changed. So it is changed when the last Pod is
- * gone. Whoever stops slowly has all the time that it had.
+ * Speeds up the deletion of namespaces that contain Units.
+ *
+ * <p>Kubernetes estimates how long the Pods may take to terminate, and checks the namespace again
+ * only after half of that time, even if they are gone sooner. But it also checks shortly after the
+ * Namespace is updated, so this class annotates it when the last Pod is gone. A Pod that stops
+ * slowly still gets its full grace period.
  */
 final class LeavingNamespaces {
   private static final Logger LOG = LoggerFactory.getLogger(LeavingNamespaces.class);
 
-  /** The same whoever says it and however often, so that it is one change. */
+  /** The patch is constant, so repeating it changes nothing. */
   private static final String UNITS_GONE =
       "{\"metadata\":{\"annotations\":{\"%s\":\"true\"}}}".formatted(Names.ANNOTATION_UNITS_GONE);
 
@@ -35,7 +37,7 @@ final class LeavingNamespaces {
     this.client = client;
   }
 
-  /** To be called when no Unit has a Pod in a namespace any more. Returns at once. */
+  /** Called when no Unit in a namespace has a Pod any more. Doesn't block. */
   void emptied(String namespace) {
     Thread.ofVirtual().name("emptied-" + namespace).start(() -> tell(namespace));
   }
@@ -45,12 +47,12 @@ final class LeavingNamespaces {
     try {
       Namespace live = namespace.get();
       if (live != null && live.getMetadata().getDeletionTimestamp() != null) {
-        LOG.info("namespace {} is being deleted, and the last Pod of a Unit in it is gone", name);
+        LOG.info("namespace {} is being deleted, and the last Pod of its Units is gone", name);
         namespace.patch(PATCH, UNITS_GONE);
       }
     } catch (KubernetesClientException e) {
-      // Nothing depends on it: the namespace goes anyway, only later.
-      LOG.info("namespace {} can't be told that its Units are gone: {}", name, e.getMessage());
+      // This is only an optimization. The namespace is deleted anyway, just later.
+      LOG.info("can't annotate terminating namespace {}: {}", name, e.getMessage());
     }
   }
 }

@@ -16,20 +16,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit that had data: if its volume is empty, the engine doesn't begin with it as if nothing had
- * happened. That may be the volume of another claim, or of the same one with another disk below.
- * Only the agent sees which, so it is told always; what has data isn't touched by that. Units that
- * hold the same data as others are left to their topology, which fills them. Pure.
+ * Keeps a unit that had data from silently starting on an empty volume. Pure.
+ *
+ * <p>The empty volume may belong to a new PVC, or to the same PVC with a replaced disk. Only the
+ * agent can see whether a volume is empty, so it always gets the flag, which has no effect on a
+ * volume with data. Units that replicate each other's data are left to their topology, which
+ * re-clones them.
  */
 final class LostData {
-  /** Between the claim's UID and how often it has been begun with. */
+  /** Separates the PVC's UID from the number of times that the unit has started empty on it. */
   private static final String AGAIN = "/";
 
   private LostData() {}
 
   /**
-   * Name of the data that the unit had last: UID of their claim, and a number when others were
-   * given up there before. Null when there is nothing to remember.
+   * Returns the id of the data that the unit last had: the UID of its PVC, followed by a number if
+   * a loss was accepted on that PVC before. Returns null if there is nothing to remember.
    */
   static @Nullable String claim(UnitView view) {
     Unit unit = view.unit();
@@ -52,7 +54,7 @@ final class LostData {
         .orElse(last);
   }
 
-  /** Data are given up once: what is begun with after that is named otherwise. */
+  /** A loss is accepted only once, so the data that is created afterwards gets a new id. */
   private static String name(
       PersistentVolumeClaim claim, @Nullable String last, @Nullable String givenUp) {
     String uid = claim.getMetadata().getUid();
@@ -71,7 +73,7 @@ final class LostData {
     return end < 0 ? 1 : Integer.parseInt(data.substring(end + 1));
   }
 
-  /** Whether an empty volume isn't to be begun with. */
+  /** Whether the engine must not start on an empty volume. */
   static boolean wouldBeLost(UnitView view, UnitRules.Verdict.Fine fine) {
     String had = claim(view);
     Engine engine = fine.subject().engine();
@@ -80,29 +82,30 @@ final class LostData {
         && engine.keepsData(UnitRules.input(engine, fine.document()));
   }
 
-  /** What the user has to decide. */
+  /** Describes the loss, and the choices that the user has. */
   static Awaited ask(UnitView view, Engine engine) {
     Unit unit = view.unit();
     Optional<PersistentVolumeClaim> live = live(view, engine.descriptor());
     String had = claim(view);
     String volume =
         live.filter(claim -> had != null && isOn(claim, had)).isPresent()
-            ? "had them, and is empty"
-            : "is new%s, and empty"
+            ? "had it before, and is now empty"
+            : "is new%s and empty"
                 .formatted(
-                    live.map(claim -> " since " + claim.getMetadata().getCreationTimestamp())
+                    live.map(claim ->
+                            " (created " + claim.getMetadata().getCreationTimestamp() + ")")
                         .orElse(""));
     String restore =
         engine.restorers().isEmpty()
             ? ""
-            : "restore a backup by a GrpcCall with action %s, or "
+            : "restore a backup with a GrpcCall with action %s, or "
                 .formatted(String.join(" or ", engine.restorers().keySet()));
     String begin =
         unit.getSpec().restoreFrom() == null
-            ? "begin without data"
-            : "begin with what spec.restoreFrom names, which is older than what was lost";
+            ? "start without data"
+            : "start from spec.restoreFrom, which is older than the lost data";
     return new Awaited(
-        "the unit's data: the volume of claim %s %s"
+        "the unit's data is missing: the volume of PVC %s %s"
             .formatted(name(unit, engine.descriptor()).orElseThrow(), volume),
         "%s%s: upm start unit/%s --accept-data-loss"
             .formatted(restore, begin, unit.getMetadata().getName()));
@@ -122,7 +125,7 @@ final class LostData {
         .isPresent();
   }
 
-  /** One that somebody's own topology object has, whatever its mode. */
+  /** Detects a Pod that belongs to a user-created topology object, whatever its mode is. */
   private static boolean hasRole(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();
     return labels != null && labels.keySet().stream().anyMatch(LateEviction::isRole);
@@ -136,9 +139,7 @@ final class LostData {
             .isPresent();
   }
 
-  /**
-   * A claim that was made while the Pod ran is for the next one; this one has the former volume.
-   */
+  /** A PVC that was created while the Pod ran is for the next Pod. This one has the old volume. */
   private static boolean isOf(Pod pod, PersistentVolumeClaim claim) {
     String made = Objects.requireNonNullElse(claim.getMetadata().getCreationTimestamp(), "");
     String started = pod.getStatus().getStartTime();
@@ -150,7 +151,7 @@ final class LostData {
     return name(view.unit(), engine).map(view.children().claims()::get);
   }
 
-  /** Name of the claim for the data; empty when they lie elsewhere. */
+  /** Returns the name of the data PVC, or empty if the data isn't on a PVC. */
   private static Optional<String> name(Unit unit, EngineDescriptor engine) {
     return unit.getSpec().volumeClaimTemplates().stream()
         .filter(template -> template.metadata().name().equals(engine.dataVolume().name()))

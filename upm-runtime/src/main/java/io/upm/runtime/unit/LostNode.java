@@ -5,28 +5,28 @@ import io.upm.runtime.unit.UnitDecision.Awaited;
 import java.util.Optional;
 
 /**
- * What can be done about a Pod whose node is lost. Pure. The rules:
+ * Decides what to do about a Pod whose node is lost. Pure. The rules:
  *
  * <ol>
- *   <li>A node that is silent may run on, and its Pod may write: nothing is done, and the user is
- *       told how to say that it is dead.
- *   <li>The Pod can't write any more when its node isn't ready and somebody vouches for it by the
- *       taint out-of-service, or when the kubelet had reported the end of all its containers.
- *   <li>Even then it is replaced only when another node can have its volumes.
+ *   <li>An unreachable node may still be running, and its Pod may still write. Nothing is done, and
+ *       the user is told how to declare the node dead.
+ *   <li>The Pod can no longer write if its node is not ready and has the out-of-service taint, or
+ *       if the kubelet reported that all its containers have terminated.
+ *   <li>Even then, it is replaced only if another node can attach its volumes.
  * </ol>
  */
 final class LostNode {
   private LostNode() {}
 
-  /** What is known of a Pod's node. */
+  /** The state of a Pod's node. */
   sealed interface Verdict {
-    /** Nothing is wrong with it. */
+    /** The node is ready, or the Pod has none. */
     record Fine() implements Verdict {}
 
-    /** It is lost, and so is the Unit until something is done. */
+    /** The node is lost, and the Unit is down until someone acts. */
     record Lost(Awaited awaited) implements Verdict {}
 
-    /** It is lost, and the Pod can be replaced. */
+    /** The node is lost, and the Pod can safely be replaced. */
     record Replaceable(String why) implements Verdict {}
   }
 
@@ -39,7 +39,7 @@ final class LostNode {
     if (!lost.exists()) {
       return new Verdict.Lost(
           new Awaited(
-              "node %s is no longer part of the cluster: Kubernetes removes the Pod"
+              "node %s is no longer part of the cluster, so Kubernetes will delete the Pod"
                   .formatted(lost.name()),
               bound(view, lost.name()).orElse("")));
     }
@@ -53,9 +53,9 @@ final class LostNode {
             silent(lost),
             bound(view, lost.name())
                 .orElse(
-                    "if the node is really down, say so, and the Pod is made on another: kubectl"
-                        + " taint nodes %s %s=nodeshutdown:NoExecute"
-                            .formatted(lost.name(), NodeState.OUT_OF_SERVICE))));
+                    ("if the node is really down, taint it to have the Pod recreated on another"
+                            + " node: kubectl taint nodes %s %s=nodeshutdown:NoExecute")
+                        .formatted(lost.name(), NodeState.OUT_OF_SERVICE))));
   }
 
   private static String silent(NodeState node) {
@@ -64,22 +64,25 @@ final class LostNode {
   }
 
   private static String proof(NodeState node) {
-    return node.outOfService() ? ", and is out of service" : ", and the Pod's containers had ended";
+    return node.outOfService()
+        ? ", and is out of service"
+        : ", and the Pod's containers have terminated";
   }
 
-  /** Why the Pod can't be made on another node, as what to do about it; empty when it can. */
+  /** Explains why the Pod can't move to another node and what to do. Returns empty if it can. */
   private static Optional<String> bound(UnitView view, String node) {
     if (view.unit().getSpec().boundToNode()) {
       return Optional.of(
-          "the Unit is bound to node %s: bring it back, or set spec.unbindNode to true"
+          ("the Unit is bound to node %s: bring the node back, or set spec.unbindNode" + " to true")
               .formatted(node));
     }
     return view.place().boundClaims().isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the volume of claim %s can be used on node %s only: bring it back, or delete claim and"
+            ("the volume of PVC %s can only be used on node %s: bring the node back, or"
+                        + " delete the")
                     .formatted(String.join(", ", view.place().boundClaims()), node)
-                + " Pod to begin with an empty one");
+                + " PVC and the Pod to start with an empty volume");
   }
 
   private static boolean hasEnded(Pod pod) {

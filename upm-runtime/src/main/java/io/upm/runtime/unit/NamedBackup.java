@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a Backup that {@code restoreFrom} names makes of it. Pure. */
+/** Builds the restore call for the Backup that {@code restoreFrom} names. Pure. */
 final class NamedBackup {
   private static final String MEND = "name another Backup in spec.restoreFrom of the UnitSet";
 
@@ -32,7 +32,7 @@ final class NamedBackup {
     this.engine = engine;
   }
 
-  /** The call for a Unit, or why there can be none. */
+  /** The restore call for a Unit, or the reason why there is none. */
   sealed interface Verdict {
     record Known(GrpcCallSpec call) implements Verdict {}
 
@@ -44,46 +44,44 @@ final class NamedBackup {
     return backup
         .map(found -> named.judge(found, unit))
         .orElseGet(() ->
-            lacking(
-                "Backup %s, which isn't there".formatted(from.backup()), "make it, or " + MEND));
+            lacking("Backup %s doesn't exist".formatted(from.backup()), "create it, or " + MEND));
   }
 
   private Verdict judge(Backup backup, String unit) {
     BackupSpec spec = backup.getSpec();
     String type = engine.descriptor().engine();
     if (!spec.type().equals(type)) {
-      return never("is of \"%s\", and this Unit is \"%s\"".formatted(spec.type(), type));
+      return never("is for engine \"%s\", but this Unit runs \"%s\"".formatted(spec.type(), type));
     }
     BackupStatus status = backup.getStatus();
     if (spec.discarded()
         || backup.getMetadata().getDeletionTimestamp() != null
         || (status != null && status.phase() == Phase.DISCARDING)) {
-      return never("is being removed");
+      return never("is being deleted");
     }
     if (status == null || !status.over()) {
       String message = status == null || status.message() == null ? "" : ": " + status.message();
-      return lacking("the end of Backup %s%s".formatted(from.backup(), message), "");
+      return lacking("waiting for Backup %s to finish%s".formatted(from.backup(), message), "");
     }
     if (status.phase() != Phase.SUCCEEDED || status.location() == null) {
       return never("did not succeed: " + status.message());
     }
     String base = status.values().get(BackupDescriptor.BASE);
-    // What a plugin can try, its restore puts together by itself.
+    // A plugin that supports test restores assembles a chain of incremental backups itself.
     if (base != null && !engine.checks().containsKey(spec.action())) {
       return never(
-          "can't be restored by itself, as it goes on from that at %s: name that one"
-              .formatted(base));
+          "is incremental and can't be restored by itself; its base is at %s".formatted(base));
     }
     GrpcCallSpec call = call(spec, status.location(), unit);
     List<Problem> problems = ActionRules.check(engine, call);
     return problems.isEmpty()
         ? new Verdict.Known(call)
         : never(
-            "and spec.restoreFrom give no call: "
+            "and spec.restoreFrom don't form a valid restore: "
                 + problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
   }
 
-  /** What the action takes of what the backup was made with, and over that what is given. */
+  /** Uses the backup's parameters that the restore action accepts, overridden by the given ones. */
   private GrpcCallSpec call(BackupSpec spec, String location, String unit) {
     Map<String, Set<String>> restorers = engine.restorers();
     String action = from.actionName(restorers.keySet());
@@ -101,7 +99,7 @@ final class NamedBackup {
   }
 
   private Verdict never(String why) {
-    return lacking("data: Backup %s %s".formatted(from.backup(), why), MEND);
+    return lacking("can't restore: Backup %s %s".formatted(from.backup(), why), MEND);
   }
 
   private static Verdict lacking(String predicate, String unblock) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ConfigMaps that users wrote; a change of one has the Units looked at that name it. Only their
- * names are kept: what they hold is read when a Unit is looked at.
+ * Watches users' ConfigMaps. A change triggers a reconciliation of the Units that refer to it. Only
+ * names are cached, and the content is read during the reconciliation.
  */
 final class NamedConfigs {
   private static final String BY_CONFIG = "config";

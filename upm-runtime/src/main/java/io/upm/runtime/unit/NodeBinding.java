@@ -15,13 +15,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a Pod on one node, through the scheduler, so that a full or cordoned node is seen. */
+/**
+ * Pins a Pod to a node by node affinity, so that the scheduler still notices a full or cordoned
+ * node.
+ */
 final class NodeBinding {
   private static final String FIELD = "metadata.name";
 
   private NodeBinding() {}
 
-  /** The node that a Pod was bound to. */
+  /** Returns the node that a Pod is pinned to. */
   static Optional<String> node(Pod pod) {
     return Optional.ofNullable(pod.getSpec())
         .map(PodSpec::getAffinity)

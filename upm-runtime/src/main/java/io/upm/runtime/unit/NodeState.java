@@ -5,20 +5,20 @@ import io.fabric8.kubernetes.api.model.NodeCondition;
 import java.util.Optional;
 
 /**
- * What Kubernetes says of a node.
+ * The state of a Kubernetes node.
  *
- * @param name its name
- * @param exists whether the cluster has it
- * @param ready True, False or Unknown
- * @param since since when that is so, as Kubernetes writes times; empty when it isn't known
- * @param outOfService whether somebody vouches that nothing runs on it any more
- * @param zone its label {@value #ZONE}; empty without one
+ * @param name the node's name
+ * @param exists whether the node is in the cluster
+ * @param ready the status of its Ready condition: True, False or Unknown
+ * @param since that condition's last transition time; empty if unknown
+ * @param outOfService whether it has the taint that declares it shut down
+ * @param zone its label {@value #ZONE}; empty if it has none
  */
 public record NodeState(
     String name, boolean exists, String ready, String since, boolean outOfService, String zone) {
   static final String ZONE = "topology.kubernetes.io/zone";
 
-  /** Set by an administrator on a node that is shut down. */
+  /** The taint that an administrator sets on a node that is shut down. */
   static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
   static NodeState of(String name, Optional<Node> node) {

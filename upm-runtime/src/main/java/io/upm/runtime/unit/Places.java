@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads where Units run and what their volumes allow. Volumes are asked for only when something
- * depends on them: a node is lost.
+ * Reads where a Unit runs and what its volumes allow. PersistentVolumes are only fetched when the
+ * node is lost, because nothing else depends on them.
  */
 final class Places {
-  /** By which a volume is bound to one node; other keys, such as a zone's, leave a choice. */
+  /** Node affinity keys that tie a volume to one node. Others, such as the zone, allow several. */
   private static final Set<String> ONE_NODE = Set.of(Names.LABEL_HOST, "metadata.name");
 
   private final KubernetesClient client;
@@ -59,7 +59,7 @@ final class Places {
               client.namespaces().withName(unit.getMetadata().getNamespace()).get())
           .flatMap(PodIds::givenBy);
     } catch (KubernetesClientException e) {
-      // A runtime with a role of somebody's own making may not read namespaces.
+      // A runtime with a custom RBAC role may not be allowed to read namespaces.
       if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
         return Optional.empty();
       }
@@ -83,7 +83,7 @@ final class Places {
     return classless;
   }
 
-  /** Claims that get their volume without a Pod, and have none yet. */
+  /** Returns the PVCs that bind without a Pod and aren't bound yet. */
   private List<String> unbound(Unit unit, Map<String, PersistentVolumeClaim> claims) {
     return unit.getSpec().volumeClaimTemplates().stream()
         .filter(template -> storage(template.spec()).filter(Places::bindsAtOnce).isPresent())
@@ -151,6 +151,6 @@ final class Places {
             .filter(storage -> Boolean.TRUE.equals(storage.getAllowVolumeExpansion()))
             .isPresent()
         ? Optional.empty()
-        : Optional.of("StorageClass \"%s\" does not allow volumes to grow".formatted(name));
+        : Optional.of("StorageClass \"%s\" does not allow volume expansion".formatted(name));
   }
 }

@@ -10,32 +10,34 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * User and group that a Unit's Pods run as. They are the engine's own, unless the namespace gives
- * others, as OpenShift does. Files belong to whoever wrote them, so a Unit keeps the ids that it
- * began with: those of a namespace are noted on its ConfigMap, which outlives a lost claim, and on
- * its claims, which outlive the Unit. Pure.
+ * The user and group ids that a Unit's Pods run as. Pure.
+ *
+ * <p>They are the engine's own, unless the namespace assigns others, as OpenShift does. Files
+ * belong to the user that wrote them, so a Unit keeps the ids that it started with. Ids from a
+ * namespace are recorded on the Unit's ConfigMap, which outlives a lost PVC, and on its PVCs, which
+ * outlive the Unit.
  */
 public record PodIds(long user, long group) {
   private static final String USERS = "openshift.io/sa.scc.uid-range";
   private static final String GROUPS = "openshift.io/sa.scc.supplemental-groups";
 
-  /** START/SIZE or START-END; of groups there may be several. Never root. */
+  /** Matches START/SIZE or START-END, and never root. There may be several ranges of groups. */
   private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,9})[/-]\\d+(,.*)?");
 
   private static final Pattern NOTE = Pattern.compile("([1-9]\\d{0,9}):([1-9]\\d{0,9})");
 
-  /** The first ones of a namespace's ranges, which OpenShift would choose, too. */
+  /** Returns the first ids of a namespace's ranges, which OpenShift would choose too. */
   static Optional<PodIds> givenBy(Namespace namespace) {
     return first(namespace, USERS)
         .map(user -> new PodIds(user, first(namespace, GROUPS).orElse(user)));
   }
 
-  /** Whether nothing is there yet that was made for other ids. */
+  /** Whether the Unit has no ConfigMap or PVC yet that fixes its ids. */
   static boolean areOpen(UnitView.Children children) {
     return children.configMap().isEmpty() && children.claims().isEmpty();
   }
 
-  /** Those of a Unit; empty when they are the engine's own. */
+  /** Returns a Unit's ids, or empty if it uses the engine's own. */
   static Optional<PodIds> of(UnitView view) {
     UnitView.Children children = view.children();
     if (areOpen(children)) {
@@ -47,7 +49,9 @@ public record PodIds(long user, long group) {
             .values().stream().flatMap(claim -> noted(claim).stream()).findFirst();
   }
 
-  /** The same object, which is yet to be applied, with the note if the Unit has ids of its own. */
+  /**
+   * Records the Unit's ids on an object that is about to be applied, unless they are the engine's.
+   */
   static <T extends HasMetadata> T note(UnitView view, T desired) {
     of(view)
         .ifPresent(ids -> {

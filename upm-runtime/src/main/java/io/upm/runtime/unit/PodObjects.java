@@ -30,41 +30,41 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The Pod of a Unit: its template, with the agent put into the engine's container. Pure. */
+/** Builds a Unit's Pod from its template, and adds the agent to the engine's container. Pure. */
 public final class PodObjects {
   static final String AGENT_CONTAINER = "upm-agent";
   static final long GRACE_SECONDS = 300;
 
-  /** What is left of the grace period for the agent itself when the engine took its time. */
+  /** The part of the grace period that is reserved for the agent after the engine has stopped. */
   private static final long AGENT_RESERVE_SECONDS = 20;
 
   private static final int GRPC_PORT = 2214;
   private static final int HTTP_PORT = 2215;
 
-  /** Owner and group may read, nobody else. */
+  /** Only the owner and the group may read. */
   private static final int SECRET_MODE = 0440;
 
-  /** Annotations that say what a Pod was made from. */
+  /** The annotations that record what a Pod was created from. */
   static final List<String> MADE_FROM = List.of(Names.ANNOTATION_BASE, Names.ANNOTATION_RESOURCES);
 
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   private PodObjects() {}
 
-  /** Hash of what a user sees of the Pod; another one means another Pod. */
+  /** Returns the hash of the Unit's Pod template. A Pod with a different hash is outdated. */
   public static String templateHash(Unit unit) {
     return Canonical.hash(unit.getSpec().template());
   }
 
-  /** Hash of the same without what can change while the Pod runs. */
+  /** Returns the template's hash without the resources, which can change in a running Pod. */
   static String baseHash(Unit unit, EngineContainer engine) {
     return baseHash(unit.getSpec().template(), engine.type());
   }
 
   /**
-   * Hash of a template without what can change while the Pod runs.
+   * Returns a template's hash without the resources, which can change in a running Pod.
    *
-   * @param engine name of the engine's container
+   * @param engine the name of the engine's container
    */
   public static String baseHash(PodTemplate template, String engine) {
     PodSpec spec =
@@ -76,7 +76,7 @@ public final class PodObjects {
     return Canonical.hash(new PodTemplate(template.metadata(), spec));
   }
 
-  /** Resources as they are kept in an annotation. */
+  /** Parses the resources that are recorded in an annotation. */
   static ResourceRequirements resources(String annotation) {
     return annotation.isEmpty()
         ? new ResourceRequirements()
@@ -164,14 +164,17 @@ public final class PodObjects {
         .withPorts(ports(template))
         .withVolumeMounts(mounts(template))
         .withReadinessProbe(readiness())
-        // Nothing is killed for being slow to start or to answer.
+        // A container is never killed for starting or answering slowly.
         .withLivenessProbe(null)
         .withStartupProbe(null)
         .withSecurityContext(PodSecurity.container(template.getSecurityContext()))
         .build();
   }
 
-  /** Its resources are the engine's, so that it raises neither requests nor the QoS class. */
+  /**
+   * The init container has the engine's resources, so it changes neither the Pod's requests nor its
+   * QoS class.
+   */
   private static Container agent(EngineContainer engine, PodSettings settings) {
     return new ContainerBuilder()
         .withName(AGENT_CONTAINER)
@@ -216,7 +219,7 @@ public final class PodObjects {
         .build();
   }
 
-  /** So that an agent that hangs is noticed within 5 s: a pause and two timeouts. */
+  /** Detects a hung agent within 5 s, which is one period and two timeouts. */
   private static Probe readiness() {
     return new ProbeBuilder()
         .withNewHttpGet()
@@ -272,7 +275,7 @@ public final class PodObjects {
     return volumes;
   }
 
-  /** Secrets are not for everybody in the container, unless the template says so. */
+  /** Makes a Secret volume unreadable for other users, unless the template sets a mode. */
   private static Volume closed(Volume volume) {
     return volume.getSecret() == null || volume.getSecret().getDefaultMode() != null
         ? volume

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes labels and annotations of running Pods. The same change isn't made twice in a short time:
- * whoever undoes it, such as another controller or an admission webhook, would do so again, and the
- * two would never rest.
+ * Patches the labels and annotations of running Pods. The same patch isn't repeated within a short
+ * time. If another controller or an admission webhook reverts it, the two would otherwise fight
+ * forever.
  */
 final class PodPatches {
   private static final Logger LOG = LoggerFactory.getLogger(PodPatches.class);
@@ -39,7 +39,10 @@ final class PodPatches {
         && last.podUid().equals(pod.getMetadata().getUid())
         && last.patch().equals(patch)
         && now.isBefore(last.at().plus(AGAIN))) {
-      LOG.debug("Pod {} was changed so a short while ago, and it was undone: {}", key, patch);
+      LOG.debug(
+          "not patching Pod {}, because the same patch was recently applied and" + " reverted: {}",
+          key,
+          patch);
       return;
     }
     client.resource(pod).patch(context(PatchType.JSON_MERGE), patch);
@@ -47,8 +50,8 @@ final class PodPatches {
   }
 
   /**
-   * Sees to it that a Pod is seen that is there though it should be made: one that lost the label
-   * that it is found by gets its labels back. Where only the cache is behind, nothing is written.
+   * Restores the labels of a Pod that exists but is missing from the cache, because it lost the
+   * label that the informer selects by. Writes nothing if the cache is only stale.
    */
   void show(Pod live, Pod desired) {
     Pod labels = new Pod();

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Nodes that the images of a Pod are made for. What the template says itself holds. Pure. */
+/**
+ * Restricts a Pod to the nodes that its images are built for, unless its template chooses. Pure.
+ */
 final class PodPlatform {
   private static final String SYSTEM = "kubernetes.io/os";
   private static final String ARCHITECTURE = "kubernetes.io/arch";
@@ -18,9 +20,9 @@ final class PodPlatform {
   private PodPlatform() {}
 
   /**
-   * Labels of nodes that can run it.
+   * Returns the Pod's node selector.
    *
-   * @param architecture the only one that there are images for; empty for any
+   * @param architecture the only architecture that there are images for; empty for any
    */
   static SortedMap<String, String> nodes(PodSpec template, String architecture) {
     Map<String, String> given = template.getNodeSelector();

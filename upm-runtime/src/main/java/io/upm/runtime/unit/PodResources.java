@@ -20,35 +20,32 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one container may use: as a template asks for it, as its Pod asks for it, and as it is.
- * Pure.
- */
+/** Compares a container's resources in the template, in the Pod's spec and in its status. Pure. */
 final class PodResources {
-  /** What Kubernetes can change in a running container. */
+  /** The resources that Kubernetes can resize in place. */
   private static final Set<String> RESIZABLE = Set.of("cpu", "memory");
 
   private PodResources() {}
 
-  /** How far a change of a running container has come. */
+  /** The progress of an in-place resize. */
   sealed interface Progress {
-    /** The Pod doesn't ask for it yet. */
+    /** The Pod's spec doesn't have the new resources yet. */
     record Due() implements Progress {}
 
-    /** Kubernetes works on it, or waits; what for. */
+    /** The kubelet is resizing the container. */
     record Awaited(String what) implements Progress {}
 
-    /** The node has no room for it now. */
+    /** The node doesn't have the capacity now. */
     record Deferred(String why, String since) implements Progress {}
 
-    /** It will never be, on this node. */
+    /** The resize is impossible on this node. */
     record Impossible(String why) implements Progress {}
 
-    /** The container has it. */
+    /** The container has the new resources. */
     record Done() implements Progress {}
   }
 
-  /** What the container may use now: what the kubelet says, else what its Pod asks for. */
+  /** Returns the container's current limits: those that the kubelet reports, or else the spec's. */
   static Limits limits(Pod pod, String container) {
     ResourceRequirements resources =
         status(pod, container)
@@ -61,10 +58,7 @@ final class PodResources {
         : ResourceRules.limits(new ResourceSpec(resources.getLimits(), Map.of()));
   }
 
-  /**
-   * What a new Pod would ask for: a limit is also the request where none is given, as Kubernetes
-   * has it.
-   */
+  /** Applies Kubernetes' default: a request that isn't set equals the limit. */
   static ResourceRequirements effective(@Nullable ResourceRequirements template) {
     var effective = new ResourceRequirements();
     if (template != null) {
@@ -77,10 +71,10 @@ final class PodResources {
   }
 
   /**
-   * Why a running Pod can't be given other resources; empty when it can be tried.
+   * Returns why a running Pod can't be resized in place, or empty if that can be attempted.
    *
-   * @param before what it was asked to have when it was made or resized last
-   * @param wanted what it is to have
+   * @param before the resources that it was created with or last resized to
+   * @param desired the new resources
    */
   static Optional<String> obstacle(
       Pod pod, String container, ResourceRequirements before, ResourceRequirements wanted) {
@@ -101,14 +95,14 @@ final class PodResources {
       }
     }
     BigDecimal memory = amounts(wanted, true).get("memory");
-    // It may have more than before already, when a change is reverted on its way.
+    // The container may already have more than before, if a resize is reverted while in progress.
     if (less(amounts(before, true).get("memory"), memory)
         || less(BigDecimal.valueOf(limits(pod, container).memoryBytes()), memory)) {
-      return Optional.of("the limit of memory shrinks, and the engine uses what it had");
+      return Optional.of("the memory limit decreases, and the engine may still use the old amount");
     }
     return qualityOfService(pod, "", wanted).equals(qualityOfService(pod, container, wanted))
         ? Optional.empty()
-        : Optional.of("the Pod would get another quality of service class");
+        : Optional.of("the Pod's QoS class would change");
   }
 
   static Progress progress(Pod pod, String container, ResourceRequirements wanted) {
@@ -118,7 +112,7 @@ final class PodResources {
     }
     Optional<PodCondition> pending = condition(pod, "PodResizePending");
     if (pending.isPresent()) {
-      String why = text(pending.get().getMessage(), "no reason is given");
+      String why = text(pending.get().getMessage(), "the kubelet gave no reason");
       return "Deferred".equals(pending.get().getReason())
           ? new Progress.Deferred(why, text(pending.get().getLastTransitionTime(), ""))
           : new Progress.Impossible(why);
@@ -136,11 +130,11 @@ final class PodResources {
         working
             .map(PodCondition::getMessage)
             .filter(message -> !message.isEmpty())
-            .map(message -> "the kubelet tries to resize the container: " + message)
-            .orElse("the kubelet resizes the container"));
+            .map(message -> "the kubelet is trying to resize the container: " + message)
+            .orElse("the kubelet is resizing the container"));
   }
 
-  /** Strategic merge patch that asks for other resources. */
+  /** Returns the strategic merge patch that requests the new resources. */
   static String patch(Pod pod, String container, ResourceRequirements wanted) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").put("uid", pod.getMetadata().getUid());
@@ -160,7 +154,7 @@ final class PodResources {
         && contains(amounts(actual, false), amounts(wanted, false));
   }
 
-  /** What others added, such as a LimitRange, doesn't matter. */
+  /** Ignores resources that others have added, such as a LimitRange. */
   private static boolean contains(Map<String, BigDecimal> actual, Map<String, BigDecimal> wanted) {
     return wanted.entrySet().stream()
         .allMatch(amount -> amount.getValue().equals(actual.get(amount.getKey())));
@@ -171,9 +165,9 @@ final class PodResources {
   }
 
   /**
-   * The class of the Pod when one container has other resources.
+   * Returns the Pod's QoS class if one container had other resources.
    *
-   * @param changed name of that container; empty for none
+   * @param changed the name of that container; empty for none
    */
   private static String qualityOfService(Pod pod, String changed, ResourceRequirements resources) {
     boolean any = false;

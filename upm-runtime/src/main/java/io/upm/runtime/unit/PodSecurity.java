@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Security contexts that satisfy the "restricted" Pod Security Standard; what a template sets
- * itself stays.
+ * Builds security contexts for the "restricted" Pod Security Standard. Values that the template
+ * sets are kept.
  */
 final class PodSecurity {
   private PodSecurity() {}

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Why the agent's container doesn't run, as the scheduler or the kubelet says. Whoever knows that
- * needs to look neither at nodes nor at networks. Pure.
+ * Explains why the agent's container isn't running, from the scheduler's or kubelet's messages.
+ * That saves the user from checking nodes and networks. Pure.
  */
 final class PodTrouble {
-  /** What a container waits for that is on its way. */
+  /** The reasons for which a container waits during a normal start. */
   private static final Set<String> USUAL = Set.of("ContainerCreating", "PodInitializing");
 
   private final UnitView view;
@@ -28,7 +28,7 @@ final class PodTrouble {
     this.view = view;
   }
 
-  /** One sentence; empty when it runs, is starting, or there is no Pod. */
+  /** Returns the problem, or empty if the container is running or starting, or there is no Pod. */
   static Optional<String> of(UnitView view) {
     var trouble = new PodTrouble(view);
     return view.children()
@@ -37,7 +37,7 @@ final class PodTrouble {
         .flatMap(status -> trouble.unscheduled(status).or(() -> trouble.container(status)));
   }
 
-  /** Whether none of its main containers has run yet: nobody is there who could be heard. */
+  /** Whether the Pod is still pending, so that no agent can be running in it yet. */
   static boolean isStarting(UnitView view) {
     return view.children()
         .pod()
@@ -57,11 +57,11 @@ final class PodTrouble {
 
   private static String message(PodCondition condition) {
     return condition.getMessage() == null
-        ? "no node takes the Pod: " + condition.getReason()
+        ? "the Pod can't be scheduled: " + condition.getReason()
         : condition.getMessage();
   }
 
-  /** The scheduler only says that a claim has no volume. */
+  /** Names a missing StorageClass, because the scheduler only says that a PVC is unbound. */
   private Optional<String> classless() {
     String field =
         Owners.controllerOf(view.unit())
@@ -73,18 +73,17 @@ final class PodTrouble {
             view.place().classlessClaims().entrySet().stream()
                     .map(claim -> lack(claim.getKey(), claim.getValue()))
                     .collect(Collectors.joining("; "))
-                + "; name one that is there in "
+                + "; set an existing StorageClass in "
                 + field);
   }
 
   private static String lack(String claim, String storageClass) {
     return storageClass.isEmpty()
-        ? "volume claim %s names no StorageClass, and there is no default one".formatted(claim)
-        : "volume claim %s asks for StorageClass \"%s\", which isn't there"
-            .formatted(claim, storageClass);
+        ? "PVC %s has no StorageClass, and the cluster has no default one".formatted(claim)
+        : "PVC %s requests StorageClass \"%s\", which doesn't exist".formatted(claim, storageClass);
   }
 
-  /** Of the containers that the agent needs: another one may fail as it likes. */
+  /** Checks only the containers that the agent needs. Failures of sidecars are ignored. */
   private Optional<String> container(PodStatus status) {
     String engine = EngineContainer.of(view.unit()).map(EngineContainer::type).orElse("");
     return Stream.concat(
@@ -114,13 +113,13 @@ final class PodTrouble {
             + end(container));
   }
 
-  /** How it ended before, where it is started again and again. */
+  /** Describes the last termination of a container in a crash loop. */
   private static String end(ContainerStatus container) {
     ContainerStateTerminated last =
         container.getLastState() == null ? null : container.getLastState().getTerminated();
     return last == null
         ? ""
-        : "; it ended with exit code %s%s%s"
+        : "; it terminated with exit code %s%s%s"
             .formatted(
                 last.getExitCode(),
                 last.getReason() == null ? "" : ", " + last.getReason(),

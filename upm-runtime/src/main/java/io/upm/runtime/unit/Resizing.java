@@ -15,19 +15,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Gives a running Pod other resources, and its engine the configuration for them. Pure. The rules:
+ * Resizes a running Pod in place, and reconfigures its engine for the new resources. Pure. The
+ * rules:
  *
  * <ol>
- *   <li>That it is under way stands on the Pod before anything changes, so that a spec that is
- *       reverted meanwhile leads back.
- *   <li>What can't be changed in place, what Kubernetes refuses, and what the node has no room for
- *       in time is done by replacing the Pod.
- *   <li>When the container has another limit of memory, its engine gets a configuration for that,
- *       and is restarted when only that puts it in force. Then the resize is done.
+ *   <li>The Pod is marked as resizing before anything changes, so that a spec that is reverted in
+ *       the meantime resizes it back.
+ *   <li>The Pod is replaced if the change can't be made in place, if Kubernetes refuses it, or if
+ *       the node doesn't get the capacity in time.
+ *   <li>After the memory limit has changed, the engine gets a configuration for it, and is
+ *       restarted if that requires a restart. Only then is the resize complete.
  * </ol>
  */
 final class Resizing {
-  /** How long a resize may wait for room on its node. */
+  /** How long a resize may wait for capacity on its node. */
   static final Duration DEFERRAL = Duration.ofMinutes(2);
 
   private static final String UNDER_WAY = "resizing:";
@@ -42,7 +43,9 @@ final class Resizing {
   private final ResourceRequirements before;
 
   /**
-   * @param next the Pod that is made when this one can't be resized
+   * Creates the decision for one Pod.
+   *
+   * @param replacement the Pod to create if the live one can't be resized
    */
   Resizing(UnitView view, UnitSubject subject, Pod live, Pod next) {
     this.view = view;
@@ -70,15 +73,15 @@ final class Resizing {
     };
   }
 
-  /** Nothing runs there that could be resized, and no kubelet would do it. */
+  /** An unscheduled Pod has no container to resize, and no kubelet to do it. */
   private Optional<String> unplaced() {
     boolean waits = live.getStatus() != null && "Pending".equals(live.getStatus().getPhase());
     return waits && live.getSpec().getNodeName() == null
-        ? Optional.of("no node has taken the Pod")
+        ? Optional.of("the Pod is not scheduled")
         : Optional.empty();
   }
 
-  /** What Kubernetes said when it refused these very resources. */
+  /** Returns Kubernetes' message if it has already refused these resources. */
   private Optional<String> refused() {
     String text = DecidePod.annotation(live, Names.ANNOTATION_RESIZE_REFUSED);
     return text.startsWith(hash)
@@ -89,10 +92,7 @@ final class Resizing {
   private Verdict replace(String why) {
     return Verdict.of(
         new PodStep.Delete(
-            live,
-            "its resources change, which can't be done in place: " + why,
-            false,
-            Optional.of(next)));
+            live, "its resources can't be changed in place: " + why, false, Optional.of(next)));
   }
 
   private Verdict deferred(Progress.Deferred deferred) {
@@ -103,11 +103,12 @@ final class Resizing {
     if (!left.isPositive()) {
       return replace(deferred.why());
     }
-    Verdict verdict = await(Awaited.of("the node has no room to resize it: " + deferred.why()));
+    Verdict verdict =
+        await(Awaited.of("the node doesn't have the capacity for the resize: " + deferred.why()));
     return new Verdict(verdict.step(), verdict.awaited(), Optional.of(left), false);
   }
 
-  /** The container has what it should; now the engine. */
+  /** The container has its new resources, and now the engine has to use them. */
   private Verdict configure() {
     boolean sameMemory = PodResources.sameMemory(before, wanted);
     if (sameMemory || !view.unit().getSpec().running()) {
@@ -123,17 +124,17 @@ final class Resizing {
     Optional<AgentView.Report> report =
         view.agent().filter(AgentView::connected).flatMap(AgentView::report);
     if (!told || report.isEmpty() || report.get().config().revision() < held.get().revision()) {
-      return await(Awaited.of("the engine gets a configuration for its new limit of memory"));
+      return await(Awaited.of("the engine is being configured for its new memory limit"));
     }
     if (!report.get().config().refused().isEmpty()) {
       return await(
           new Awaited(
-              "the engine refuses its configuration for the new limit of memory: "
+              "the engine refuses its configuration for the new memory limit: "
                   + report.get().config().refused(),
               "change spec.parameters or the resources"));
     }
     if (report.get().config().pendingRestart()) {
-      Verdict verdict = await(Awaited.of("the engine restarts to use its new limit of memory"));
+      Verdict verdict = await(Awaited.of("the engine is restarting to use its new memory limit"));
       return new Verdict(verdict.step(), verdict.awaited(), Optional.empty(), true);
     }
     return done();
@@ -156,7 +157,7 @@ final class Resizing {
   private Verdict resize(Optional<String> patch) {
     return new Verdict(
         new PodStep.Resize(live, underWay(), patch, hash),
-        Optional.of(Awaited.of("Kubernetes resizes the container")),
+        Optional.of(Awaited.of("Kubernetes is resizing the container")),
         Optional.empty(),
         false);
   }

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides about the calls that fill a Unit's empty data volume. Pure. There is one only when the
- * agent says that it has found nothing there, so what holds data is never restored to.
+ * Decides about the GrpcCalls that restore a Unit's empty data volume. Pure. A call is created only
+ * when the agent reports that the volume is empty, so existing data is never overwritten.
  */
 final class RestoreCalls {
   private static final int DIGITS = 8;
@@ -29,9 +29,9 @@ final class RestoreCalls {
   private RestoreCalls() {}
 
   /**
-   * What is to be done; empty for nothing.
+   * Returns the next step, or empty if there is nothing to do.
    *
-   * @param hadData whether an empty volume should have data, which no backup may have all of
+   * @param hadData whether the unit had data before, of which a backup may lack some
    */
   static Optional<RestoreStep> decide(UnitView view, Engine engine, boolean hadData) {
     if (AgentState.of(view) != AgentState.REPORTING) {
@@ -52,7 +52,7 @@ final class RestoreCalls {
             });
   }
 
-  /** Whether the Backup that is named has to be looked at: what was begun goes on without it. */
+  /** Whether the named Backup has to be read. A restore that has started no longer needs it. */
   static boolean needsBackup(Unit unit, UnitView.Children children, Optional<AgentView> agent) {
     RestoreFromSpec from = unit.getSpec().restoreFrom();
     if (from == null || from.backup() == null) {
@@ -89,7 +89,7 @@ final class RestoreCalls {
           other.get(),
           Optional.of(
               Awaited.of(
-                  "the end of GrpcCall %s, which restores by what spec.restoreFrom was"
+                  "waiting for GrpcCall %s to end, which restores from a previous spec.restoreFrom"
                       .formatted(other.get().getMetadata().getName()))));
     }
     return named(calls, name)
@@ -114,7 +114,7 @@ final class RestoreCalls {
     return calls.stream().filter(call -> call.getMetadata().getName().equals(name)).findFirst();
   }
 
-  /** One that has not begun when there are data must not begin the next time they rest. */
+  /** Once there is data, a pending call must not start the next time that the engine is stopped. */
   private static Optional<RestoreStep> cancelLate(List<GrpcCall> calls) {
     return calls.stream()
         .filter(call -> call.getStatus() == null || call.getStatus().phase() == Phase.PENDING)
@@ -135,22 +135,21 @@ final class RestoreCalls {
     if (status == null || !status.ended()) {
       String message = status == null || status.message() == null ? "" : status.message();
       return Awaited.of(
-          "GrpcCall %s to restore the data%s"
+          "waiting for GrpcCall %s to restore the data%s"
               .formatted(name, message.isEmpty() ? "" : ": " + message));
     }
     return status.phase() == Phase.SUCCEEDED
         ? new Awaited(
-            "the engine to start with the restored data",
-            "if the volume was emptied since, delete GrpcCall %s to have it restored to again"
-                .formatted(name))
+            "waiting for the engine to start with the restored data",
+            "if the volume was emptied since, delete GrpcCall %s to restore again".formatted(name))
         : new Awaited(
-            "data: GrpcCall %s could not restore them: %s".formatted(name, status.message()),
-            "fix spec.restoreFrom of the UnitSet, or delete that GrpcCall to have it tried again");
+            "GrpcCall %s failed to restore the data: %s".formatted(name, status.message()),
+            "fix spec.restoreFrom of the UnitSet, or delete that GrpcCall to retry");
   }
 
   /**
-   * Another Unit of the same name, another volume or another wish never has the same. What a Backup
-   * says has no part in it: whatever becomes of that one, no other call is made.
+   * The name differs for a recreated Unit, a new volume or a changed {@code restoreFrom}. It
+   * doesn't depend on the Backup's content, so a change of the Backup creates no second call.
    */
   private static String name(
       Unit unit, UnitView.Children children, RestoreFromSpec from, String type) {
@@ -178,6 +177,7 @@ final class RestoreCalls {
             .build());
     call.setSpec(spec);
     return new RestoreStep.Make(
-        call, Optional.of(Awaited.of("GrpcCall %s to restore the data".formatted(name))));
+        call,
+        Optional.of(Awaited.of("waiting for GrpcCall %s to restore the data".formatted(name))));
   }
 }

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 
-/** The cluster's storage classes: few, and seldom changed. */
+/** Caches the cluster's StorageClasses, which are few and rarely change. */
 final class StorageClasses {
   private static final String DEFAULT = "storageclass.kubernetes.io/is-default-class";
 
@@ -32,9 +32,9 @@ final class StorageClasses {
   }
 
   /**
-   * The class of a claim; empty when it has none, or one that isn't there.
+   * Returns a PVC's StorageClass, or empty if it has none or the class doesn't exist.
    *
-   * <p>A claim that names none gets the default, of several the newest, as in
+   * <p>A PVC that names no class gets the default, or the newest of several defaults: see
    * https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass.
    */
   Optional<StorageClass> of(PersistentVolumeClaimSpec claim) {
@@ -47,7 +47,9 @@ final class StorageClasses {
     return name.isEmpty() ? Optional.empty() : source.get(new ResourceID(name));
   }
 
-  /** Whether a claim wants a class that isn't there; with an empty name it wants none. */
+  /**
+   * Whether a PVC needs a StorageClass that doesn't exist. An empty name means that it needs none.
+   */
   boolean lacks(PersistentVolumeClaimSpec claim) {
     return !"".equals(claim.getStorageClassName()) && of(claim).isEmpty();
   }

@@ -12,20 +12,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Volume claims that have no volume yet and ask for another one than they should. Kubernetes
- * changes nothing about such a claim, so another one is made in its place: no data is lost where
- * none can be. One that somebody else made is left alone, as he may have prepared a volume for it.
- * Pure.
+ * Finds unbound PVCs whose size or StorageClass differs from their template. Pure.
+ *
+ * <p>Kubernetes doesn't allow changes to an unbound PVC, so it is recreated. That loses no data,
+ * because it has no volume. A PVC that someone else created is left alone, because they may have
+ * prepared a volume for it.
  */
 final class UnboundClaims {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /** Notes in a claim which volume it gets. */
+  /** The field manager that binds a PVC to its volume. */
   private static final String BINDER = "kube-controller-manager";
 
   private UnboundClaims() {}
 
-  /** Names of those of a Unit that have to make way. */
+  /** Returns the names of the Unit's PVCs that have to be recreated. */
   static Set<String> obsolete(UnitView view) {
     if (view.children().pod().filter(UnboundClaims::hasVolumes).isPresent()) {
       return Set.of();
@@ -41,7 +42,7 @@ final class UnboundClaims {
     return obsolete;
   }
 
-  /** No node gets a Pod before the Pod has its volumes, whatever is known of its claims. */
+  /** A scheduled Pod has its volumes, whatever the cache says about its PVCs. */
   private static boolean hasVolumes(Pod pod) {
     String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
     return (phase != null && !phase.equals("Pending"))
@@ -71,7 +72,9 @@ final class UnboundClaims {
         && Set.of(DecideUnit.FIELD_MANAGER, BINDER).containsAll(authors);
   }
 
-  /** A class that was never asked for is the cluster's default, and what is wanted still. */
+  /**
+   * A class that UPM never set is the cluster's default, which is still what the template wants.
+   */
   private static boolean isElsewhere(PersistentVolumeClaimSpec wanted, PersistentVolumeClaim live) {
     String name = wanted.getStorageClassName();
     return name == null

@@ -31,13 +31,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what was decided for a Unit. The only place that writes; each write is idempotent. */
+/**
+ * Carries out a {@link UnitDecision}. All writes for a Unit's children are here, and each is
+ * idempotent.
+ */
 final class UnitActor {
   private static final Logger LOG = LoggerFactory.getLogger(UnitActor.class);
   private static final int CONFLICT = 409;
   private static final int NOT_FOUND = 404;
 
-  /** What another try won't change: what is asked for is refused, or nobody serves it. */
+  /** Errors that a retry won't fix: the request is refused, or the API isn't served. */
   private static final Set<Integer> FINAL = Set.of(400, 403, 404, 405, 422);
 
   private final KubernetesClient client;
@@ -48,7 +51,9 @@ final class UnitActor {
   private final AgentTurns turns;
 
   /**
-   * @param turns whose agent is changed
+   * Creates an actor.
+   *
+   * @param upgradeLimiter limits how many agents are upgraded at once
    */
   UnitActor(
       KubernetesClient client, Agents agents, CertificateAuthority authority, AgentTurns turns) {
@@ -61,9 +66,9 @@ final class UnitActor {
   }
 
   /**
-   * Acts.
+   * Carries out the decision.
    *
-   * @return one sentence for each thing that was refused
+   * @return a message for each write that was refused
    */
   List<String> act(UnitView view, UnitDecision decision) {
     var attempts = new Attempts();
@@ -73,7 +78,8 @@ final class UnitActor {
           "the Secret with the agent's certificate",
           () -> certificates.ensure(view.unit(), view.now(), look(view, decision)));
     }
-    // No new volume before it is written down what an empty one means: a Pod may wait for it.
+    // Create no PVC before the instance document says how to treat an empty volume, because a Pod
+    // may already be waiting for that PVC.
     boolean told = attempts.failures().isEmpty();
     decision.claims().stream()
         .filter(
@@ -99,7 +105,7 @@ final class UnitActor {
         : AgentCertificates.Look.NOW_AND_THEN;
   }
 
-  /** Forgets a Unit that is gone. */
+  /** Forgets a deleted Unit. */
   void forget(Unit unit) {
     agents.detach(key(unit));
     turns.release(key(unit));
@@ -108,9 +114,9 @@ final class UnitActor {
   }
 
   /**
-   * Does what was decided about an agent that is another one than new Pods get.
+   * Carries out the decision about an outdated agent.
    *
-   * @return one sentence for each thing that was refused
+   * @return a message for each write that was refused
    */
   List<String> changeAgent(Unit unit, UnitDecision decision) {
     var attempts = new Attempts();
@@ -119,7 +125,7 @@ final class UnitActor {
     switch (decision.agentStep().orElse(null)) {
       case AgentStep.Install install -> {
         if (decision.pod() instanceof PodStep.Keep keep && turns.take(set, key)) {
-          attempts.run("the other agent", () -> add(keep.pod(), install.container()));
+          attempts.run("the agent upgrade", () -> add(keep.pod(), install.container()));
         }
       }
       case AgentStep.Await await -> turns.hold(set, key);
@@ -130,9 +136,9 @@ final class UnitActor {
     return attempts.failures();
   }
 
-  /** The same container once more is no change. */
+  /** Adding the same container again changes nothing. */
   private void add(Pod pod, EphemeralContainer container) {
-    LOG.info("another agent comes to Pod {}: {}", name(pod), container.getImage());
+    LOG.info("upgrading the agent of Pod {} to {}", name(pod), container.getImage());
     client
         .pods()
         .resource(pod)
@@ -147,7 +153,7 @@ final class UnitActor {
     return new UnitKey(unit.getMetadata().getNamespace(), unit.getMetadata().getName());
   }
 
-  /** Nothing is made or deleted while something else that was decided is refused. */
+  /** No Pod is created or deleted while another write of this decision is refused. */
   private void pod(PodStep step, Instant now, Attempts attempts) {
     boolean complete = attempts.failures().isEmpty();
     switch (step) {
@@ -160,14 +166,12 @@ final class UnitActor {
         }
       }
       case PodStep.Delete delete -> {
-        delete
-            .next()
-            .ifPresent(next -> attempts.run("the Pod that is to follow", () -> trial(next)));
+        delete.next().ifPresent(next -> attempts.run("the replacement Pod", () -> trial(next)));
         if (complete && attempts.failures().isEmpty()) {
           delete(delete);
         }
       }
-      case PodStep.Wait wait -> LOG.debug("no change of the Pod: {}", wait.reason());
+      case PodStep.Wait wait -> LOG.debug("not changing the Pod: {}", wait.reason());
     }
   }
 
@@ -179,9 +183,10 @@ final class UnitActor {
             applier.applyTo(desired, view.children().configMap());
           } else if (!applier.create(desired)) {
             applier.find(desired);
-            // Ours, so the cache soon has it; its revision must be known.
+            // It is ours, so the cache will have it soon. Its revision must be known before an
+            // update.
             throw new IllegalStateException(
-                "the ConfigMap \"%s\" is there already: looking again"
+                "the ConfigMap \"%s\" already exists; retrying"
                     .formatted(desired.getMetadata().getName()));
           }
         });
@@ -194,13 +199,13 @@ final class UnitActor {
       return;
     }
     attempts.run(
-        "the volume claim \"%s\"".formatted(name),
+        "the PVC \"%s\"".formatted(name),
         () -> {
           if (live != null
               && !Applier.isAsBefore(desired, live)
               && UnboundClaims.obsolete(view).contains(name)) {
-            LOG.info("volume claim {} makes way for another", name);
-            // Seen when it is gone, and made anew then.
+            LOG.info("deleting unbound PVC {} to recreate it", name);
+            // Its deletion triggers the reconciliation that recreates it.
             delete(live, "persistentvolumeclaims", null);
           } else {
             applier.apply(desired, live);
@@ -209,11 +214,11 @@ final class UnitActor {
   }
 
   private void create(Pod pod) {
-    LOG.info("making Pod {}", name(pod));
+    LOG.info("creating Pod {}", name(pod));
     certificates.used(new UnitKey(pod.getMetadata().getNamespace(), pod.getMetadata().getName()));
     try {
-      // Not by server-side apply, which would change a Pod of this name; and the client's own
-      // create names no field manager.
+      // Server-side apply would change an existing Pod of this name, and the client's create method
+      // sets no field manager.
       client.raw(path(pod) + "?fieldManager=" + DecideUnit.FIELD_MANAGER, "POST", pod);
     } catch (KubernetesClientException e) {
       if (e.getCode() != CONFLICT) {
@@ -223,7 +228,7 @@ final class UnitActor {
     }
   }
 
-  /** Whether Kubernetes would take a Pod, which it is asked under another name. */
+  /** Checks by a dry run under another name that Kubernetes would accept the Pod. */
   private void trial(Pod next) {
     Pod other =
         new PodBuilder(next)
@@ -236,7 +241,8 @@ final class UnitActor {
           path(next) + "?dryRun=All&fieldManager=" + DecideUnit.FIELD_MANAGER, "POST", other);
     } catch (KubernetesClientException e) {
       String why = e.getStatus() == null ? null : e.getStatus().getMessage();
-      // A quota is used up by the very Pod that goes; a webhook may be unable to answer trials.
+      // The Pod that is being replaced still counts against the quota, and a webhook may not
+      // support dry runs.
       if (why == null || !(why.contains("exceeded quota") || why.contains("support dry run"))) {
         throw e;
       }
@@ -248,7 +254,10 @@ final class UnitActor {
     delete(step.pod(), "pods", step.dead() ? 0L : null);
   }
 
-  /** Only the very object that was looked at: one that changed meanwhile is looked at again. */
+  /**
+   * Deletes only the observed version of the object. A concurrent change triggers another
+   * reconciliation.
+   */
   private void delete(HasMetadata object, String plural, @Nullable Long graceSeconds) {
     ObjectMeta metadata = object.getMetadata();
     var options =
@@ -272,7 +281,7 @@ final class UnitActor {
     }
   }
 
-  /** What Kubernetes refuses is noted on the Pod, which is replaced then. */
+  /** Records a refusal on the Pod, so that the next reconciliation replaces it. */
   private void resize(PodStep.Resize step, Instant now) {
     step.metadata().ifPresent(patch -> patches.patch(step.pod(), patch, now));
     if (step.resources().isEmpty()) {
@@ -302,7 +311,7 @@ final class UnitActor {
   private void restore(RestoreStep step) {
     switch (step) {
       case RestoreStep.Make make -> {
-        LOG.info("making GrpcCall {}", make.call().getMetadata().getName());
+        LOG.info("creating GrpcCall {}", make.call().getMetadata().getName());
         applier.create(make.call());
       }
       case RestoreStep.Cancel cancel -> {
@@ -313,13 +322,13 @@ final class UnitActor {
         }
       }
       case RestoreStep.Lack lack -> {
-        // What it needs isn't there yet.
+        // The Backup isn't usable yet.
       }
       case RestoreStep.Ask ask -> {
-        // The user has to say.
+        // The user has to decide.
       }
       case RestoreStep.Await _, RestoreStep.Failed _ -> {
-        // The call runs, or the user has to fix its cause.
+        // The call is running, or the user has to fix the cause of its failure.
       }
     }
   }

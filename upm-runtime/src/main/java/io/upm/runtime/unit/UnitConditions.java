@@ -34,10 +34,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The conditions of a Unit. Pure. */
+/** Derives the conditions of a Unit. Pure. */
 public final class UnitConditions {
 
-  /** Of what there may be many, those that a message names. */
+  /** The maximum number of items that a message lists. */
   private static final int NAMED = 3;
 
   private final UnitView view;
@@ -67,7 +67,7 @@ public final class UnitConditions {
     return wanted;
   }
 
-  /** Only there while the agent is to be another one. */
+  /** Returns the condition only while the agent is outdated. */
   private Optional<Wanted> agentCurrent() {
     UnitStatus last = view.unit().getStatus();
     return isAwaited() && last != null
@@ -90,7 +90,7 @@ public final class UnitConditions {
     if (!decision.problems().isEmpty()) {
       return Wanted.not(READY, "InvalidSpec", sentences(decision.problems()));
     }
-    // What serves goes on serving when something beside it is refused.
+    // A Pod that is kept stays ready even if another write is refused.
     if (!failures.isEmpty() && kept().isEmpty()) {
       return Wanted.not(READY, "Failed", String.join(" ", failures));
     }
@@ -103,7 +103,7 @@ public final class UnitConditions {
   private Wanted serving() {
     Optional<Pod> pod = view.children().pod();
     if (pod.isEmpty() || decision.pod() instanceof PodStep.Delete) {
-      return Wanted.not(READY, "NoPod", waiting("the Pod is being made"));
+      return Wanted.not(READY, "NoPod", waiting("the Pod is being created"));
     }
     if (agent != AgentState.REPORTING) {
       return isNodeLost()
@@ -117,14 +117,15 @@ public final class UnitConditions {
       return Wanted.not(READY, DATA_LOST, dataLost.get().sentence());
     }
     if (decision.restore().flatMap(RestoreStep::awaited).isPresent()) {
-      return Wanted.not(READY, "Restoring", waiting("the data are restored"));
+      return Wanted.not(READY, "Restoring", waiting("the data is being restored"));
     }
     if (report == null || !view.agent().get().ready()) {
       return Wanted.not(READY, "EngineNotReady", EngineCondition.why(report));
     }
     return podReady(pod.get())
-        ? Wanted.is(READY, "Serving", "the engine serves clients")
-        : Wanted.not(READY, "PodNotReady", "the engine serves; the kubelet has not noticed yet");
+        ? Wanted.is(READY, "Serving", "the engine is serving clients")
+        : Wanted.not(
+            READY, "PodNotReady", "the engine is ready; waiting for the kubelet's readiness probe");
   }
 
   private Wanted engineRunning() {
@@ -138,8 +139,8 @@ public final class UnitConditions {
       return Wanted.not(AGENT_CONNECTED, "PodNotRunning", trouble.get());
     }
     return switch (agent) {
-      case REPORTING -> Wanted.is(AGENT_CONNECTED, "Reporting", "the agent reports");
-      case ABSENT -> Wanted.not(AGENT_CONNECTED, "NoPod", waiting("the Pod has no address yet"));
+      case REPORTING -> Wanted.is(AGENT_CONNECTED, "Reporting", "the agent is connected");
+      case ABSENT -> Wanted.not(AGENT_CONNECTED, "NoPod", waiting("the Pod has no IP address yet"));
       case AWAITED ->
           Wanted.not(AGENT_CONNECTED, "Connecting", "waiting for the agent's first report");
       case SILENT ->
@@ -161,17 +162,20 @@ public final class UnitConditions {
             Wanted.not(
                 PLUGIN_AVAILABLE,
                 "NotInstalled",
-                "no plugin serves \"%s\": install one; what runs goes on".formatted(type)));
+                "no plugin is installed for \"%s\": install one; a running engine keeps running"
+                    .formatted(type)));
   }
 
   private Wanted configApplied() {
     Optional<AgentView.Report> report = report();
     if (report.isEmpty()) {
-      return new Wanted(CONFIG_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "not known");
+      return new Wanted(
+          CONFIG_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "the agent is not connected");
     }
     if (!report.get().config().refused().isEmpty()) {
       AgentView.Config config = report.get().config();
-      String kept = config.digest().isEmpty() ? "" : "the last good configuration is in force: ";
+      String kept =
+          config.digest().isEmpty() ? "" : "the last valid configuration stays in effect: ";
       return Wanted.not(CONFIG_APPLIED, "Refused", kept + config.refused());
     }
     boolean handedOver =
@@ -181,11 +185,14 @@ public final class UnitConditions {
             .orElse(false);
     String missing = missingSources();
     if (!handedOver) {
-      return Wanted.not(CONFIG_APPLIED, HANDING_OVER, "the agent has an older document" + missing);
+      return Wanted.not(
+          CONFIG_APPLIED,
+          HANDING_OVER,
+          "the agent has not received the latest configuration yet" + missing);
     }
     if (isUnchecked(report.get())) {
       return Wanted.not(
-          CONFIG_APPLIED, HANDING_OVER, "the agent has yet to bring the configuration in force");
+          CONFIG_APPLIED, HANDING_OVER, "the agent has not applied the configuration yet");
     }
     if (report.get().config().pendingRestart()) {
       return Wanted.not(
@@ -199,13 +206,13 @@ public final class UnitConditions {
     if (!report.get().config().drift().isEmpty()) {
       return Wanted.not(CONFIG_APPLIED, DRIFTED, named(report.get().config().drift(), "; "));
     }
-    return Wanted.is(CONFIG_APPLIED, APPLIED, "the configuration is in force" + missing);
+    return Wanted.is(CONFIG_APPLIED, APPLIED, "the configuration is in effect" + missing);
   }
 
   /**
-   * Whether what the agent says of its configuration is about a former document: it takes a
-   * document at once, and only then has the engine check what follows from it. For an engine that
-   * is to be stopped nothing is checked.
+   * Whether the agent's configuration status is about an earlier document. The agent accepts a
+   * document at once, and has the engine validate the resulting configuration afterwards. Nothing
+   * is validated for an engine that is to be stopped.
    */
   private boolean isUnchecked(AgentView.Report report) {
     return view.unit().getSpec().running() && report.config().revision() < report.revision();
@@ -238,23 +245,24 @@ public final class UnitConditions {
       case PodStep.Keep keep when keep.current() -> current(keep.pod());
       case PodStep.Keep keep ->
           Wanted.not(UPDATED, "OlderTemplate", waiting("the Pod is from an older template"));
-      case PodStep.Resize resize -> Wanted.not(UPDATED, "Resizing", waiting("it is resized"));
-      case PodStep.Create create -> Wanted.not(UPDATED, "Creating", "the Pod is being made");
+      case PodStep.Resize resize ->
+          Wanted.not(UPDATED, "Resizing", waiting("the Pod is being resized"));
+      case PodStep.Create create -> Wanted.not(UPDATED, "Creating", "the Pod is being created");
       case PodStep.Delete delete ->
-          Wanted.not(UPDATED, "Replacing", "the Pod is replaced: " + delete.reason());
+          Wanted.not(UPDATED, "Replacing", "the Pod is being replaced: " + delete.reason());
       case PodStep.Wait wait -> Wanted.not(UPDATED, "Waiting", wait.reason());
     };
   }
 
-  /** What somebody changed by hand is told, and left to him. */
+  /** Manual changes of the Pod are reported, but not reverted. */
   private static Wanted current(Pod pod) {
     return HandEdits.find(pod, DecideUnit.FIELD_MANAGER)
         .map(edits ->
             Wanted.is(
                 UPDATED,
                 "ChangedByHand",
-                edits + ": delete the Pod to have it as the template says"))
-        .orElseGet(() -> Wanted.is(UPDATED, "Current", "the Pod is as the template says"));
+                edits + ": delete the Pod to recreate it from the template"))
+        .orElseGet(() -> Wanted.is(UPDATED, "Current", "the Pod matches the template"));
   }
 
   private Wanted volumesSized() {
@@ -265,7 +273,7 @@ public final class UnitConditions {
     return view.place().node().filter(node -> !node.isReady()).isPresent();
   }
 
-  /** The Pod when it goes on. */
+  /** Returns the Pod, unless it is being created, deleted or waited for. */
   private Optional<Pod> kept() {
     return switch (decision.pod()) {
       case PodStep.Keep keep -> Optional.of(keep.pod());
@@ -276,7 +284,7 @@ public final class UnitConditions {
     };
   }
 
-  /** While the agent is awaited, what was known before still holds. */
+  /** Keeps the previous condition while the runtime is reconnecting to the agent. */
   private Wanted kept(String type, Supplier<Wanted> fresh) {
     UnitStatus last = view.unit().getStatus();
     return isAwaited() && last != null
@@ -295,9 +303,9 @@ public final class UnitConditions {
 
   private String silence() {
     String problem = view.agent().map(AgentView::problem).orElse("");
-    return "nothing is heard from the agent"
+    return "the agent doesn't answer"
         + (problem.isEmpty() ? "" : ": " + problem)
-        + "; look at the Pod's log, at its node, and at network policies for port 2214";
+        + "; check the Pod's log, its node, and network policies for port 2214";
   }
 
   private String waiting(String otherwise) {
@@ -325,7 +333,7 @@ public final class UnitConditions {
     List<String> missing = view.sources().missing();
     return missing.isEmpty()
         ? ""
-        : "; there is no ConfigMap %s, which the spec of %s names"
+        : "; ConfigMap %s, which the spec of %s refers to, doesn't exist"
             .formatted(
                 missing.stream().map(name -> "\"" + name + "\"").collect(Collectors.joining(", ")),
                 view.unit().getMetadata().getName());
@@ -341,7 +349,7 @@ public final class UnitConditions {
     return problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
   }
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the condition types whose transitions are published as Events. */
   static Set<String> told() {
     return Set.of(
         READY, PLUGIN_AVAILABLE, CONFIG_APPLIED, CREDENTIALS_APPLIED, VOLUMES_KEPT, AGENT_CURRENT);

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be done for a Unit.
+ * What to do for a Unit.
  *
- * @param problems why its spec can't be carried out; nothing is made or changed then
- * @param configMap with the instance document as it should be; empty when it stays as it is
- * @param claims volume claims as they should be
+ * @param problems why its spec is invalid; if there are any, nothing is created or changed
+ * @param configMap the desired ConfigMap with the instance document; empty to leave it unchanged
+ * @param claims the desired PVCs
  * @param pod what to do about the Pod
- * @param agent agent to attach; empty to detach
- * @param agentStep what to do about an agent that is another one than new Pods get
- * @param restore what to do for a data volume that waits to be filled; empty for nothing
- * @param awaited what somebody has to know: what is waited for
- * @param recheck when to look again though nothing happened
+ * @param agent the agent to attach; empty to detach
+ * @param agentStep what to do about an outdated agent
+ * @param restore what to do for an empty data volume that needs a restore; empty for nothing
+ * @param awaited what the Unit is waiting for
+ * @param recheck when to reconcile again without an event
  */
 public record UnitDecision(
     List<Problem> problems,
@@ -38,10 +38,10 @@ public record UnitDecision(
   private static final Duration AGENT_AGAIN = Duration.ofMinutes(5);
 
   /**
-   * What is awaited.
+   * What a Unit is waiting for.
    *
-   * @param predicate what has to come true
-   * @param unblock what the user can do; empty when nothing has to be done
+   * @param predicate a clause that describes the wait
+   * @param unblock what the user can do; empty if no action is needed
    */
   public record Awaited(String predicate, String unblock) {
     static Awaited of(String predicate) {
@@ -53,7 +53,7 @@ public record UnitDecision(
     }
   }
 
-  /** An agent and what it should have. */
+  /** An agent and its desired state. */
   public record Attachment(AgentTarget target, DesiredAgent desired) {}
 
   /**
@@ -96,7 +96,7 @@ public record UnitDecision(
         recheck);
   }
 
-  /** The same when something was refused, so that no Pod was deleted. */
+  /** Returns the decision as it was carried out after a refused write, which keeps the Pod. */
   UnitDecision withoutDeletion() {
     return pod instanceof PodStep.Delete delete
         ? new UnitDecision(
@@ -112,7 +112,7 @@ public record UnitDecision(
         : this;
   }
 
-  /** The same when another agent was refused, which is tried again. */
+  /** Returns the decision with a refused agent upgrade, which is retried later. */
   UnitDecision withAgentRefused(List<String> sentences) {
     return sentences.isEmpty()
         ? this
@@ -128,59 +128,61 @@ public record UnitDecision(
             recheck.or(() -> Optional.of(AGENT_AGAIN)));
   }
 
-  /** What to do for a data volume that waits to be filled. */
+  /** What to do for an empty data volume that needs a restore. */
   public sealed interface RestoreStep {
-    /** What the engine waits for; empty when it has data. */
+    /** Returns what the engine is waiting for, or empty if it has data. */
     Optional<Awaited> awaited();
 
-    /** Make this call. */
+    /** Create this restore call. */
     record Make(GrpcCall call, Optional<Awaited> awaited) implements RestoreStep {}
 
-    /** Have this one end, which does what is not wanted any more. */
+    /** Cancel this call, which is no longer wanted. */
     record Cancel(GrpcCall call, Optional<Awaited> awaited) implements RestoreStep {}
 
-    /** None can be made yet. */
+    /** No call can be created yet, because the Backup isn't usable. */
     record Lack(Optional<Awaited> awaited) implements RestoreStep {}
 
-    /** None is made: what can be restored may lack something, so it is for the user to say. */
+    /** Create no call. A backup may lack some of the lost data, so the user has to decide. */
     record Ask(Optional<Awaited> awaited) implements RestoreStep {}
 
     /** The call has failed, and stays until the user deletes it or changes the spec. */
     record Failed(Optional<Awaited> awaited) implements RestoreStep {}
 
-    /** There is one. */
+    /** The call exists and hasn't failed. */
     record Await(Optional<Awaited> awaited) implements RestoreStep {}
   }
 
   /** What to do about the Pod. */
   public sealed interface PodStep {
     /**
-     * Leave it; at most labels and annotations change.
+     * Keep the Pod, and change at most its labels and annotations.
      *
-     * @param patch JSON merge patch; empty for none
-     * @param current whether it was made from the template as it stands
+     * @param patch a JSON merge patch; empty for none
+     * @param current whether the Pod matches the current template
      */
     record Keep(Pod pod, Optional<String> patch, boolean current) implements PodStep {}
 
     /**
-     * Give its engine's container other resources while it runs.
+     * Resize the engine's container in place.
      *
-     * @param metadata JSON merge patch to be made first; empty for none
-     * @param resources strategic merge patch that asks for them; empty when it was asked already
-     * @param hash of the template with those resources
+     * @param metadata a JSON merge patch to apply first; empty for none
+     * @param resources the strategic merge patch that requests the resources; empty if they were
+     *     already requested
+     * @param hash the hash of the template with those resources
      */
     record Resize(Pod pod, Optional<String> metadata, Optional<String> resources, String hash)
         implements PodStep {}
 
-    /** Make it. */
+    /** Create the Pod. */
     record Create(Pod pod) implements PodStep {}
 
     /**
-     * Delete this one; another is made when it is gone.
+     * Delete the Pod. Another one is created when it is gone.
      *
-     * @param dead whether it can't run any more, so that no kubelet has to confirm it
-     * @param next the one that comes after it, when this one could go on as well: nothing is
-     *     deleted when Kubernetes would refuse that
+     * @param force whether the Pod can no longer be running, so that no kubelet has to confirm the
+     *     deletion
+     * @param replacement the next Pod, if this one could keep running; nothing is deleted if
+     *     Kubernetes would refuse the replacement
      */
     record Delete(Pod pod, String reason, boolean dead, Optional<Pod> next) implements PodStep {
       static Delete of(Pod pod, String reason) {
@@ -192,7 +194,7 @@ public record UnitDecision(
       }
     }
 
-    /** Do nothing, for a reason. */
+    /** Do nothing, for the given reason. */
     record Wait(String reason) implements PodStep {}
   }
 }

@@ -40,7 +40,7 @@ public final class UnitIndex {
     listeners.forEach(listener -> listener.accept(unit));
   }
 
-  /** A Unit as this process knows it. */
+  /** Returns a Unit from the cache. */
   public Optional<Unit> find(UnitKey unit) {
     IndexerResourceCache<Unit> cache = units;
     return cache == null
@@ -48,7 +48,7 @@ public final class UnitIndex {
         : cache.get(new ResourceID(unit.name(), unit.namespace()));
   }
 
-  /** Those of a namespace. */
+  /** Returns the cached Units of a namespace. */
   public Stream<Unit> in(String namespace) {
     IndexerResourceCache<Unit> cache = units;
     return cache == null
@@ -56,19 +56,19 @@ public final class UnitIndex {
         : cache.list(namespace).filter(unit -> unit.getSpec() != null);
   }
 
-  /** The engine that serves a Unit. */
+  /** Returns the engine of the plugin version that applies to a Unit. */
   public Optional<Engine> engine(Unit unit) {
     return EngineContainer.of(unit)
         .flatMap(container ->
             engines.find(container.type(), UnitLabels.pluginVersion(unit), SetRef.of(unit)));
   }
 
-  /** Calls the listener when a Unit's status says that its engine runs now, or doesn't any more. */
+  /** Calls the listener when a Unit's status shows that its engine has started or stopped. */
   public void onEngineChange(Consumer<Unit> listener) {
     listeners.add(listener);
   }
 
-  /** How many Units there are in each phase. */
+  /** Counts the Units in each phase. */
   public Map<String, Long> phases() {
     IndexerResourceCache<Unit> cache = units;
     return cache == null

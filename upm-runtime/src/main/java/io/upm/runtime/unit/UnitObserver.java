@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a decision about a Unit depends on, from caches where there are any. */
+/** Reads the inputs of a decision about a Unit, from informer caches where possible. */
 final class UnitObserver {
   private final KubernetesClient client;
   private final EngineRegistry engines;
@@ -43,7 +43,9 @@ final class UnitObserver {
   private final BooleanSupplier calls;
 
   /**
-   * @param calls whether GrpcCalls are followed
+   * Creates an observer.
+   *
+   * @param watchesCalls whether GrpcCalls are watched
    */
   UnitObserver(
       ReconcilerEnvironment environment,
@@ -80,8 +82,9 @@ final class UnitObserver {
 
   private UnitView.Children children(Unit unit, Context<Unit> context) {
     String name = unit.getMetadata().getName();
-    // A revision must not be given twice because the cache is behind, so the server is asked; but
-    // for a Unit that was never looked at, whose ConfigMap is only ever made.
+    // On a cache miss, ask the API server, so that a stale cache never causes a revision to be
+    // reused. A Unit that was never reconciled is exempt, because its ConfigMap is only created,
+    // never updated.
     Optional<ConfigMap> configMap =
         named(context, ConfigMap.class, Names.instanceConfigMap(name))
             .or(() ->

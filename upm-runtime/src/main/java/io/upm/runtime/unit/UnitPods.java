@@ -9,7 +9,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.upm.api.Unit;
 import java.util.List;
 
-/** The Pods of Units; tells which namespace has none any more. */
+/** The informer for the Units' Pods. It reports when the last one in a namespace is deleted. */
 final class UnitPods extends InformerEventSource<Pod, Unit> {
   private final LeavingNamespaces namespaces;
 
@@ -32,10 +32,7 @@ final class UnitPods extends InformerEventSource<Pod, Unit> {
     }
   }
 
-  /**
-   * Takes from a running Pod what it was made with and can't change any more: nobody asks for it,
-   * and it is most of a Pod.
-   */
+  /** Removes immutable fields that nothing reads from a cached Pod. They are most of its size. */
   static void trim(Pod pod) {
     PodSpec spec = pod.getSpec();
     if (spec == null) {

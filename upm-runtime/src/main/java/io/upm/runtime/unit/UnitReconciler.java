@@ -44,7 +44,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Brings one Unit to what its spec says. */
+/**
+ * Reconciles a Unit: its instance document, agent certificate, PVCs and Pod.
+ *
+ * <p>{@link UnitObserver} reads the state, {@link DecideUnit} decides without I/O, {@link
+ * UnitActor} writes, and {@link UnitReport} derives the status. Units of the legacy operator are
+ * left alone.
+ */
 @ControllerConfiguration(
     name = "unit",
     fieldManager = DecideUnit.FIELD_MANAGER,
@@ -144,7 +150,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
     return sources;
   }
 
-  /** Only those that fill a Unit's data volume. */
+  /** Watches only the calls that restore a Unit's data volume. */
   private static InformerEventSourceConfiguration<GrpcCall> restores() {
     return InformerEventSourceConfiguration.from(GrpcCall.class, Unit.class)
         .withLabelSelector(Names.LABEL_RESTORES)
@@ -161,7 +167,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
     return metrics.reconciliation("Unit", () -> Guard.contain(unit, () -> look(unit, context)));
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because existing objects then seem to be missing. */
   public void stop() {
     stopping = true;
   }
@@ -179,7 +185,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
       return UpdateControl.noUpdate();
     }
     if (unit.getMetadata().getDeletionTimestamp() != null || unit.getSpec() == null) {
-      // Its children go by their owner references.
+      // The garbage collector deletes its children.
       return UpdateControl.noUpdate();
     }
     if (FormerOperator.runs(unit)) {

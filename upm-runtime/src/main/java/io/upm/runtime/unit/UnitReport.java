@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a Unit. Pure. */
+/** Derives the status of a Unit. Pure. */
 final class UnitReport {
   private final UnitView view;
   private final UnitDecision decision;
@@ -37,9 +37,9 @@ final class UnitReport {
   }
 
   /**
-   * What is told about a Unit.
+   * Returns the Unit's status.
    *
-   * @param failures what could not be done, one sentence each
+   * @param failures a message for each write that was refused
    */
   static UnitStatus status(UnitView view, UnitDecision decision, List<String> failures) {
     return new UnitReport(view, decision).status(failures);
@@ -99,7 +99,7 @@ final class UnitReport {
       @Nullable String preparedFor,
       UnitStatus.@Nullable AgentStatus agent) {}
 
-  /** While the agent is awaited, what it said last still holds. */
+  /** Keeps the previous values while the runtime is connecting to the agent. */
   private FromAgent fromAgent() {
     if (agentState == AgentState.AWAITED && last != null) {
       return new FromAgent(
@@ -148,7 +148,7 @@ final class UnitReport {
         : "unknown";
   }
 
-  /** Stays when the Pod is gone, for a Unit that is bound to its node. */
+  /** Keeps the node's name after the Pod is gone, for a Unit that is bound to its node. */
   private @Nullable String node() {
     return pod()
         .map(pod -> pod.getSpec() == null ? null : pod.getSpec().getNodeName())
@@ -169,7 +169,7 @@ final class UnitReport {
         applied.map(Condition::getLastTransitionTime).orElseGet(() -> time(view.now())));
   }
 
-  /** What was decided to be awaited, else what is lacking to be ready. */
+  /** Returns what the decision waits for, or else why the Unit isn't ready. */
   private UnitStatus.@Nullable WaitingFor waitingFor(List<Condition> conditions) {
     if (decision.awaited().isPresent()) {
       var awaited = decision.awaited().get();
@@ -228,7 +228,7 @@ final class UnitReport {
         : view.agent().flatMap(AgentView::report);
   }
 
-  /** A Pod that the API server has given a status. */
+  /** Returns the Pod if it has a status. */
   private Optional<Pod> pod() {
     return view.children().pod().filter(pod -> pod.getStatus() != null);
   }

@@ -23,18 +23,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** What may stand in a Unit. Pure. */
+/** Validates a Unit. Pure. */
 public final class UnitRules {
   private UnitRules() {}
 
-  /** A Unit that can be carried out, or what is wrong with it. */
+  /** A valid Unit, or its problems. */
   sealed interface Verdict {
     record Fine(UnitSubject subject, InstanceDocument document) implements Verdict {}
 
     record Wrong(List<Problem> problems) implements Verdict {}
   }
 
-  /** Everything that is wrong with a Unit, as far as it can be known before it is stored. */
+  /** Returns all problems of a Unit that can be found before it is stored. */
   public static List<Problem> check(Unit unit, EngineRegistry engines) {
     Optional<EngineContainer> container = EngineContainer.of(unit);
     if (container.isEmpty()) {
@@ -46,7 +46,7 @@ public final class UnitRules {
           new Problem(
               "spec.template.spec.containers.name",
               container.get().type(),
-              "the name of an engine that a plugin brings: "
+              "the name of an engine that a plugin provides: "
                   + engines.all().stream()
                       .map(one -> one.descriptor().engine())
                       .sorted()
@@ -69,7 +69,7 @@ public final class UnitRules {
     return new Problem(
         "spec.template.spec.containers",
         "",
-        "a container for the engine, named as the annotation %s says"
+        "a container for the engine, with the name in the annotation %s"
             .formatted(Names.ANNOTATION_ENGINE));
   }
 
@@ -104,17 +104,17 @@ public final class UnitRules {
         : new Verdict.Wrong(List.copyOf(problems));
   }
 
-  /** What stands in the way of rendering the configuration of a document. */
+  /** Returns the problems that prevent rendering a document's configuration. */
   public static List<Problem> config(Engine engine, InstanceDocument document) {
     return engine.checkConfig(input(engine, document));
   }
 
-  /** What is allowed in the configuration of a document, but likely to cause an outage. */
+  /** Returns warnings about settings that are allowed, but likely to cause an outage. */
   public static List<String> warnings(Engine engine, InstanceDocument document, long volumeBytes) {
     return engine.configWarnings(input(engine, document), volumeBytes);
   }
 
-  /** What the configuration of a document depends on. */
+  /** Returns the inputs for rendering a document's configuration. */
   static ConfigInput input(Engine engine, InstanceDocument document) {
     var instance =
         InstanceDocuments.toInstance(

@@ -8,14 +8,14 @@ import io.upm.spi.engine.EngineVersion;
 import java.util.Map;
 
 /**
- * A Unit whose engine can be served.
+ * A Unit whose engine and version a plugin supports.
  *
  * @param unit the Unit
  * @param container its engine's container
  * @param engine its engine
- * @param version its version, which the engine serves
- * @param parameters values of its parameters from all sources, as written
- * @param ports port numbers of the shared configuration by name
+ * @param version its engine version
+ * @param parameters its parameter values from all sources, as written
+ * @param ports the port numbers from the shared configuration, by name
  */
 public record UnitSubject(
     Unit unit,
@@ -25,7 +25,6 @@ public record UnitSubject(
     Map<String, JsonNode> parameters,
     Map<String, Integer> ports) {
 
-  /** The same with other parameters. */
   UnitSubject with(Map<String, JsonNode> others) {
     return new UnitSubject(unit, container, engine, version, others, ports);
   }

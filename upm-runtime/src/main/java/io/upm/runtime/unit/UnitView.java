@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything that a decision about a Unit depends on.
+ * All inputs of a decision about a Unit.
  *
  * @param unit the Unit
- * @param engine the engine of its type; empty while no plugin brings it
- * @param sources what its ConfigMaps say
- * @param children what was made for it
- * @param place where it runs and what its volumes allow
- * @param agent what its agent said; empty while it isn't attached
- * @param agentImage where agents come from
- * @param backup the Backup that its restore names; only looked up while its data volume waits for
- *     that and nothing has begun it
- * @param now time of the observation
+ * @param engine its engine; empty if no plugin provides it
+ * @param sources the content of the ConfigMaps that it refers to
+ * @param children the objects that were created for it
+ * @param placement where it runs and what its volumes allow
+ * @param agent its agent's state; empty if the agent isn't attached
+ * @param agentImage the image that agents are installed from
+ * @param backup the Backup that it restores from; only read while the data volume is empty and no
+ *     restore has started
+ * @param now the time of the observation
  */
 public record UnitView(
     Unit unit,
@@ -39,17 +39,17 @@ public record UnitView(
     Optional<Backup> backup,
     Instant now) {
 
-  /** Whether it was never looked at, so that nothing of it should be there but volume claims. */
+  /** Whether the Unit was never reconciled, so that it should have no children other than PVCs. */
   boolean isNew() {
     return unit.getStatus() == null && children.configMap().isEmpty();
   }
 
   /**
-   * ConfigMaps that a Unit names.
+   * The content of the ConfigMaps that a Unit refers to.
    *
-   * @param parameters parameter values of its template and value ConfigMap, the latter winning
-   * @param ports port numbers of the shared configuration
-   * @param missing names of those that are not there
+   * @param parameters the values from its template ConfigMap, overridden by its value ConfigMap
+   * @param ports the port numbers from the shared configuration
+   * @param missing the names of the ConfigMaps that don't exist
    */
   public record Sources(
       Map<String, JsonNode> parameters, Map<String, Integer> ports, List<String> missing) {
@@ -59,14 +59,15 @@ public record UnitView(
   /**
    * Where a Unit runs, and what its volumes allow.
    *
-   * @param node node of its Pod; empty while it has none
-   * @param boundClaims claims whose volume no other node can have; only known when the node is lost
-   * @param fixedClaims why a claim that is to grow can't, by name
-   * @param unboundClaims claims that get their volume without a Pod and have none yet; only known
-   *     while there is no Pod
-   * @param classlessClaims storage classes that aren't there, by the name of the claim that waits
-   *     for one; empty where it wants the default
-   * @param ids those that its namespace gives to Pods; only known while the Unit has none yet
+   * @param node its Pod's node; empty if there is none
+   * @param nodeLocalClaims the PVCs whose volume no other node can use; only read when the node is
+   *     lost
+   * @param notExpandableClaims why a PVC that should grow can't be expanded, by PVC name
+   * @param unboundClaims the PVCs that bind without a Pod and aren't bound yet; only read while
+   *     there is no Pod
+   * @param missingStorageClasses the missing StorageClass that a PVC waits for, by PVC name; an
+   *     empty string means the default class
+   * @param ids the ids that the namespace assigns to Pods; only read while the Unit has none yet
    */
   public record Place(
       Optional<NodeState> node,
@@ -77,7 +78,7 @@ public record UnitView(
       Optional<PodIds> ids) {
     public static final Place NONE = new Place(Optional.empty(), List.of(), Map.of(), List.of());
 
-    /** Where every storage class that is asked for is there. */
+    /** Creates a placement in which all requested StorageClasses exist. */
     public Place(
         Optional<NodeState> node,
         List<String> boundClaims,
@@ -88,11 +89,11 @@ public record UnitView(
   }
 
   /**
-   * What was made for a Unit.
+   * The objects that were created for a Unit.
    *
-   * @param configMap with the instance document
-   * @param claims volume claims by name, those that aren't its own included
-   * @param restores calls that fill its data volume
+   * @param configMap the ConfigMap with the instance document
+   * @param claims the PVCs by name, including those that the Unit doesn't own
+   * @param restores the calls that restore its data volume
    */
   public record Children(
       Optional<Pod> pod,
@@ -101,7 +102,7 @@ public record UnitView(
       List<GrpcCall> restores) {
     public static final Children NONE = new Children(Optional.empty(), Optional.empty(), Map.of());
 
-    /** Without a restore. */
+    /** Creates the children of a Unit without a restore. */
     public Children(
         Optional<Pod> pod,
         Optional<ConfigMap> configMap,

@@ -10,22 +10,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Whether the volumes of a Unit are as large as is asked for, and as it takes. Pure. */
+/**
+ * Derives the condition {@code VolumesSized}, which says whether a Unit's volumes have the
+ * requested size and enough free space. Pure.
+ */
 final class VolumesSized {
   private static final long GIBI = 1L << 30;
 
   private VolumesSized() {}
 
   /**
-   * The condition.
+   * Returns the condition.
    *
-   * @param full volumes on which there is hardly any room left, as the agent says
+   * @param full the volumes that the agent reports as nearly full
    */
   static Wanted of(UnitView view, List<FullVolume> full) {
     Optional<Wanted> lacking = fixed(view.place().fixedClaims()).or(() -> growing(view));
     if (full.isEmpty()) {
       return lacking.orElseGet(() ->
-          Wanted.is(ConditionTypes.VOLUMES_SIZED, "Sized", "the volumes hold what is asked for"));
+          Wanted.is(ConditionTypes.VOLUMES_SIZED, "Sized", "the volumes have the requested size"));
     }
     String sentences =
         full.stream()
@@ -42,7 +45,7 @@ final class VolumesSized {
                 "NotExpandable",
                 claims.entrySet().stream()
                     .map(claim ->
-                        "claim %s keeps its size: %s".formatted(claim.getKey(), claim.getValue()))
+                        "PVC %s can't be expanded: %s".formatted(claim.getKey(), claim.getValue()))
                     .collect(Collectors.joining("; "))));
   }
 
@@ -57,19 +60,20 @@ final class VolumesSized {
             volume.name(), size(volume.belowBytes()), size(volume.sizeBytes()), way(unit, volume));
   }
 
-  /** Only what has a claim can be made larger. */
+  /** Only a volume with a PVC can be expanded. */
   private static String way(Unit unit, FullVolume volume) {
     boolean claimed =
         unit.getSpec().volumeClaimTemplates().stream()
             .anyMatch(template -> volume.name().equals(template.metadata().name()));
     if (!claimed) {
-      return "free room there";
+      return "free up space on it";
     }
     return Owners.controllerOf(unit)
             .map(set ->
-                "raise its size in spec.storages of %s %s".formatted(set.getKind(), set.getName()))
-            .orElse("raise its size in spec.volumeClaimTemplates")
-        + ", or free room there";
+                "increase its size in spec.storages of %s %s"
+                    .formatted(set.getKind(), set.getName()))
+            .orElse("increase its size in spec.volumeClaimTemplates")
+        + ", or free up space on it";
   }
 
   private static String size(long bytes) {

@@ -1,5 +1,5 @@
 /**
- * One Unit: its instance document, certificate, volume claims and Pod.
+ * Reconciles Units: their instance document, agent certificate, PVCs and Pod.
  *
  * <pre>observe (I/O) → decide (pure) → act (I/O, idempotent) → report (pure)</pre>
  */

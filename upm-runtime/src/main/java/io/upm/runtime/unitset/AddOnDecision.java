@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What is to be done about objects that other products work on. Pure.
+ * What to do about a set's objects for add-ons, such as cert-manager. Pure.
  *
- * @param wanted objects as they should be, of kinds that are there
- * @param surplus objects that go
- * @param missing kinds that the spec needs and that are not there
+ * @param desired the desired objects whose CRDs are installed
+ * @param surplus the objects to delete
+ * @param missing the kinds that the spec needs and whose CRDs aren't installed
  */
 public record AddOnDecision(
     List<GenericKubernetesResource> wanted,
@@ -21,27 +21,27 @@ public record AddOnDecision(
   static final AddOnDecision NOTHING = new AddOnDecision(List.of(), List.of(), List.of());
 
   /**
-   * What is known of them.
+   * The observed state of the add-ons.
    *
-   * @param available kinds that are there
-   * @param objects objects that the set controls
-   * @param domain the cluster's own domain
+   * @param available the kinds whose CRDs are installed
+   * @param objects the objects that the set controls
+   * @param domain the cluster's DNS domain
    */
   public record View(
       Set<AddOnKind> available, List<GenericKubernetesResource> objects, String domain) {
-    /** In a cluster with the usual domain. */
+    /** Creates a view for a cluster with the default DNS domain. */
     public View(Set<AddOnKind> available, List<GenericKubernetesResource> objects) {
       this(available, objects, ClusterDomain.USUAL);
     }
 
-    /** What somebody knows who only looks at the units. */
+    /** The view for callers that only care about the units. */
     public static final View NONE = new View(Set.of(), List.of());
   }
 
   /**
-   * Decides.
+   * Decides which objects to apply and delete.
    *
-   * @param units units that the set is to have, by name
+   * @param units the names of the set's desired units
    */
   static AddOnDecision decide(SetPlan plan, List<String> units, View view) {
     List<AddOnKind> missing =
@@ -60,20 +60,22 @@ public record AddOnDecision(
         missing);
   }
 
-  /** Why there are no certificates; empty when there is no reason. */
+  /** Returns why no certificates can be issued, or an empty string if they can. */
   String noCertificates() {
     return missing.contains(AddOnKind.CERTIFICATE) || missing.contains(AddOnKind.ISSUER)
-        ? "spec.certificateProfile needs cert-manager, whose kinds Issuer and Certificate (%s) are"
+        ? ("spec.certificateProfile needs cert-manager, but the CRDs Issuer and"
+                    + " Certificate (%s) are")
                 .formatted(AddOnKind.CERTIFICATE.apiVersion())
-            + " not there: install it, or name a Secret in spec.certificateSecret; Pods wait for"
-            + " their certificates meanwhile"
+            + " not installed: install cert-manager, or name a Secret in"
+            + " spec.certificateSecret; until then, Pods wait for their certificates"
         : "";
   }
 
-  /** Why nothing finds the metrics; empty when there is no reason. */
+  /** Returns why the metrics aren't scraped, or an empty string if nothing prevents it. */
   String noMonitoring() {
     return missing.contains(AddOnKind.POD_MONITOR)
-        ? "there is no kind PodMonitor (%s), so spec.podMonitor does nothing until the Prometheus"
+        ? ("the CRD PodMonitor (%s) is missing, so spec.podMonitor has no effect until"
+                    + " the Prometheus")
                 .formatted(AddOnKind.POD_MONITOR.apiVersion())
             + " operator is installed"
         : "";

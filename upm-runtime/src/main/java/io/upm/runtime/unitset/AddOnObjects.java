@@ -19,16 +19,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Objects of a set that other products work on: cert-manager, the Prometheus operator. Pure. */
+/** Builds a set's objects for cert-manager and the Prometheus operator. Pure. */
 final class AddOnObjects {
-  /** Engines read a certificate when they start: it must outlive them. */
+  /** Engines read their certificate only at startup, so it must outlast any engine process. */
   private static final String LIFETIME = "87600h";
 
   private static final String RENEWED_BEFORE = "2160h";
 
   private AddOnObjects() {}
 
-  /** Kinds that a set's spec needs. */
+  /** Returns the kinds that a set's spec needs. */
   static List<AddOnKind> needed(SetPlan plan) {
     var kinds = new ArrayList<AddOnKind>();
     if (plan.spec().certificateProfile() != null) {
@@ -41,10 +41,10 @@ final class AddOnObjects {
   }
 
   /**
-   * All objects that a set is to have.
+   * Returns all desired objects of a set.
    *
-   * @param units its units by name
-   * @param domain the cluster's own domain
+   * @param units the names of its units
+   * @param domain the cluster's DNS domain
    */
   static List<GenericKubernetesResource> objects(SetPlan plan, List<String> units, String domain) {
     var objects = new ArrayList<GenericKubernetesResource>();
@@ -117,7 +117,7 @@ final class AddOnObjects {
     return spec;
   }
 
-  /** Every name that a client may have connected by. */
+  /** Returns every name that a client may connect to. */
   private static Collection<String> names(SetPlan plan, String unit, String domain) {
     var names = new LinkedHashSet<String>();
     names.add(unit);

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * All disruption budgets. A change of a set's own has that set looked at; one of a user's may be
- * about any UnitSet of its namespace.
+ * Watches all PodDisruptionBudgets. A change of a set's own budget triggers a reconciliation of
+ * that set. A user's budget may affect any UnitSet in its namespace, so it triggers all of them.
  */
 final class Budgets {
   private final InformerEventSource<PodDisruptionBudget, UnitSet> source;
@@ -32,7 +32,7 @@ final class Budgets {
                 .withItemStore(
                     LeanStore.of(
                         context.getControllerConfiguration().getInformerConfig().getNamespaces()))
-                // Their status changes with each Pod.
+                // A budget's status changes with every Pod.
                 .withOnUpdateFilter(Changes::ofIntent)
                 .withSecondaryToPrimaryMapper(budget -> beside(sets, budget))
                 .build(),
@@ -58,7 +58,7 @@ final class Budgets {
         .collect(Collectors.toSet());
   }
 
-  /** The UnitSet that has it, which no other one's units are in. */
+  /** Returns the UnitSet that controls the budget. Such a budget selects no other set's units. */
   static Optional<String> owner(PodDisruptionBudget budget) {
     return Owners.controllerOf(budget)
         .filter(owner -> HasMetadata.getKind(UnitSet.class).equals(owner.getKind()))

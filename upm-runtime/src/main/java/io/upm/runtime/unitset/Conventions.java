@@ -18,12 +18,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What manifests for unit-operator say outside of their spec. Pure.
+ * What manifests written for unit-operator imply outside their spec. Pure.
  *
- * @param mode that of the label, for a set that has had one by label from its beginning. It stays
- *     when the label goes. A set that runs without doesn't get one later, or an upgrade of UPM
- *     would change its mode
- * @param projectKey whether its passwords are encrypted with the key of its namespace's Project
+ * @param mode the mode from the label, if the set has had that label since it was created. The mode
+ *     stays if the label is removed. A set that runs without one never gets one later, because an
+ *     upgrade of UPM would then change its mode
+ * @param projectKey whether the passwords are encrypted with the key of the namespace's Project
  */
 public record Conventions(Optional<String> mode, boolean projectKey) {
   static final Conventions NONE = new Conventions(Optional.empty(), false);
@@ -32,13 +32,14 @@ public record Conventions(Optional<String> mode, boolean projectKey) {
     return new Conventions(mode(view), isEncrypted(view, subject));
   }
 
-  /** Of a label that came too late. */
+  /** Returns a note if the mode label is ignored, because it was added to an existing set. */
   static Optional<String> note(ObservedSet view) {
     return labelled(view)
         .filter(_ -> !namesMode(view) && mode(view).isEmpty())
         .filter(mode -> !mode.topologyKind().isEmpty())
         .map(mode ->
-            "the label %s chooses no mode for a set that began without: write spec.topology.mode: %s"
+            ("the label %s is ignored, because the set was created without it: set"
+                    + " spec.topology.mode: %s")
                 .formatted(Names.LABEL_MODE, mode.name()));
   }
 
@@ -59,7 +60,7 @@ public record Conventions(Optional<String> mode, boolean projectKey) {
         || spec.env().stream().anyMatch(one -> EngineRules.MODE_VARIABLE.equals(one.getName()));
   }
 
-  /** A word that is no mode of the engine is a label like any other. */
+  /** A label whose value isn't one of the engine's modes has no special meaning. */
   private static Optional<Mode> labelled(ObservedSet view) {
     Map<String, String> labels = view.set().getMetadata().getLabels();
     String word = plain(labels == null ? "" : labels.getOrDefault(Names.LABEL_MODE, ""));
@@ -73,13 +74,15 @@ public record Conventions(Optional<String> mode, boolean projectKey) {
     return mode.toLowerCase(Locale.ROOT).replace('-', '_');
   }
 
-  /** The mode that a unit has by label. */
+  /** Returns the mode that a unit got from the label. */
   static Optional<String> had(Unit unit) {
     return Optional.ofNullable(unit.getMetadata().getAnnotations())
         .map(annotations -> annotations.get(Names.ANNOTATION_MODE_BY_LABEL));
   }
 
-  /** Only passwords tell: a Secret with plain ones may hold other bytes beside them. */
+  /**
+   * Checks only the passwords, because a Secret with plain passwords may also hold binary values.
+   */
   private static boolean isEncrypted(ObservedSet view, SetSubject subject) {
     SecretSpec secret = subject.spec().secret();
     List<String> users = SecretRules.users(subject);
@@ -89,14 +92,14 @@ public record Conventions(Optional<String> mode, boolean projectKey) {
         && view.references().encrypted().containsAll(users);
   }
 
-  /** The spec's Secret, with the key that it needs. */
+  /** Returns the spec's Secret, with the Project's key if it needs that. */
   @Nullable SecretSpec secret(@Nullable SecretSpec given) {
     return projectKey && given != null
         ? new SecretSpec(given.name(), given.mountPath(), CipherSpec.OF_PROJECT)
         : given;
   }
 
-  /** Why the set can't be carried out so. */
+  /** Returns a problem if the passwords are encrypted and the Project's key is missing. */
   Optional<Problem> problem(ObservedSet view) {
     CipherSpec key = CipherSpec.OF_PROJECT;
     SecretSpec secret = view.set().getSpec().secret();
@@ -109,8 +112,8 @@ public record Conventions(Optional<String> mode, boolean projectKey) {
         new Problem(
             "spec.secret.name",
             secret.name(),
-            ("a Secret with passwords as text; encrypted ones need their key, in the Secret \"%s\""
-                    + " under \"%s\" or where spec.secret.cipher says")
+            ("a Secret with plain-text passwords; encrypted ones need their key, either"
+                    + " in the Secret \"%s\" under \"%s\" or in spec.secret.cipher")
                 .formatted(key.name(), key.key())));
   }
 }

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  * Decides what to do for a UnitSet. Pure. The rules:
  *
  * <ol>
- *   <li>A spec that can't be carried out changes nothing, all its problems are told.
- *   <li>A plugin that is gone changes nothing either: the set is orphaned, not broken.
- *   <li>Missing units are made at once; surplus ones go one by one, the highest number first, each
- *       after the one before is gone; a unit that takes writes hands over before, or is not
- *       removed; none is while it is not known which one that is, and none that serves while the
- *       topology of those that stay is not ready.
- *   <li>A changed template is rolled out as {@link RollingOrder} says; all else reaches every unit
- *       at once.
+ *   <li>An invalid spec changes nothing, and all its problems are reported.
+ *   <li>A missing plugin changes nothing either, and the units keep running.
+ *   <li>Missing units are created at once. Surplus units are removed one at a time, highest ordinal
+ *       first, each after the previous one is gone.
+ *   <li>The primary is only removed after a switchover. No unit is removed while the primary is
+ *       unknown, and no ready unit is removed while the topology of the remaining ones isn't ready.
+ *   <li>A changed template is rolled out in {@link RollingOrder}. All other changes reach every
+ *       unit at once.
  * </ol>
  */
 public final class DecideUnitSet {
@@ -64,7 +64,7 @@ public final class DecideUnitSet {
     if (view.engines().engine().isEmpty() && !view.units().isEmpty()) {
       return SetDecision.nothing(
           List.of(),
-          "no plugin serves \"%s\": install one; the units go on as they are"
+          "no plugin is installed for \"%s\": install one; the units keep running unchanged"
               .formatted(view.set().getSpec().type()));
     }
     SetSubject subject = subject();
@@ -78,7 +78,7 @@ public final class DecideUnitSet {
       case SetValidation.Verdict.Fine _ when !implied.isEmpty() -> SetDecision.nothing(implied, "");
       case SetValidation.Verdict.Fine fine ->
           view.set().getSpec().pause()
-              ? SetDecision.nothing(List.of(), "spec.pause is true: set it to false to go on")
+              ? SetDecision.nothing(List.of(), "spec.pause is true: set it to false to resume")
               : goOn(fine.plan().withHosts(view.references().hosts()).with(conventions));
     };
   }
@@ -117,7 +117,10 @@ public final class DecideUnitSet {
         roll);
   }
 
-  /** A Service lasts as long as its Unit: a new one would get other node ports and addresses. */
+  /**
+   * A Service lasts as long as its Unit, because a new one would get other node ports and
+   * addresses.
+   */
   private List<String> reached(List<String> staying) {
     Stream<String> there = view.units().stream().map(unit -> unit.getMetadata().getName());
     return Stream.concat(staying.stream(), there).distinct().toList();
@@ -159,7 +162,7 @@ public final class DecideUnitSet {
     return apart.orElseGet(() -> RollingOrder.next(candidates, strategy, source(), needed));
   }
 
-  /** Whether the unit that takes writes was made ready for the wanted version, and lacks it yet. */
+  /** Whether the primary's data is prepared for the desired version, which it doesn't run yet. */
   private boolean isPrepared(SetPlan plan) {
     String wanted = plan.version().toString();
     return view.units().stream()
@@ -175,7 +178,7 @@ public final class DecideUnitSet {
         .collect(Collectors.toSet());
   }
 
-  /** Its replicas have to hold what it has acknowledged before it is away. */
+  /** The replicas must have everything that the primary acknowledged before it is restarted. */
   private RollingOrder.Source source() {
     return new RollingOrder.Source(
         view.source(),
@@ -201,7 +204,9 @@ public final class DecideUnitSet {
             && !(unit.getSpec().running() && isPending(name)));
   }
 
-  /** Whether the others still do without it: a replica that has yet to follow, for example. */
+  /**
+   * Whether the topology hasn't taken the unit back yet, such as a replica that isn't replicating.
+   */
   private boolean isPending(String unit) {
     return view.topology().state().filter(state -> state.pending().contains(unit)).isPresent();
   }

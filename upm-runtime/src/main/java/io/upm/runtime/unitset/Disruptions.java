@@ -15,13 +15,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What has evictions take one unit of a set at a time, the next when the one before is back. Pure.
- * None for a unit that is alone, which could never be evicted; and none beside one of the user's,
- * since Kubernetes evicts no Pod that two of them select.
+ * Decides about the PodDisruptionBudget that limits evictions to one unit of a set at a time. Pure.
  *
- * @param wanted the budget as it should be; empty for none
- * @param surplus budgets of the set that go
- * @param unusable budgets of the user's for which no unit is ever evicted
+ * <p>A single unit gets no budget, because it could never be evicted. Nor does a set that a user's
+ * budget selects, because Kubernetes refuses to evict a Pod with two budgets.
+ *
+ * @param desired the desired budget; empty for none
+ * @param surplus the set's budgets to delete
+ * @param unusable the user's budgets that never allow an eviction
  */
 record Disruptions(
     Optional<PodDisruptionBudget> wanted,
@@ -51,8 +52,8 @@ record Disruptions(
   }
 
   /**
-   * In a cluster of several sets, the number of this set's ready Pods says nothing about the copies
-   * in the others. So its topology closes the budget.
+   * In a cluster of several sets, this set's ready Pods say nothing about the replicas in the
+   * others. So while the topology needs a unit, the budget allows no eviction.
    */
   private static boolean clusterNeedsAUnit(SetPlan plan, ObservedSet view) {
     return view.topology().state().stream()
@@ -61,23 +62,24 @@ record Disruptions(
         && GroupMembership.of(plan.set(), plan.engine()).isPresent();
   }
 
-  /** What is wrong with budgets of the user's; empty for nothing. */
+  /** Returns a note about user budgets that block all evictions, if there are any. */
   Optional<String> note() {
     return unusable.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "no unit can be evicted, so a drain never ends: PodDisruptionBudget %s needs minAvailable"
+            ("no unit can be evicted, so a drain never finishes: PodDisruptionBudget %s"
+                        + " needs minAvailable")
                     .formatted(String.join(", ", unusable))
-                + " as a number, since Kubernetes can't tell how many Pods there should be");
+                + " as an integer, because Kubernetes doesn't know the expected number of Pods");
   }
 
-  /** Of how many Pods, Kubernetes asks what it knows of Deployments and the like only. */
+  /** Kubernetes knows the expected number of Pods only for Deployments and similar controllers. */
   private static boolean isShare(PodDisruptionBudgetSpec budget) {
     return budget.getMaxUnavailable() != null
         || (budget.getMinAvailable() != null && budget.getMinAvailable().getStrVal() != null);
   }
 
-  /** In a crowd a unit may be at work before its first status is written. */
+  /** When status writes are throttled, a unit may be running before it has a status. */
   private static long running(List<Unit> units) {
     long known = units.stream().filter(Disruptions::counts).count();
     long untold =
@@ -86,8 +88,8 @@ record Disruptions(
   }
 
   /**
-   * Whether others must stay while this one is away. One that is stopped, or never had a node, may
-   * be so for ever, and would hold up every drain.
+   * A unit that is stopped or was never scheduled may stay so forever, and would block every drain
+   * if it counted.
    */
   private static boolean counts(Unit unit) {
     return unit.getSpec().running()
@@ -109,7 +111,9 @@ record Disruptions(
         .anyMatch(unit -> new PodLabels(plan, unit).match(budget.getSpec()));
   }
 
-  /** A number: for a share Kubernetes would have to know how many Pods a Unit is to have. */
+  /**
+   * Uses an integer, because for a percentage Kubernetes would need a Unit's expected Pod count.
+   */
   private static PodDisruptionBudget budget(SetPlan plan, int staying) {
     SortedMap<String, String> labels = HandedOn.toOwned(plan.set().getMetadata().getLabels());
     labels.put(Names.LABEL_SET, plan.name());
@@ -125,7 +129,7 @@ record Disruptions(
         .withNewSelector()
         .withMatchLabels(Map.of(Names.LABEL_SET, plan.name()))
         .endSelector()
-        // Else two that are away would keep each other, and their nodes.
+        // Otherwise two unready Pods would block each other's eviction, and their nodes' drains.
         .withUnhealthyPodEvictionPolicy("AlwaysAllow")
         .endSpec()
         .build();

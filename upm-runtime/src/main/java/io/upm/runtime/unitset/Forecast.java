@@ -22,14 +22,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of a UnitSet: its decisions carried out in thought, one after the other, as if each
- * unit that is changed came back. Pure; decides by what the reconciler decides by.
+ * Predicts what happens to a UnitSet, by simulating one decision after another and assuming that
+ * each changed unit becomes ready. It uses the reconciler's own decisions. Pure.
  */
 public final class Forecast {
-  /** More rounds than any change takes, for each unit. */
+  /** More rounds for each unit than any change takes. */
   private static final int ROUNDS = 4;
 
-  /** So long ago that nobody waits for it to have lasted. */
+  /** So long ago that {@code minReadySeconds} has always passed. */
   private static final String LONG_AGO = "1970-01-01T00:00:00Z";
 
   private final Map<String, Unit> units = new TreeMap<>();
@@ -38,18 +38,18 @@ public final class Forecast {
   private ObservedSet view;
 
   /**
-   * Where it ends.
+   * The final state of the simulation.
    *
-   * @param problems why the spec can't be carried out; nothing changes then
-   * @param standstill why nothing changes though the spec is fine; empty when something may
-   * @param units all Units as they are in the end
-   * @param changed names of those that get another template, in that order
-   * @param removed names of those that go, in that order
-   * @param left names of those that are held back
-   * @param waitingFor what they wait for; empty when none is
-   * @param refusal why a unit isn't removed; empty when nothing is refused
-   * @param services Services as they should be
-   * @param surplus Services that go
+   * @param problems why the spec is invalid; if there are any, nothing changes
+   * @param standstill why nothing changes although the spec is valid; empty if changes are possible
+   * @param units all Units in their final state
+   * @param changed the names of the units that get a new template, in order
+   * @param removed the names of the units that are removed, in order
+   * @param left the names of the units that are held back
+   * @param waitingFor what those wait for; empty if none is held back
+   * @param refusal why a unit isn't removed; empty if nothing is refused
+   * @param services the desired Services
+   * @param surplus the Services to delete
    */
   public record Outcome(
       List<Problem> problems,
@@ -69,9 +69,9 @@ public final class Forecast {
   }
 
   /**
-   * Carries it out in thought.
+   * Runs the simulation.
    *
-   * @param view with the spec as it would be, and everything else as it is
+   * @param view the current state, with the proposed spec
    */
   public static Outcome of(ObservedSet view) {
     return new Forecast(view).run();
@@ -98,7 +98,7 @@ public final class Forecast {
         first.surplusServices());
   }
 
-  /** Whether anything changed by it. */
+  /** Applies a decision to the simulated units, and returns whether anything changed. */
   private boolean carryOut(SetDecision decision) {
     boolean moved = false;
     for (Unit wanted : decision.units()) {
@@ -139,8 +139,8 @@ public final class Forecast {
   }
 
   /**
-   * A unit that only got other parameters or labels is as ready as before; its agent may find that
-   * the parameters take a restart.
+   * A unit that only got new parameters or labels stays as ready as it was. Its agent may find that
+   * the parameters need a restart.
    */
   private static UnitStatus wellAgain(@Nullable Unit live, boolean anew, Unit wanted) {
     ObjectNode status =
@@ -181,7 +181,9 @@ public final class Forecast {
         .put("lastTransitionTime", LONG_AGO);
   }
 
-  /** Replicas that came back catch up, and whoever is to take over has done so. */
+  /**
+   * Assumes that restarted replicas have caught up, and that a requested switchover is complete.
+   */
   private static ObservedSet.Topology wellAgain(ObservedSet.Topology topology, boolean handedOver) {
     String successor = topology.successor().orElse("");
     return new ObservedSet.Topology(

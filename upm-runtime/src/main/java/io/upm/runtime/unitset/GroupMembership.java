@@ -34,7 +34,7 @@ record GroupMembership(UnitSet set, SetGroup group) {
   }
 
   /**
-   * A serving set can't move to another group, whose certificates would cut off all its units at
+   * A running set can't move to another group, whose certificates would cut off all its units at
    * once.
    */
   static Optional<Problem> changeOfGroup(ObservedSet view) {
@@ -55,7 +55,8 @@ record GroupMembership(UnitSet set, SetGroup group) {
     return new Problem(
         "spec.env",
         group.name(),
-        "the cluster \"%s\", which the units are part of; create a new UnitSet for another cluster"
+        ("the cluster \"%s\", which the units are part of; create a new UnitSet for"
+                + " another cluster")
             .formatted(running.name()));
   }
 

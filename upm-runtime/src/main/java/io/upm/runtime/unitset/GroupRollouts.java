@@ -15,16 +15,16 @@ import java.util.stream.Stream;
  * Orders the rollouts of the UnitSets that form one cluster.
  *
  * <p>Each set's topology knows whether the cluster can spare a unit, but two sets could act on that
- * answer at the same moment. So a set takes the group's turn before it restarts a ready unit, and
- * keeps it until its units have settled. Turns are in the leader's memory: by the time that another
- * runtime leads, the topologies have seen the missing unit.
+ * answer at the same moment. So a set takes the group's lock before it restarts a ready unit, and
+ * keeps it until its units have settled. The locks exist only in the leader's memory: by the time
+ * that another runtime leads, the topologies have seen the missing unit.
  */
 final class GroupRollouts {
-  /** The UID of the set that has the turn, by namespace and group. */
+  /** The UID of the set that holds the lock, by namespace and group. */
   private final Map<List<String>, String> turns = new HashMap<>();
 
   /**
-   * Returns why units must not be restarted now, by their names. Takes or releases the turn.
+   * Returns why units must not be restarted now, by unit name. Takes or releases the lock.
    *
    * @param sets all sets of the group
    * @param restarting the ordinals that the set would restart if it were alone

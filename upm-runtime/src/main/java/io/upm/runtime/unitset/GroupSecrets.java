@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps the Secrets of a {@link SetGroup}: the CA, which lasts until its last set is deleted, and
- * for each set its certificates and a copy of the CA's certificate for applications.
+ * Maintains the Secrets of a {@link SetGroup}: the CA, which lasts until the group's last set is
+ * deleted, and for each set its certificates and a copy of the CA's certificate for applications.
  */
 final class GroupSecrets {
   /** Secrets are not watched, so this is about how long a deleted one stays missing. */

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * By which value of {@code kubernetes.io/hostname} the scheduler finds nodes. It is often a node's
- * name, but need not be (Kubernetes, "Well-Known Labels"). What was read stays good for a while, as
- * it hardly ever changes.
+ * Reads the nodes' label {@code kubernetes.io/hostname}, which node affinity matches. It often
+ * equals the node's name, but doesn't have to (Kubernetes, "Well-Known Labels"). Values are cached,
+ * because they hardly ever change.
  */
 final class HostLabels {
   private static final long GOOD = Duration.ofMinutes(10).toNanos();
@@ -29,7 +29,7 @@ final class HostLabels {
     this.client = client;
   }
 
-  /** Labels by the nodes' names, of those that are there. */
+  /** Returns the label by node name, for the nodes that exist. */
   SortedMap<String, String> of(Collection<String> nodes) {
     var labels = new TreeMap<String, String>();
     for (String node : nodes) {

@@ -32,8 +32,8 @@ public final class JoiningSet {
   }
 
   /**
-   * Refuses the move of a serving set to another cluster. A stored spec that isn't in force binds
-   * nothing, so it can be reverted.
+   * Refuses the move of a running set to another cluster. A stored spec that hasn't taken effect
+   * can still be reverted.
    */
   public static Optional<Problem> changeOfCluster(UnitSet stored, UnitSet changed, Engine engine) {
     UnitSetStatus status = stored.getStatus();
@@ -51,12 +51,11 @@ public final class JoiningSet {
                 .map(member -> member.mustStayIn(running)));
   }
 
-  /** The set that bootstraps the cluster. */
   public SetRef founder() {
     return new SetRef(own.namespace(), own.group().name());
   }
 
-  /** Returns why this set could never join the founder's cluster. */
+  /** Returns why this set could never join the bootstrap set's cluster. */
   public Optional<Problem> problem(UnitSet founder, Engine foundersEngine) {
     String name = own.group().name();
     Optional<String> cluster =
@@ -91,7 +90,8 @@ public final class JoiningSet {
   }
 
   /**
-   * Returns what may be a mistake. A missing founder is no error, because it may be applied next.
+   * Returns a warning about a likely mistake. A missing bootstrap set is no error, because it may
+   * be applied next.
    */
   public Optional<String> warning(Optional<UnitSet> founder) {
     String name = own.group().name();

@@ -18,17 +18,17 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Everything that a decision about a UnitSet depends on.
+ * All inputs of a decision about a UnitSet.
  *
  * @param set the UnitSet
- * @param engines the engines that there are
- * @param units its Units by ordinal
+ * @param engines the available engines
+ * @param units its Units, sorted by ordinal
  * @param services its Services
- * @param addOns objects that other products work on
- * @param references what its spec refers to
- * @param topology what is known of its topology object
- * @param budgets disruption budgets of its namespace, whoever made them
- * @param now time of the observation
+ * @param addOns its objects for add-ons
+ * @param references the objects that its spec refers to
+ * @param topology the state of its topology object
+ * @param budgets all PodDisruptionBudgets in its namespace
+ * @param now the time of the observation
  */
 public record ObservedSet(
     UnitSet set,
@@ -41,7 +41,7 @@ public record ObservedSet(
     List<PodDisruptionBudget> budgets,
     Instant now) {
 
-  /** In a namespace without disruption budgets, or when they don't matter. */
+  /** Creates a view without PodDisruptionBudgets. */
   public ObservedSet(
       UnitSet set,
       Engines engines,
@@ -55,22 +55,21 @@ public record ObservedSet(
   }
 
   /**
-   * The engines that there are.
+   * The available engines.
    *
-   * @param types what can be given as type
-   * @param engine the engine of the UnitSet's type; empty while no plugin brings it
+   * @param types the valid values of {@code spec.type}
+   * @param engine the UnitSet's engine; empty if no plugin provides it
    */
   public record Engines(List<String> types, Optional<Engine> engine) {}
 
   /**
-   * What a spec refers to.
+   * The objects that a spec refers to.
    *
-   * @param secrets keys with a value of each Secret that is there, by name
-   * @param ports port numbers of the shared configuration by name
-   * @param sharedMissing whether the shared configuration is named and not there
-   * @param hosts labels by which the scheduler finds the nodes that units are pinned to, by the
-   *     nodes' names; without those that aren't there
-   * @param encrypted keys of the Secret with the passwords whose values are no text
+   * @param secrets the non-empty keys of each existing Secret, by name
+   * @param ports the port numbers from the shared configuration, by name
+   * @param sharedMissing whether the spec names a shared configuration that doesn't exist
+   * @param hosts the hostname labels of the existing nodes that units are pinned to, by node name
+   * @param encrypted the keys of the password Secret whose values are binary
    */
   public record References(
       Map<String, Set<String>> secrets,
@@ -78,7 +77,7 @@ public record ObservedSet(
       boolean sharedMissing,
       Map<String, String> hosts,
       Set<String> encrypted) {
-    /** Of a set whose units may run anywhere. */
+    /** Creates the references of a set whose units aren't pinned to nodes. */
     public References(
         Map<String, Set<String>> secrets, SortedMap<String, Integer> ports, boolean sharedMissing) {
       this(secrets, ports, sharedMissing, Map.of(), Set.of());
@@ -86,16 +85,17 @@ public record ObservedSet(
   }
 
   /**
-   * What is known of a topology object.
+   * The state of a topology object.
    *
-   * @param state what it says; empty while there is none, or nobody has looked yet
-   * @param successor unit that can take over from the one that takes writes; empty for none, or
-   *     while it was not asked for
-   * @param warmingUp whether this process began a moment ago and may not have looked yet
+   * @param state its status; empty if it doesn't exist or isn't cached yet
+   * @param successor the unit that can take over from the primary; empty if there is none or it
+   *     wasn't looked up
+   * @param warmingUp whether this process has only just become the leader, so that its cache may be
+   *     incomplete
    */
   public record Topology(
       Optional<TopologyState> state, Optional<String> successor, boolean warmingUp) {
-    /** Of which nobody was asked who can take over. */
+    /** Creates a state for which no successor was looked up. */
     public Topology(Optional<TopologyState> state, boolean warmingUp) {
       this(state, Optional.empty(), warmingUp);
     }
@@ -105,17 +105,16 @@ public record ObservedSet(
     units = units.stream().sorted(Comparator.comparing(UnitLabels::ordinal)).toList();
   }
 
-  /** Unit that takes writes; empty when that is not known. */
+  /** Returns the name of the primary, or an empty string if it is unknown. */
   String source() {
     return topology.state().map(TopologyState::source).orElse("");
   }
 
-  /** Unit that can take over from it; empty for none. */
+  /** Returns the unit that can take over from the primary, or an empty string if there is none. */
   String successor() {
     return topology.successor().orElse("");
   }
 
-  /** The same, when it is known who can take over. */
   ObservedSet withSuccessor(Optional<String> successor) {
     return new ObservedSet(
         set,
@@ -129,12 +128,12 @@ public record ObservedSet(
         now);
   }
 
-  /** Whether it isn't known which unit takes writes though there should be one. */
+  /** Whether the set should have a topology whose state, and so whose primary, is unknown. */
   boolean isBlind() {
     return set.getSpec().topology() != null && topology.state().isEmpty();
   }
 
-  /** Whether a unit found no node, and the one that it is pinned to isn't there. */
+  /** Whether a unit is unscheduled and pinned to a node that doesn't exist. */
   boolean lacksNode() {
     return units.stream()
         .filter(unit -> !UnitState.hasNode(unit))

@@ -16,15 +16,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where clients outside of Kubernetes reach the units of a set, as far as it is known. Pure. */
+/** Finds the addresses at which clients outside Kubernetes reach a set's units. Pure. */
 final class OutsideAddresses {
   private final Map<String, Service> services;
   private final Map<String, Unit> units;
   private final boolean relays;
 
   /**
-   * @param services of the set
-   * @param relays whether units with node ports need relays, and count only once those are there
+   * Creates a lookup for one set.
+   *
+   * @param services the set's Services
+   * @param relays whether units with node ports need relay Services, and have no address until
+   *     those exist
    */
   OutsideAddresses(List<Service> services, List<Unit> units, boolean relays) {
     this.relays = relays;
@@ -37,7 +40,7 @@ final class OutsideAddresses {
             .collect(Collectors.toMap(unit -> unit.getMetadata().getName(), Function.identity()));
   }
 
-  /** Of each unit that has a load balancer, or node ports and a node. */
+  /** Returns the address of each unit that has a load balancer, or node ports and a node. */
   Map<String, Outside> of(List<String> names) {
     var outside = new TreeMap<String, Outside>();
     for (String name : names) {
@@ -46,12 +49,14 @@ final class OutsideAddresses {
     return outside;
   }
 
-  /** Numbers that a unit's relay is to have, by name; empty when it is to have none yet. */
+  /**
+   * Returns the port numbers for a unit's relay Service by name, or none if it isn't needed yet.
+   */
   Map<String, Integer> relayed(String unit) {
     return relays ? nodePorts(unit) : Map.of();
   }
 
-  /** Numbers of a unit's node ports by name; empty as long as not each port has one. */
+  /** Returns a unit's node ports by name, or an empty map until every port has one. */
   private Map<String, Integer> nodePorts(String unit) {
     return own(unit, ServiceSpec.Type.NODE_PORT)
         .map(service -> service.getSpec().getPorts())
@@ -83,7 +88,7 @@ final class OutsideAddresses {
             .map(host -> new Outside(host, numbers, relay));
   }
 
-  /** Only when it leads there at the numbers that the node ports have now. */
+  /** Returns the relay's cluster IP, but only if its ports match the current node ports. */
   private Optional<String> relay(String unit, Map<String, Integer> numbers) {
     return Optional.ofNullable(services.get(Names.relay(unit)))
         .filter(service ->

@@ -21,17 +21,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Which units are restarted for parameters that their engine takes only when it starts. Pure. The
- * rules:
+ * Decides which units to restart for parameters that only take effect at startup. Pure. The rules:
  *
  * <ol>
- *   <li>None is while the update strategy doesn't say so.
- *   <li>None is before the agents of all have had the new configuration checked by the engine and
- *       found that only a restart is missing: where one refuses it, nothing is restarted, and the
- *       unit that takes the writes isn't the first because its agent was.
- *   <li>One value of a parameter restarts a unit at most once, whatever becomes of it. So it is
- *       compared with what the unit's template was made with, and not with what the engine has; a
- *       new version of the plugin changes neither.
+ *   <li>No unit is restarted unless the update strategy asks for it.
+ *   <li>No unit is restarted before every agent has had its engine validate the new configuration.
+ *       So nothing is restarted if one engine refuses it, and the primary doesn't go first just
+ *       because its agent was fastest.
+ *   <li>One parameter value restarts a unit at most once, whatever the outcome. The value is
+ *       therefore compared with the one that the unit's template was created with, and not with the
+ *       engine's. A new plugin version changes neither.
  * </ol>
  */
 final class ParameterRestart {
@@ -39,7 +38,7 @@ final class ParameterRestart {
 
   private ParameterRestart() {}
 
-  /** Names of the units whose turn it is to be rolled out to. */
+  /** Returns the names of the units that the rollout should restart. */
   static Set<String> due(SetPlan plan, List<Unit> units) {
     boolean decided =
         units.stream()
@@ -53,14 +52,14 @@ final class ParameterRestart {
         : Set.of();
   }
 
-  /** Whether a unit waits for it, as far as it alone can tell. */
+  /** Whether a unit needs the restart, regardless of the other units. */
   static boolean isDue(SetPlan plan, Unit unit) {
     return UpdateStrategySpec.orDefault(plan.spec().updateStrategy()).restartsForParameters()
         && UnitState.needsRestart(unit)
         && differs(plan, unit);
   }
 
-  /** What the unit's template was made with, as its annotation has it. */
+  /** Returns the annotation value that records the parameters of a unit's template. */
   static String record(SetPlan plan) {
     return Canonical.tree(texts(plan)).toString();
   }
@@ -85,7 +84,7 @@ final class ParameterRestart {
     return plan.engine().parameters(plan.version());
   }
 
-  /** Empty also when somebody has written something else there. */
+  /** Returns the parameters in the annotation, or an empty map if it is missing or malformed. */
   static SortedMap<String, String> recorded(Unit unit) {
     var recorded = new TreeMap<String, String>();
     Map<String, String> annotations = unit.getMetadata().getAnnotations();

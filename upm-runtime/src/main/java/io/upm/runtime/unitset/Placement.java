@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** On which nodes the units of a set run. Pure. */
+/** Builds the scheduling constraints for a set's units. Pure. */
 final class Placement {
-  /** The greatest weight that a preference can have. */
+  /** The maximum weight that Kubernetes allows for a preference. */
   private static final int MOST = 100;
 
   private Placement() {}
@@ -35,7 +35,7 @@ final class Placement {
     }
     var affinity = new AffinityBuilder();
     if (!requirements.isEmpty()) {
-      // One term: its requirements hold together. Several terms would be alternatives.
+      // Use one term, so that all requirements must hold. Several terms would be alternatives.
       affinity
           .withNewNodeAffinity()
           .withNewRequiredDuringSchedulingIgnoredDuringExecution()
@@ -60,8 +60,8 @@ final class Placement {
   }
 
   /**
-   * Nodes without units that hold the same data before others, whatever the spec says; then those
-   * without any unit, if that is wished.
+   * Always prefers nodes without a replica of the unit's data. With the soft preset, also prefers
+   * nodes without any unit of the set.
    */
   private static List<WeightedPodAffinityTerm> preferred(SetPlan plan, String unit) {
     var terms = new ArrayList<WeightedPodAffinityTerm>();
@@ -80,8 +80,8 @@ final class Placement {
   }
 
   /**
-   * The affinity that a unit has, with the label of the node that it is pinned to where earlier
-   * builds wrote the node's name.
+   * Returns a unit's affinity with its pinned node's hostname label, where release 0.1.0 wrote the
+   * node's name.
    */
   static Affinity corrected(SetPlan plan, String unit, Affinity live) {
     NodeSelectorRequirement wrong = in(Names.LABEL_HOST, List.of(String.valueOf(plan.node(unit))));
@@ -109,7 +109,7 @@ final class Placement {
         .build();
   }
 
-  /** Constraints that count no other Pods by themselves count those of the set. */
+  /** A constraint without its own label selector counts the set's Pods. */
   static List<TopologySpreadConstraint> spread(SetPlan plan) {
     return plan.spec().topologySpreadConstraints().stream()
         .map(constraint ->

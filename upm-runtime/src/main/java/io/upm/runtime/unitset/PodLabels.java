@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The labels of a unit's Pod, as far as they can be told without looking at it: those of its Unit,
- * and two that a topology gives it, by name and by role, whose prefix is the plugin's. Pure.
+ * Predicts the labels of a unit's Pod without reading the Pod. They are its Unit's labels, and the
+ * topology's name and role labels, whose prefix depends on the plugin. Pure.
  */
 final class PodLabels {
   private static final Set<String> ROLES = Set.of("true", "false");
@@ -24,7 +24,7 @@ final class PodLabels {
     topology = plan.spec().topology() == null ? Set.of() : Set.of(plan.name());
   }
 
-  /** Whether a budget selects the Pod, or may do so in another role. */
+  /** Whether a budget selects the Pod, or would select it in another role. */
   boolean match(PodDisruptionBudgetSpec budget) {
     LabelSelector selector = budget.getSelector();
     return selector != null
@@ -44,7 +44,7 @@ final class PodLabels {
     };
   }
 
-  /** What a label may be; nothing for one that isn't there. */
+  /** Returns the values that a label can have, or an empty set if the Pod doesn't have it. */
   private Set<String> values(String key) {
     String value = own.get(key);
     if (value != null) {

@@ -26,10 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The UnitSet that a database's {@code spec.proxy} asks for, or what is wrong with that field.
- * Pure.
- */
+/** Plans the UnitSet for a database's {@code spec.proxy}, and validates that field. Pure. */
 public final class ProxyPlan {
   private static final int DEFAULT_UNITS = 2;
   private static final String DATA_MOUNT = "/DATA_MOUNT";

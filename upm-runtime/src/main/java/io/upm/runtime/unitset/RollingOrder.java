@@ -13,42 +13,45 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which units get a changed template now. Pure. The rules:
+ * Decides which units get a changed template next, in a rolling update. Pure. The rules:
  *
  * <ol>
- *   <li>At most {@code maxUnavailable} units are away at a time; a unit that was changed and isn't
- *       ready counts, so the first that does not come back halts everything.
- *   <li>Units that are away anyway come first: changing them costs nothing, and a reverted spec
- *       reaches the broken unit before any that serves.
- *   <li>Then those that take no writes, the highest number first; the one that takes writes is
- *       last, alone, and only when all others serve and have caught up with it. If another can take
- *       over, it does so before; the one that took writes is then like any other.
- *   <li>A unit that its topology needs is passed over. Where a topology tells that, units that
- *       serve go one at a time, and the others at once: one may not come back without another.
- *   <li>Units below {@code partition} keep what they have.
- *   <li>When no unit serves, there is nothing to protect: all change at once.
- *   <li>A version that the source was prepared for goes {@link #apart}.
+ *   <li>At most {@code maxUnavailable} units are unavailable at a time. An updated unit that isn't
+ *       ready counts, so the first one that doesn't recover halts the rollout.
+ *   <li>Units that are already unavailable come first. Updating them costs nothing, and a reverted
+ *       spec reaches the broken unit before any healthy one.
+ *   <li>Replicas come next, highest ordinal first. The primary is last and alone, and only when all
+ *       others are ready and have caught up. If another unit can take over, a switchover happens
+ *       first, and the old primary is then updated as a replica.
+ *   <li>A unit that its topology needs is skipped. With a topology that reports such needs, ready
+ *       units are updated one at a time and unready ones all at once, because one may not recover
+ *       without another.
+ *   <li>Units below {@code partition} aren't updated.
+ *   <li>If no unit is ready, there is nothing to protect, and all are updated at once.
+ *   <li>A version for which the primary's data was prepared is rolled out by {@link
+ *       #replicasFirst}.
  * </ol>
  */
 final class RollingOrder {
   private RollingOrder() {}
 
   /**
-   * A unit, as far as an order needs it.
+   * What the order needs to know about a unit.
    *
    * @param outdated whether it has an older template
-   * @param serving whether it serves clients now
-   * @param settled whether it became ready with the template it has, and its topology has it back
+   * @param serving whether it is serving clients now
+   * @param settled whether it has become ready with its current template, and has rejoined its
+   *     topology
    */
   record Candidate(String name, int ordinal, boolean outdated, boolean serving, boolean settled) {}
 
   /**
-   * What happens next.
+   * The next step of a rollout.
    *
-   * @param now ordinals of the units that get the new template
-   * @param left names of the units that wait for it
-   * @param waitingFor what they wait for; empty when nothing is left
-   * @param handingOver name of the unit that takes no more writes by then; empty for none
+   * @param updateNow the ordinals of the units that get the new template now
+   * @param remaining the names of the units that still wait for it
+   * @param waitingFor what those wait for; empty if none remains
+   * @param steppingDown the primary, if it has to be switched over first
    */
   record Roll(
       Set<Integer> now, List<String> left, String waitingFor, Optional<String> handingOver) {
@@ -58,18 +61,18 @@ final class RollingOrder {
   }
 
   /**
-   * The unit that takes writes.
+   * The set's primary.
    *
-   * @param name its name; empty for none
-   * @param obstacle why it can't be spared now; empty when it can
-   * @param successor unit that can take over from it; empty for none
+   * @param name its name; empty if there is none
+   * @param blocker why it can't be restarted now; empty if it can
+   * @param successor the unit that can take over from it; empty if there is none
    */
   record Source(String name, String obstacle, String successor) {}
 
   /**
-   * Decides.
+   * Returns the next step of the rollout.
    *
-   * @param needed as {@link io.upm.spi.topology.NodeReport#NEEDED}, by the units' names
+   * @param needed each unit's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, by name
    */
   static Roll next(
       List<Candidate> units,
@@ -118,13 +121,15 @@ final class RollingOrder {
     return new Roll(turn.now(), left, awaited);
   }
 
-  /** Whose turn it is; see {@link Roll}. */
+  /** The units to update now: see {@link Rollout}. */
   private record Turn(Set<Integer> now, Optional<String> handingOver) {}
 
   /**
-   * @param due units that may change, in their order
-   * @param alone whether only one unit is left to change
-   * @param limit units that may be away at a time
+   * Selects the units to update now.
+   *
+   * @param eligible the units that may be updated, in order
+   * @param onlyOneLeft whether only one outdated unit remains
+   * @param maxUnavailable how many units may be unavailable at a time
    */
   private static Turn turn(
       List<Candidate> units, List<Candidate> due, boolean alone, int limit, Source source) {
@@ -153,12 +158,12 @@ final class RollingOrder {
   }
 
   /**
-   * Decides for a version that can't follow the present one: all replicas change at once, and don't
-   * serve until the source has changed. That one goes when none is left that could take over with
-   * the former version.
+   * Rolls out a version that can't replicate from the current one. All replicas are updated at
+   * once, and stay unready until the primary is updated. The primary follows when no replica is
+   * left that could take over with the old version.
    *
-   * @param replaced names of the units whose Pods are as their templates say
-   * @return empty when the usual order will do, as the others serve with the new version
+   * @param withUpdatedPod the names of the units whose Pods match their templates
+   * @return empty if the normal order applies, because replicas are ready with the new version
    */
   static Optional<Roll> apart(List<Candidate> units, String source, Set<String> replaced) {
     List<Candidate> awaited =

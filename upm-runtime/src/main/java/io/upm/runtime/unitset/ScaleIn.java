@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How many units are kept, and which goes. Pure.
+ * Decides how many units a set keeps for now, and which one is removed next. Pure.
  *
- * @param count units that the set is to have for now
- * @param condemned whether a unit beyond them is being removed
- * @param now the Unit that goes now
- * @param refusal why a unit isn't removed; empty when nothing is refused
- * @param handingOver name of the unit that takes no more writes before it goes; empty for none
+ * @param count the number of units to keep for now
+ * @param leaving the surplus unit that is next to be removed
+ * @param deleteNow the Unit to delete now
+ * @param refusal why a unit isn't removed; empty if nothing is refused
+ * @param steppingDown the primary, if it has to be switched over before it is removed
  */
 record ScaleIn(
     int count,
@@ -22,8 +22,7 @@ record ScaleIn(
     Optional<Unit> now,
     String refusal,
     Optional<String> handingOver) {
-  private static final String BLIND =
-      "no unit is removed while it is not known which one takes the writes";
+  private static final String BLIND = "no unit is removed while the primary is unknown";
 
   static ScaleIn decide(ObservedSet view, SetPlan plan) {
     int wanted = plan.spec().units();
@@ -51,7 +50,7 @@ record ScaleIn(
     if (UnitLabels.ordinal(last) < count || going || isNeeded(last, view)) {
       return keep(count, refusal, handingOver);
     }
-    // Its claims must belong to it before it goes, if they are to go with it.
+    // The Unit must own its PVCs before it is deleted, if they are to be deleted with it.
     boolean ready = !deletesClaims(plan) || ownsClaims(last);
     return new ScaleIn(
         count,
@@ -62,9 +61,10 @@ record ScaleIn(
   }
 
   /**
-   * Whether a unit may hold what others lack: one that took writes until a moment ago, above all.
-   * The topology is ready when those that stay do without it; it says itself what is awaited. One
-   * that it still has is not ready to go, whatever it was ready for before.
+   * Whether a unit may have data that the others lack, as a primary that has just stepped down may.
+   * The topology becomes ready when the remaining units no longer need it, and reports what it
+   * waits for. A unit that is still part of the topology can't be removed, even if the topology is
+   * ready.
    */
   private static boolean isNeeded(Unit unit, ObservedSet view) {
     String name = unit.getMetadata().getName();
@@ -80,7 +80,7 @@ record ScaleIn(
     return new ScaleIn(count, Optional.empty(), Optional.empty(), refusal, handingOver);
   }
 
-  /** Whether one of the units that stay can take over. */
+  /** Whether one of the remaining units can take over. */
   private static boolean hasHeir(ObservedSet view, int wanted) {
     String heir = view.successor();
     return view.units().stream()
@@ -88,19 +88,19 @@ record ScaleIn(
         .anyMatch(unit -> unit.getMetadata().getName().equals(heir));
   }
 
-  /** While a topology isn't ready it says itself what is awaited, a switchover for example. */
+  /** A topology that isn't ready reports itself what it waits for, such as a switchover. */
   private static String refusal(ObservedSet view, Unit source) {
     return view.topology().state().filter(state -> !state.ready()).isPresent()
         ? ""
-        : "%s takes the writes, so it is not removed: make another unit the source first"
+        : "%s is the primary, so it is not removed: switch over to another unit first"
             .formatted(source.getMetadata().getName());
   }
 
-  /** What is retained by the set's policy would go with the Pod. */
+  /** Deleting the Pod would delete a volume that the set's policy retains. */
   private static String losing(Unit unit) {
     String name = unit.getMetadata().getName();
-    return "%s is not removed while a volume claim of its is being deleted: ".formatted(name)
-        + "keep the data, then delete Pod "
+    return "%s is not removed while one of its PVCs is being deleted: ".formatted(name)
+        + "save the data, then delete Pod "
         + name;
   }
 

@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The Services of a set. Pure. */
+/** Builds the Services of a set. Pure. */
 final class ServiceObjects {
   private ServiceObjects() {}
 
   /**
-   * All Services that a set is to have.
+   * Returns all desired Services of a set.
    *
-   * @param units its units by name
-   * @param outside where the Services that there are can be reached from outside
+   * @param units the names of its units
+   * @param externalAddresses the external addresses of the existing Services
    */
   static List<Service> services(SetPlan plan, List<String> units, OutsideAddresses outside) {
     var services = new ArrayList<Service>();
@@ -55,8 +55,8 @@ final class ServiceObjects {
   }
 
   /**
-   * Whether a Service is one that {@link #services} may make: those of the topology are the
-   * topology's business.
+   * Whether {@link #services} could have built a Service of this name. The topology manages its
+   * own.
    */
   static boolean isOurs(String set, String service) {
     return service.equals(Names.headlessService(set))
@@ -64,7 +64,7 @@ final class ServiceObjects {
         || Pattern.matches(Pattern.quote(set) + "-\\d+(-relay)?-svc", service);
   }
 
-  /** Names of Pods resolve before they are ready: members of a cluster must find each other. */
+  /** Pod names resolve before the Pods are ready, because cluster members must find each other. */
   private static Service headless(SetPlan plan) {
     return new ServiceBuilder()
         .withMetadata(metadata(plan, Names.headlessService(plan.name())).build())
@@ -98,8 +98,8 @@ final class ServiceObjects {
   }
 
   /**
-   * What the others of the set reach a unit by that tells everybody the numbers of its node ports.
-   * Ports that clients have no business with keep theirs, and are not open to the outside.
+   * Builds the Service through which peers reach a unit that announces its node port numbers. Ports
+   * that aren't for clients keep their numbers, and aren't exposed outside the cluster.
    */
   private static Service relay(SetPlan plan, String unit, Map<String, Integer> numbers) {
     return new ServiceBuilder()

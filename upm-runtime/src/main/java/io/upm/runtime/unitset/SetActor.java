@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what was decided for a UnitSet. The only place that writes; each write is idempotent. */
+/** Carries out a {@link SetDecision}. Each write is idempotent. */
 final class SetActor {
-  /** Field manager of UnitSets' children. */
+  /** The field manager for a UnitSet's children. */
   static final String FIELD_MANAGER = "upm-unitset";
 
   private static final Logger LOG = LoggerFactory.getLogger(SetActor.class);
@@ -42,9 +42,9 @@ final class SetActor {
   }
 
   /**
-   * Acts.
+   * Carries out the decision.
    *
-   * @return one sentence for each thing that was refused
+   * @return a message for each write that was refused
    */
   List<String> act(ObservedSet view, SetDecision decision) {
     var attempts = new Attempts();
@@ -121,7 +121,9 @@ final class SetActor {
     };
   }
 
-  /** In the foreground: the Unit is there until its Pod is gone, and the next one waits for it. */
+  /**
+   * Deletes in the foreground, so the Unit exists until its Pod is gone, and the next one waits.
+   */
   private void remove(Unit unit) {
     LOG.info("removing Unit {}", unit.getMetadata().getName());
     client.resource(unit).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The conditions of a UnitSet. Pure. */
+/** Derives the conditions of a UnitSet. Pure. */
 final class SetConditions {
   static final String READY = ConditionTypes.READY;
   static final String PROGRESSING = ConditionTypes.PROGRESSING;
@@ -29,13 +29,13 @@ final class SetConditions {
 
   private static final String PLUGIN_MISSING = "PluginMissing";
 
-  /** A unit that takes longer to become ready needs somebody to look at it. */
+  /** A unit that takes longer than this to become ready needs attention. */
   static final Duration SLOW = Duration.ofMinutes(5);
 
-  /** Somebody tells when the state is known; this is for the case that it never is. */
+  /** A fallback. Normally the topology triggers a reconciliation once its state is known. */
   private static final Duration BLIND_LOOK = Duration.ofSeconds(10);
 
-  /** Nobody tells a set of new nodes. */
+  /** A new node triggers no reconciliation of a set. */
   private static final Duration NODE_LOOK = Duration.ofMinutes(1);
 
   private final ObservedSet view;
@@ -64,7 +64,7 @@ final class SetConditions {
             engine -> IndependentUnits.warning(view.set(), view.set().getSpec().units(), engine));
   }
 
-  /** Conditions whose changes are worth an Event. */
+  /** Returns the condition types whose transitions are published as Events. */
   static Set<String> told() {
     return Set.of(READY, DEGRADED, VALID);
   }
@@ -107,25 +107,23 @@ final class SetConditions {
     // A restart of the runtime changes no status.
     return wasReady && view.topology().warmingUp()
         ? allReady(units)
-        : Wanted.not(READY, "TopologyForming", "the topology object is being made");
+        : Wanted.not(READY, "TopologyForming", "the topology object is being created");
   }
 
   private Wanted progressing() {
     int wanted = view.set().getSpec().units();
     if (!decision.problems().isEmpty() || !decision.standstill().isEmpty()) {
-      return Wanted.not(PROGRESSING, "Halted", "nothing is changed");
+      return Wanted.not(PROGRESSING, "Halted", "no changes are applied");
     }
     if (view.units().size() < wanted) {
       return Wanted.is(
-          PROGRESSING,
-          "ScalingOut",
-          "%d of %d units are there".formatted(view.units().size(), wanted));
+          PROGRESSING, "ScalingOut", "%d of %d units exist".formatted(view.units().size(), wanted));
     }
     if (view.units().size() > wanted && decision.refusal().isEmpty()) {
       return Wanted.is(
           PROGRESSING,
           "ScalingIn",
-          "%d units are there, %d are wanted".formatted(view.units().size(), wanted));
+          "%d units exist, %d are desired".formatted(view.units().size(), wanted));
     }
     return rolling();
   }
@@ -147,7 +145,7 @@ final class SetConditions {
     if (!roll.now().isEmpty() || !unsettled.isEmpty()) {
       if (UpdateStrategySpec.orDefault(view.set().getSpec().updateStrategy()).onDelete()) {
         return Wanted.is(
-            PROGRESSING, "OnDelete", "changed units wait until their Pods are deleted");
+            PROGRESSING, "OnDelete", "changed units are updated when their Pods are deleted");
       }
       return Wanted.is(
           PROGRESSING,
@@ -155,7 +153,7 @@ final class SetConditions {
           unsettled.stream()
               .findFirst()
               .map(unit -> named(unit) + ": " + UnitState.trouble(unit))
-              .orElse("units are being changed"));
+              .orElse("units are being updated"));
     }
     return Wanted.not(
         PROGRESSING,
@@ -164,12 +162,12 @@ final class SetConditions {
             .flatMap(
                 unit -> UnitState.otherwise(unit).map(why -> named(unit) + ": " + why).stream())
             .findFirst()
-            .orElse("all is as the spec says"));
+            .orElse("all units match the spec"));
   }
 
   private Wanted degraded(List<String> failures) {
     if (!decision.problems().isEmpty()) {
-      return Wanted.is(DEGRADED, problemReason(), "nothing is changed: " + sentences());
+      return Wanted.is(DEGRADED, problemReason(), "no changes are applied: " + sentences());
     }
     if (!failures.isEmpty()) {
       return Wanted.is(DEGRADED, "Failed", String.join(" ", failures));
@@ -188,15 +186,15 @@ final class SetConditions {
             Wanted.is(
                 DEGRADED,
                 "UnitNotReady",
-                "%s is not ready for more than %d minutes: %s%s"
+                "%s has not been ready for more than %d minutes: %s%s"
                     .formatted(
                         named(unit),
                         SLOW.toMinutes(),
                         UnitState.trouble(unit),
                         decision.roll().left().isEmpty()
                             ? ""
-                            : "; the roll-out is halted: reverting the spec heals it")))
-        .orElseGet(() -> Wanted.not(DEGRADED, "Healthy", "no help is needed"));
+                            : "; the rollout is halted: revert the spec to recover")))
+        .orElseGet(() -> Wanted.not(DEGRADED, "Healthy", "no action is needed"));
   }
 
   private Wanted valid() {
@@ -211,10 +209,10 @@ final class SetConditions {
 
   private List<String> validNotes() {
     var notes = new ArrayList<String>();
-    notes.add("the spec can be carried out");
+    notes.add("the spec is valid");
     if (view.references().sharedMissing()) {
       notes.add(
-          "there is no ConfigMap \"%s\", so the engine's own ports are used"
+          "ConfigMap \"%s\" doesn't exist, so the engine's default ports are used"
               .formatted(view.set().getSpec().sharedConfigName()));
     }
     if (!decision.addOns().noMonitoring().isEmpty()) {
@@ -227,8 +225,8 @@ final class SetConditions {
   }
 
   /**
-   * When a unit that isn't ready will have been so for too long, or one that is for long enough;
-   * empty when none is waited for.
+   * Returns the time until a unit has been unready for too long, or ready for long enough. Returns
+   * empty if nothing is waited for.
    */
   static Optional<Duration> nextLook(ObservedSet view) {
     if (view.isBlind()) {
@@ -261,7 +259,7 @@ final class SetConditions {
         .map(Instant::parse);
   }
 
-  /** With no engine at all no other spec would be valid either. */
+  /** If no engine is installed at all, no other spec would be valid either. */
   private String problemReason() {
     return view.engines().types().isEmpty() ? PLUGIN_MISSING : "InvalidSpec";
   }

@@ -10,19 +10,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is to be done for a UnitSet.
+ * What to do for a UnitSet.
  *
- * @param problems why its spec can't be carried out; nothing is made or changed then
- * @param standstill why nothing is changed though the spec is fine; empty when something may be
- * @param services Services as they should be
- * @param surplusServices Services that go
- * @param units Units as they should be
- * @param removed the Unit that goes now
- * @param refusal why a unit isn't removed; empty when nothing is refused
- * @param disruptions what to do about its disruption budget
- * @param addOns what to do about objects that other products work on
+ * @param problems why its spec is invalid; if there are any, nothing is created or changed
+ * @param haltReason why nothing is changed although the spec is valid; empty if changes are
+ *     possible
+ * @param services the desired Services
+ * @param surplusServices the Services to delete
+ * @param units the desired Units
+ * @param removed the Unit to delete now
+ * @param refusal why a unit isn't removed; empty if nothing is refused
+ * @param budgets what to do about its PodDisruptionBudget
+ * @param addOns what to do about its objects for add-ons
  * @param topology what to do about the topology object
- * @param roll how a changed template is rolled out
+ * @param rollout the next step of the rolling update
  */
 public record SetDecision(
     List<Problem> problems,
@@ -44,21 +45,20 @@ public record SetDecision(
     /** Leave it as it is. */
     record Leave() implements TopologyStep {}
 
-    /** Make it or bring it up to date. */
+    /** Create or update it. */
     record Own(io.upm.spi.topology.SetView set) implements TopologyStep {}
 
-    /** Remove it, if this UnitSet made it. */
+    /** Delete it, if this UnitSet created it. */
     record Disown() implements TopologyStep {}
   }
 
-  /** Name of the unit that takes no more writes before it is restarted or removed. */
+  /** Returns the primary, if it has to be switched over before it is restarted or removed. */
   Optional<String> handingOver() {
     return topology instanceof TopologyStep.Own own ? own.set().restarting() : Optional.empty();
   }
 
   /**
-   * Whether the unit that takes writes is to change or to go, now or later, so that it matters who
-   * can take over from it.
+   * Whether the primary is to be updated or removed, now or later, so that it needs a successor.
    */
   boolean asksForSuccessor(ObservedSet view) {
     boolean ready = view.topology().state().filter(TopologyState::ready).isPresent();
@@ -79,7 +79,7 @@ public record SetDecision(
     return UnitLabels.ordinal(unit) >= view.set().getSpec().units();
   }
 
-  /** Nothing is done. */
+  /** Returns a decision that changes nothing. */
   static SetDecision nothing(List<Problem> problems, String standstill) {
     return new SetDecision(
         problems,

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a UnitSet that could not be looked at because its plugin failed: as it was, with
- * the plugin and what it did. Pure.
+ * Derives the status of a UnitSet whose reconciliation failed in its plugin: the previous status,
+ * with the plugin's id and its fault. Pure.
  */
 final class SetFault {
   private SetFault() {}
 
-  /** The status; empty when something else failed. */
+  /** Returns the status, or empty if the failure isn't a plugin fault. */
   static Optional<UnitSetStatus> status(UnitSet set, Throwable failure, Instant now) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof PluginFault fault) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a decision about a UnitSet depends on, from caches where there are any. */
+/** Reads the inputs of a decision about a UnitSet, from informer caches where possible. */
 final class SetObserver {
   private static final Duration WARM_UP = Duration.ofSeconds(30);
 
@@ -78,8 +78,8 @@ final class SetObserver {
   }
 
   /**
-   * The same, with the unit that can take over from the one that takes writes. That is the plugin's
-   * knowledge, and only asked for when a decision depends on it.
+   * Adds the unit that can take over from the primary. This calls the plugin, so it is only done
+   * when a decision depends on it.
    */
   ObservedSet withSuccessor(ObservedSet view) {
     UnitSet set = view.set();
@@ -91,7 +91,7 @@ final class SetObserver {
             view.source()));
   }
 
-  /** When the first UnitSet was looked at, which is when this process became the leader. */
+  /** The first reconciliation of any UnitSet happens when this process becomes the leader. */
   private Instant began(Instant now) {
     began.compareAndSet(null, now);
     Instant first = began.get();

@@ -19,14 +19,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A UnitSet whose spec can be carried out, with what it is carried out by.
+ * A valid UnitSet, with everything that is needed to build its children.
  *
  * @param set the UnitSet
  * @param engine its engine
- * @param version its version, which the engine serves
- * @param shared port numbers of the shared configuration by name
- * @param hosts labels by which the scheduler finds nodes, by the nodes' names
- * @param conventions what holds without the spec saying so
+ * @param version its engine version, which the plugin supports
+ * @param sharedPorts the port numbers from the shared configuration, by name
+ * @param hosts the hostname labels of nodes, by node name
+ * @param legacyLabels what the manifest implies outside its spec
  */
 public record SetPlan(
     UnitSet set,
@@ -36,7 +36,7 @@ public record SetPlan(
     Map<String, String> hosts,
     Conventions conventions) {
 
-  /** Where nodes are found by their names. */
+  /** Creates a plan in which each node's hostname label equals its name. */
   public SetPlan(
       UnitSet set, Engine engine, EngineVersion version, SortedMap<String, Integer> shared) {
     this(set, engine, version, shared, Map.of(), Conventions.NONE);
@@ -50,7 +50,7 @@ public record SetPlan(
     return new SetPlan(set, engine, version, shared, hosts, others);
   }
 
-  /** The Secret with the passwords; null for none. */
+  /** Returns the Secret with the passwords, or null if there is none. */
   @Nullable SecretSpec secret() {
     return conventions.secret(spec().secret());
   }
@@ -67,7 +67,7 @@ public record SetPlan(
     return set.getSpec();
   }
 
-  /** Ports of the engine with the numbers that hold here. */
+  /** Returns the engine's ports, with the numbers from the shared configuration. */
   List<Port> ports() {
     return engine.descriptor().ports().stream()
         .map(port ->
@@ -75,17 +75,17 @@ public record SetPlan(
         .toList();
   }
 
-  /** Image of the version. */
+  /** Returns the image for the version. */
   String image() {
     return engine.image(imageVersion());
   }
 
-  /** The same as earlier builds named it. */
+  /** Returns the same image under the name that release 0.1.0 used. */
   String formerImage() {
     return engine.formerImage(imageVersion());
   }
 
-  /** An edition is part of it, unless it is the plain one or has images of its own. */
+  /** The edition is part of the tag, unless it is the community edition or has its own images. */
   private EngineVersion imageVersion() {
     String edition = spec().edition();
     return edition == null
@@ -96,7 +96,7 @@ public record SetPlan(
         : new EngineVersion(version.numbers(), version.suffix() + "-" + edition);
   }
 
-  /** Node that a unit is pinned to; null for any. */
+  /** Returns the node that a unit is pinned to, or null. */
   @Nullable String node(String unit) {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     return annotations == null
@@ -104,13 +104,13 @@ public record SetPlan(
         : PlacementRules.nodes(annotations.get(Names.ANNOTATION_NODE_MAP)).get(unit);
   }
 
-  /** Label of the node that a unit is pinned to; null for any. */
+  /** Returns the hostname label of the node that a unit is pinned to, or null. */
   @Nullable String host(String unit) {
     String node = node(unit);
     return node == null ? null : hosts.getOrDefault(node, node);
   }
 
-  /** Names of the units that hold the same data as one of them. */
+  /** Returns the names of the other units that hold the same data as this one. */
   List<String> copies(String unit) {
     SetTopologySpec topology = spec().topology();
     if (topology == null) {
@@ -123,7 +123,7 @@ public record SetPlan(
         .toList();
   }
 
-  /** Whether units need a Service inside Kubernetes that has the numbers of their node ports. */
+  /** Whether each unit needs an internal Service whose ports have the numbers of its node ports. */
   boolean relays() {
     ServiceSpec own = spec().unitService();
     SetTopologySpec topology = spec().topology();
@@ -133,22 +133,22 @@ public record SetPlan(
         && engine.announcesOnePort(topology.mode());
   }
 
-  /** When a restart was asked for last; null for never. */
+  /** Returns when a restart was last requested, or null if never. */
   @Nullable String restart() {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     return annotations == null ? null : annotations.get(Names.ANNOTATION_RESTART);
   }
 
-  /** Secret with a unit's own certificate, which cert-manager writes; null when it has none. */
+  /** Returns the Secret that cert-manager writes for a unit, or null if it has none. */
   @Nullable String certificateSecret(String unit) {
     return spec().certificateProfile() == null ? null : Names.certificateSecret(unit);
   }
 
   /**
-   * Hash of everything in the UnitSet that a unit's Pod is made from. A unit with another hash has
-   * an older template; a unit with the same keeps the template it has, whatever version of the
-   * runtime or the plugin made it. Nothing that is not set takes part, so that new fields change no
-   * hash.
+   * Returns the hash of everything in the UnitSet that a unit's Pod is built from. A unit with
+   * another hash is outdated. A unit with the same hash keeps its template, whichever version of
+   * the runtime or plugin built it. Unset fields are left out, so that adding a field to the CRD
+   * changes no hash.
    */
   String inputsHash(String unit) {
     UnitSetSpec spec = spec();

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads what the spec of a UnitSet refers to. */
+/** Reads the Secrets, ConfigMap and nodes that a UnitSet's spec refers to. */
 public final class SetReferences {
   private final KubernetesClient client;
   private final SecretKeys secretKeys;
@@ -43,7 +43,7 @@ public final class SetReferences {
     this.hosts = new HostLabels(client);
   }
 
-  /** What is there of it now. */
+  /** Reads the current state of the referenced objects. */
   public ObservedSet.References read(UnitSet set) {
     String namespace = set.getMetadata().getNamespace();
     var secrets = new TreeMap<String, Set<String>>();

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The status of a UnitSet. Pure. */
+/** Derives the status of a UnitSet. Pure. */
 final class SetReport {
   private final ObservedSet view;
   private final SetDecision decision;
@@ -37,9 +37,9 @@ final class SetReport {
   }
 
   /**
-   * What is told about a UnitSet.
+   * Returns the UnitSet's status.
    *
-   * @param failures what could not be done, one sentence each
+   * @param failures a message for each write that was refused
    */
   static UnitSetStatus status(ObservedSet view, SetDecision decision, List<String> failures) {
     return new SetReport(view, decision).status(failures);
@@ -68,7 +68,7 @@ final class SetReport {
             view.now()));
   }
 
-  /** Units that get a new template now, and those that got one and aren't ready with it yet. */
+  /** Lists the units that get a new template now, or whose Pod isn't updated to it yet. */
   private String inUpdate() {
     String names =
         view.units().stream()
@@ -85,7 +85,7 @@ final class SetReport {
     return chosen || (replacing && hadPod(unit));
   }
 
-  /** A unit without a node never had a Pod: it is being made, not changed. */
+  /** A unit without a node never had a Pod, so it is being created and not updated. */
   private static boolean hadPod(Unit unit) {
     return unit.getStatus().nodeName() != null;
   }

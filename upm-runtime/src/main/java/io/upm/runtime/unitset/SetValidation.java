@@ -22,16 +22,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Judges a UnitSet: the rules first, then whether the engine can be configured. Pure. */
+/**
+ * Validates a UnitSet: first against the rules, then whether its engine can be configured. Pure.
+ */
 public final class SetValidation {
   private SetValidation() {}
 
-  /** A UnitSet that can be carried out, or what is wrong with it. */
+  /** A valid UnitSet, or its problems. */
   public sealed interface Verdict {
-    /** It can be carried out. */
+    /** The set is valid. */
     record Fine(SetPlan plan) implements Verdict {}
 
-    /** It can't. */
+    /** The set is invalid. */
     record Wrong(List<Problem> problems) implements Verdict {}
   }
 
@@ -39,7 +41,7 @@ public final class SetValidation {
       UnitSet set, SetSubject subject, SortedMap<String, Integer> sharedPorts) {
     List<Problem> problems = SetRules.check(subject);
     Optional<SetSubject.Served> served = subject.served();
-    // A parameter that is refused keeps nobody from being told of the next one.
+    // Continue without the invalid parameters, so that problems of the others are reported too.
     Optional<SortedMap<String, JsonNode>> parameters =
         ParameterValues.without(problems, subject.spec().parameters());
     if (served.isEmpty() || parameters.isEmpty()) {
@@ -53,7 +55,7 @@ public final class SetValidation {
     return all.isEmpty() ? new Verdict.Fine(plan) : new Verdict.Wrong(all);
   }
 
-  /** What the engine allows in a valid set, but warns about. */
+  /** Returns the engine's warnings about a valid set. */
   public static List<String> warnings(SetPlan plan) {
     UnitSetSpec spec = plan.set().getSpec();
     long volumeBytes =

@@ -39,7 +39,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The Pod template of a set's unit: what a user would write by hand. Pure. */
+/**
+ * Builds the Pod template for a set's unit, as a user would write it for a standalone Unit. Pure.
+ */
 final class Templates {
   private Templates() {}
 
@@ -61,8 +63,8 @@ final class Templates {
   }
 
   /**
-   * The template that a unit gets in place of another one. Where its Pod can take the change while
-   * it runs, image and node are named as they were: another name would be another Pod.
+   * Returns the template that replaces a unit's current one. If the Pod can be resized in place,
+   * the image and node keep their old names, because another name would replace the Pod.
    */
   static PodTemplate next(SetPlan plan, String unit, PodTemplate live) {
     String engine = plan.spec().type();
@@ -86,8 +88,8 @@ final class Templates {
   }
 
   /**
-   * The template that a unit keeps. Only one whose Pod waits for a node that goes by another label
-   * than its name is told the label.
+   * Returns the template for a unit that isn't updated. It changes only if the Pod is waiting for a
+   * pinned node whose hostname label differs from its name.
    */
   static PodTemplate kept(SetPlan plan, Unit live) {
     PodTemplate template = live.getSpec().template();
@@ -107,7 +109,7 @@ final class Templates {
             .build());
   }
 
-  /** What replaces a Pod that would else be the same. */
+  /** Returns the annotations that force a Pod to be replaced when nothing else has changed. */
   private static SortedMap<String, String> annotations(SetPlan plan) {
     var annotations = new TreeMap<String, String>();
     String restart = plan.restart();
@@ -164,7 +166,7 @@ final class Templates {
         .toList();
   }
 
-  /** What isn't given is in no template, so that Pods of before stay. */
+  /** An unset value is left out of the template, so that existing Pods aren't replaced. */
   private static @Nullable String given(@Nullable String name) {
     return name == null || name.isEmpty() ? null : name;
   }

@@ -26,15 +26,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the units of a set have already, and its spec can't take from them: volumes, data and votes.
- * What was only asked for binds nobody, so a mistake can be corrected.
+ * Reads what a set's units already have, and what a spec change therefore can't take back: volumes,
+ * data and quorum votes. A setting that hasn't taken effect isn't binding, so a mistake can still
+ * be corrected.
  */
 public final class UnitHoldings {
   private static final Logger LOG = LoggerFactory.getLogger(UnitHoldings.class);
 
   private UnitHoldings() {}
 
-  /** Those of a set; none when they can't be read: the reconciler judges the set again. */
+  /**
+   * Reads a set's state. A failure is tolerated, because the reconciler validates the set again.
+   */
   public static Surroundings read(KubernetesClient client, SetRef set) {
     try {
       return of(
@@ -52,9 +55,9 @@ public final class UnitHoldings {
   }
 
   /**
-   * Those of these units.
+   * Collects the state of the given units.
    *
-   * @param secrets as {@link Surroundings} has them
+   * @param secrets see {@link Surroundings}
    */
   static Surroundings of(List<Unit> units, Optional<Map<String, Set<String>>> secrets) {
     var volumes = new TreeMap<String, HeldVolume>();
@@ -69,7 +72,7 @@ public final class UnitHoldings {
         secrets, volumes, data(units), versions(units), modes(units), preparedFor(units));
   }
 
-  /** The one that takes writes speaks for its topology; without one, each has data of its own. */
+  /** With a topology, the primary's value counts. Without one, each unit has its own data. */
   private static String preparedFor(List<Unit> units) {
     boolean shared = !modes(units).isEmpty();
     Set<String> said =
@@ -81,7 +84,7 @@ public final class UnitHoldings {
     return said.size() == 1 ? said.iterator().next() : "";
   }
 
-  /** Also of those that don't serve, or are being deleted: they may have a vote all the same. */
+  /** Includes units that are unready or terminating, because they may still have a quorum vote. */
   private static List<String> modes(List<Unit> units) {
     return units.stream()
         .filter(unit -> Conventions.had(unit).isEmpty())
@@ -89,7 +92,7 @@ public final class UnitHoldings {
         .toList();
   }
 
-  /** Empty while the claim has no volume; a unit that serves has its volumes. */
+  /** Returns empty while the PVC is unbound. A ready unit always has its volumes. */
   private static Optional<HeldVolume> held(Unit unit, VolumeClaimTemplate template) {
     String name = Names.claim(unit.getMetadata().getName(), template.metadata().name());
     Optional<ClaimStatus> claim =
@@ -113,7 +116,9 @@ public final class UnitHoldings {
                 Objects.requireNonNullElse(template.spec().getStorageClassName(), "")));
   }
 
-  /** One that is to grow has what it had; one that was rounded up is as large as was asked for. */
+  /**
+   * Returns the smaller of request and capacity, for volumes that are expanding or were rounded up.
+   */
   private static String size(Quantity wanted, Optional<ClaimStatus> claim) {
     String asked = Sizes.text(wanted);
     return claim
@@ -131,14 +136,15 @@ public final class UnitHoldings {
     return Sizes.parse(size).orElse(BigDecimal.ZERO);
   }
 
-  /** Units that serve, which proves that they have data. */
+  /** Returns the ready units, which are known to have data. */
   private static Stream<Unit> serving(List<Unit> units) {
     return units.stream().filter(UnitState::isReady);
   }
 
   /**
-   * What binds the parameters of those that serve. Of one that refuses what it was given last only
-   * its agent knows, and whoever takes that back must be able to.
+   * Returns the parameters that the data of ready units depends on. A unit that refuses its latest
+   * configuration is left out: only its agent knows what is in effect, and the user must be able to
+   * revert the change.
    */
   private static List<UnitData> data(List<Unit> units) {
     return serving(units)

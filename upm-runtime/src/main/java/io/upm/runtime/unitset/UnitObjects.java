@@ -26,23 +26,22 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** The Units of a set. Pure. */
+/** Builds the Units of a set. Pure. */
 public final class UnitObjects {
   private UnitObjects() {}
 
   /**
-   * How a Unit is to be written.
+   * The inputs for building one Unit.
    *
-   * @param ordinal its number
-   * @param count units that the set is to have
-   * @param live the Unit as it is; null when there is none
-   * @param update whether it gets the template that the spec asks for now; a Unit that isn't there
-   *     gets it anyway
-   * @param condemned whether it is about to be removed
+   * @param ordinal its ordinal
+   * @param count the desired number of units in the set
+   * @param live the existing Unit, or null
+   * @param update whether it gets the current template; a new Unit always does
+   * @param leaving whether it is about to be removed
    */
   record Wish(int ordinal, int count, @Nullable Unit live, boolean update, boolean condemned) {}
 
-  /** The Unit as a new one of that ordinal would be. */
+  /** Builds a Unit as it would be created. */
   public static Unit fresh(SetPlan plan, int ordinal) {
     return unit(
         plan, new Wish(ordinal, plan.spec().units(), null, true, false), plan.spec().restoreFrom());
@@ -85,12 +84,12 @@ public final class UnitObjects {
     return unit;
   }
 
-  /** Hash of what a Unit's template was made from. */
+  /** Returns the hash of the inputs that a Unit's template was built from. */
   static String inputs(Unit unit) {
     return annotation(unit, Names.ANNOTATION_INPUTS);
   }
 
-  /** Engine version of a Unit's template. */
+  /** Returns the engine version of a Unit's template. */
   static String version(Unit unit) {
     return annotation(unit, Names.ANNOTATION_ENGINE_VERSION);
   }
@@ -101,10 +100,10 @@ public final class UnitObjects {
   }
 
   /**
-   * Labels and annotations.
+   * Builds the labels and annotations.
    *
-   * @param keeps the live Unit when it keeps its template, so that what is said about the template
-   *     stays; else null
+   * @param keepsTemplate the live Unit if it keeps its template, and so the annotations about it;
+   *     otherwise null
    */
   private static ObjectMeta metadata(
       SetPlan plan, Wish wish, String name, @Nullable Unit keeps, String hash) {
@@ -168,7 +167,7 @@ public final class UnitObjects {
     return topology == null ? plan.conventions().mode().orElse(null) : topology.mode();
   }
 
-  /** A Unit of an older version keeps its parameters: they were checked against that version. */
+  /** A Unit with an older version keeps its parameters, which were validated for that version. */
   private static Map<String, JsonNode> parameters(SetPlan plan, @Nullable Unit older) {
     return older == null || version(older).equals(plan.version().toString())
         ? plan.spec().parameters()
@@ -192,8 +191,8 @@ public final class UnitObjects {
   }
 
   /**
-   * A Unit whose Pod still has an older template because of OnDelete keeps that policy until it is
-   * its turn, or a change of strategy would replace all Pods at once.
+   * A Unit whose Pod is outdated because of OnDelete keeps that policy until the rollout reaches
+   * it. Otherwise a change of strategy would replace all Pods at once.
    */
   private static UnitSpec.PodUpdate update(SetPlan plan, Wish wish) {
     if (UpdateStrategySpec.orDefault(plan.spec().updateStrategy()).onDelete()) {

@@ -46,7 +46,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Brings one UnitSet to what its spec says. */
+/**
+ * Reconciles a UnitSet: its Units, Services, PodDisruptionBudget, topology object and proxy.
+ *
+ * <p>{@link SetObserver} reads the state, {@link DecideUnitSet} decides without I/O, {@link
+ * SetActor} writes, and {@link SetReport} derives the status. The decision is repeated with more
+ * inputs if the primary needs a successor, or if other sets of the same cluster hold units back.
+ * Sets of the legacy operator are left alone.
+ */
 @ControllerConfiguration(
     name = "unitset",
     fieldManager = SetActor.FIELD_MANAGER,
@@ -54,10 +61,10 @@ import org.jspecify.annotations.Nullable;
 public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** A Secret that was missing is nobody's event. */
+  /** Secrets aren't watched, so a missing one is polled for. */
   private static final Duration SECRET_RETRY = Duration.ofSeconds(5);
 
-  /** The deletion of a proxy is no event for its database. */
+  /** The deletion of a proxy triggers no reconciliation of its database. */
   private static final Duration PROXY_CHECK = Duration.ofSeconds(30);
 
   private final SetObserver observer;
@@ -100,7 +107,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     this.events = environment.events();
   }
 
-  /** How many UnitSets are Ready, and how many are not. */
+  /** Counts the UnitSets that are ready and those that aren't. */
   public Map<Boolean, Long> readiness() {
     var readiness = new TreeMap<>(Map.of(true, 0L, false, 0L));
     IndexerResourceCache<UnitSet> cache = sets;
@@ -110,7 +117,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     return readiness;
   }
 
-  /** What the UnitSets ask of plugins. */
+  /** Returns the engine, version and plugin version that each UnitSet uses. */
   public List<UnitSetUse> uses() {
     IndexerResourceCache<UnitSet> cache = sets;
     return cache == null
@@ -128,7 +135,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
             .toList();
   }
 
-  /** Labels of a UnitSet; empty for one that isn't there, or names the version of its plugin. */
+  /** Returns a UnitSet's labels, or empty if it doesn't exist or pins its plugin version. */
   public Optional<Map<String, String>> labels(SetRef set) {
     IndexerResourceCache<UnitSet> cache = sets;
     return cache == null
@@ -181,7 +188,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     return metrics.reconciliation("UnitSet", () -> Guard.contain(set, () -> look(set, context)));
   }
 
-  /** To be called before the informers stop: nothing is seen in them then, though it is there. */
+  /** Must be called before the informers stop, because existing objects then seem to be missing. */
   public void stop() {
     stopping = true;
   }

@@ -11,14 +11,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a Unit's status says to its set. */
+/** Interprets a Unit's status for its set. */
 final class UnitState {
-  /** Reason of a configuration that an engine or its data refuse. */
+  /** The reason for a configuration that the engine refuses, or that doesn't fit its data. */
   static final String REFUSED = "Refused";
 
   private UnitState() {}
 
-  /** Whether its status is about its spec as it stands. */
+  /** Whether the status describes the current generation of the spec. */
   static boolean isObserved(Unit unit) {
     return unit.getStatus() != null
         && Objects.equals(
@@ -29,7 +29,9 @@ final class UnitState {
     return unit.getStatus() != null && unit.getStatus().phase() == UnitStatus.Phase.READY;
   }
 
-  /** Whether its Pod found a node; of one that waits, the name is that of the node before. */
+  /**
+   * Whether the Pod is scheduled. The node name of a pending Unit may be that of its previous Pod.
+   */
   static boolean hasNode(Unit unit) {
     UnitStatus status = unit.getStatus();
     if (status == null || status.phase() == null) {
@@ -39,47 +41,49 @@ final class UnitState {
         || (status.nodeName() != null && status.hostIP() != null);
   }
 
-  /** Version that its data were made ready for. */
+  /** Returns the engine version that the Unit's data was prepared for. */
   static Optional<String> preparedFor(Unit unit) {
     return Optional.ofNullable(unit.getStatus()).map(UnitStatus::preparedFor);
   }
 
-  /** Whether its Pod is as its template says. */
+  /** Whether the Pod matches the Unit's template. */
   static boolean isUpdated(Unit unit) {
     return isObserved(unit)
         && Conditions.isTrue(unit.getStatus().conditions(), ConditionTypes.UPDATED);
   }
 
-  /** Whether a volume claim of its is being deleted, and goes when its Pod does. */
+  /** Whether one of the Unit's PVCs is being deleted, and would be gone with its Pod. */
   static boolean losesVolume(Unit unit) {
     return unit.getMetadata().getDeletionTimestamp() == null
         && unit.getStatus() != null
         && Conditions.find(unit.getStatus().conditions(), ConditionTypes.VOLUMES_KEPT).isPresent();
   }
 
-  /** Whether it has become what it should be: ready, or stopped because its spec says so. */
+  /** Whether the Unit is updated, and is either ready or stopped by its spec. */
   static boolean isSettled(Unit unit) {
     return isUpdated(unit) && (isReady(unit) || !unit.getSpec().running());
   }
 
-  /** Whether its engine has to be started again before all of its parameters are in force. */
+  /** Whether the engine needs a restart before all its parameters are in effect. */
   static boolean needsRestart(Unit unit) {
     return config(unit).filter(Reasons.RESTART_NEEDED::equals).isPresent();
   }
 
-  /** Whether its engine has its configuration, and what somebody changed in it is all there is. */
+  /**
+   * Whether the configuration was applied, even if someone has changed the engine's settings since.
+   */
   static boolean hasConfig(Unit unit) {
     return config(unit)
         .filter(reason -> reason.equals(Reasons.APPLIED) || reason.equals(Reasons.DRIFTED))
         .isPresent();
   }
 
-  /** Whether its engine goes on with former parameters, as those that it was given don't fit. */
+  /** Whether the engine keeps its previous parameters, because it refused the new ones. */
   static boolean refusesConfig(Unit unit) {
     return config(unit).filter(REFUSED::equals).isPresent();
   }
 
-  /** How its engine is configured otherwise than its spec says; empty when that merely comes. */
+  /** Returns how the configuration differs from the spec, or empty if it is just being applied. */
   static Optional<String> otherwise(Unit unit) {
     return config(unit).filter(reason -> !reason.equals(Reasons.HANDING_OVER)).isPresent()
         ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED)
@@ -89,7 +93,7 @@ final class UnitState {
         : Optional.empty();
   }
 
-  /** Reason of the condition about its configuration, when that is about its spec as it stands. */
+  /** Returns the reason of {@code ConfigApplied}, if the status describes the current spec. */
   private static Optional<String> config(Unit unit) {
     return isObserved(unit)
         ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED)
@@ -98,8 +102,9 @@ final class UnitState {
   }
 
   /**
-   * When it will have been ready for some time with the Pod that it has; empty while it isn't
-   * ready. Times in conditions are whole seconds, so it is a second later at most, never earlier.
+   * Returns when the Unit will have been ready with its current Pod for the given time, or empty if
+   * it isn't ready. Condition times are whole seconds, so the result is up to a second late, and
+   * never early.
    */
   static Optional<Instant> lasting(Unit unit, Duration time) {
     if (!isReady(unit) || time.isZero()) {
@@ -113,17 +118,16 @@ final class UnitState {
         .map(since -> since.plus(time).plusSeconds(1));
   }
 
-  /** Whether it has been ready for some time, or isn't to be ready at all. */
+  /** Whether the Unit has been ready for the given time. Also true if it isn't ready at all. */
   static boolean hasLasted(Unit unit, Duration time, Instant now) {
     return lasting(unit, time).map(then -> !now.isBefore(then)).orElse(true);
   }
 
-  /** Why it is not ready. */
   static String trouble(Unit unit) {
     return unit.getStatus() == null
-        ? "it is new"
+        ? "it was just created"
         : Conditions.find(unit.getStatus().conditions(), ConditionTypes.READY)
             .map(condition -> condition.getMessage())
-            .orElse("it is new");
+            .orElse("it was just created");
   }
 }

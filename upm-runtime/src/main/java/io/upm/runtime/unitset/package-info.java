@@ -1,5 +1,5 @@
 /**
- * One UnitSet: its Units, Services and topology object.
+ * Reconciles UnitSets: their Units, Services and topology object.
  *
  * <pre>observe (I/O) → decide (pure) → act (I/O, idempotent) → report (pure)</pre>
  */

@@ -54,7 +54,10 @@ class TermTest {
     FutureTask<Boolean> write = waiting(term::await);
     term.leave();
 
-    assertThat(write).failsWithin(SOON).withThrowableThat().withMessageContaining("leads no more");
+    assertThat(write)
+        .failsWithin(SOON)
+        .withThrowableThat()
+        .withMessageContaining("is no longer the leader");
   }
 
   @Test
@@ -65,7 +68,7 @@ class TermTest {
       pass(Duration.ofMillis(4001));
     }
 
-    assertThat(ends).singleElement().asString().contains("a step is under way");
+    assertThat(ends).singleElement().asString().contains("a step is running");
     assertThat(term.leads()).isFalse();
   }
 
@@ -81,8 +84,11 @@ class TermTest {
     pass(Duration.ofHours(1));
 
     assertThat(ends).hasSize(1);
-    assertThat(write).failsWithin(SOON).withThrowableThat().withMessageContaining("leads no more");
-    assertThatThrownBy(term::step).hasMessageContaining("leads no more");
+    assertThat(write)
+        .failsWithin(SOON)
+        .withThrowableThat()
+        .withMessageContaining("is no longer the leader");
+    assertThatThrownBy(term::step).hasMessageContaining("is no longer the leader");
   }
 
   @Test

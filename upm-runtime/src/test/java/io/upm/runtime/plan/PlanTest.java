@@ -55,7 +55,7 @@ class PlanTest {
     assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/units=2").units().getLast().fate())
         .isEqualTo(Fate.REMOVED);
     assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/pause=true", "spec/units=9").notes())
-        .containsExactly("nothing is done: spec.pause is true: set it to false to go on");
+        .containsExactly("nothing is done: spec.pause is true: set it to false to resume");
     assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/version='9.9'").problems()).hasSize(1);
   }
 

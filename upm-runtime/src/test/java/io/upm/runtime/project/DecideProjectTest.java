@@ -68,7 +68,7 @@ class DecideProjectTest {
   void makesAKeyOnceForANamespace() {
     project.setStatus(told("uid-1"));
     assertThat(decide().makesKey()).isFalse();
-    assertThat(decide().trouble()).contains("is gone: restore it");
+    assertThat(decide().trouble()).contains("was deleted: restore it");
 
     project.setStatus(told("uid-of-a-namespace-before"));
     assertThat(decide().makesKey()).isTrue();
@@ -153,8 +153,7 @@ class DecideProjectTest {
     ProjectStatus status = ProjectReport.status(view(), decide(), List.of());
 
     assertThat(status.key()).isEqualTo(new ProjectStatus.KeyStatus("aes-secret-key", "uid-1"));
-    assertThat(status.conditions().getFirst().getMessage())
-        .isEqualTo("namespace team-a has all it needs");
+    assertThat(status.conditions().getFirst().getMessage()).isEqualTo("namespace team-a is ready");
   }
 
   private ProjectView view() {

@@ -71,7 +71,7 @@ final class ChronicleTest {
     chronicle.over("db-0", after(20));
 
     assertThat(chronicle.spec().result()).isEqualTo(Result.DONE);
-    assertThat(chronicle.spec().message()).isEqualTo("db-0 takes writes");
+    assertThat(chronicle.spec().message()).isEqualTo("db-0 is the primary");
   }
 
   @Test
@@ -81,7 +81,7 @@ final class ChronicleTest {
 
     assertThat(chronicle.spec().result()).isEqualTo(Result.ABANDONED);
     assertThat(chronicle.spec().message())
-        .isEqualTo("db-0 takes writes again: db-1 can't be reached");
+        .isEqualTo("db-0 is the primary again: db-1 can't be reached");
     assertThat(Chronicle.resume(chronicle.spec()).spec().steps())
         .isEqualTo(chronicle.spec().steps());
   }

@@ -48,8 +48,8 @@ class DecideEvictionTest {
     assertThat(putOff.deadline()).isEqualTo(DEADLINE);
     assertThat(putOff.why())
         .isEqualTo(
-            "Pair db: db-0 takes the writes; db-1 is to take them before. It is evicted by"
-                + " 2026-12-24T10:32:10Z at the latest");
+            "Pair db: db-0 is the primary; switching over to db-1 first. The eviction"
+                + " is allowed from 2026-12-24T10:32:10Z at the latest");
     assertThat(preferred(putOff)).contains("db-1");
   }
 
@@ -62,7 +62,7 @@ class DecideEvictionTest {
             "spec/source/name=db-2", "spec/replica=[{name: db-0, host: a}, {name: db-1, host: b}]");
 
     assertThat(putOff.spec()).isEmpty();
-    assertThat(putOff.why()).contains("db-2 is to take them before");
+    assertThat(putOff.why()).contains("switching over to db-2 first");
     assertThat(putOff.deadline()).isEqualTo(DEADLINE.minusSeconds(5));
   }
 
@@ -78,7 +78,7 @@ class DecideEvictionTest {
     pod = evicted("db-1", Optional.empty());
 
     assertThat(DecideEviction.concerns(object(UNDER_WAY), "db-1")).isTrue();
-    assertThat(putOff(UNDER_WAY).why()).contains("db-1 is about to take the writes");
+    assertThat(putOff(UNDER_WAY).why()).contains("db-1 is about to become the primary");
     assertThat(putOff(UNDER_WAY).spec()).isEmpty();
   }
 
@@ -99,7 +99,7 @@ class DecideEvictionTest {
     others.set(1, unit("db-2", true, true, Optional.of(NOW.plusSeconds(1))));
 
     assertThat(putOff().spec()).isEmpty();
-    assertThat(putOff().why()).contains("no other unit can take them yet");
+    assertThat(putOff().why()).contains("no other unit can take over yet");
   }
 
   @Test
@@ -108,7 +108,7 @@ class DecideEvictionTest {
         putOff("status/topology/db-1/ready=false", "status/topology/db-2/ready=false");
 
     assertThat(putOff.spec()).isEmpty();
-    assertThat(putOff.why()).contains("no other unit can take them yet");
+    assertThat(putOff.why()).contains("no other unit can take over yet");
   }
 
   @Test
@@ -117,7 +117,7 @@ class DecideEvictionTest {
         putOff("metadata/annotations={compose-operator/skip-reconcile: 'true'}");
 
     assertThat(putOff.spec()).isEmpty();
-    assertThat(putOff.why()).contains("while there is the annotation compose-operator/skip");
+    assertThat(putOff.why()).contains("and the annotation compose-operator/skip");
   }
 
   @ParameterizedTest

@@ -88,7 +88,7 @@ final class EvictionsIT extends TopologyScene {
     own();
     awaitSource("demo-0");
 
-    assertThat(evict("demo-0")).contains("429", "demo-1 is to take them before");
+    assertThat(evict("demo-0")).contains("429", "switching over to demo-1 first");
     await().until(() -> evict("demo-0").equals(ALLOWED));
 
     assertThat(status("demo").path("source").asText()).isEqualTo("demo-1");
@@ -128,7 +128,7 @@ final class EvictionsIT extends TopologyScene {
     Resource<Node> node = nodeOf("demo-0");
 
     cordon(node, true);
-    assertThat(evict("demo-0")).contains("429", "demo-0 takes the writes");
+    assertThat(evict("demo-0")).contains("429", "demo-0 is the primary");
     cordon(node, false);
 
     assertThat(evict("demo-0")).isEqualTo(ALLOWED);

@@ -61,17 +61,16 @@ final class NodeCallsTest {
   void saysHowFarItIsAndWhatToDoAboutOneThatFailed() {
     GrpcCall call = calls(3).call(REBUILD, "toy");
     assertThat(NodeCalls.underWay(List.of(call), NOW).orElseThrow().unblock())
-        .isEqualTo("nothing to do: it is about to begin");
+        .isEqualTo("wait: the call is about to start");
 
     call.setStatus(status(Phase.RUNNING, null, 43, "copies"));
     assertThat(NodeCalls.awaited(call, NOW).predicate())
-        .isEqualTo("fill of db-1 has ended, which GrpcCall db-1-rebuild-3-0123abcd does");
-    assertThat(NodeCalls.awaited(call, NOW).unblock())
-        .isEqualTo("nothing to do: 40 % are done; copies");
+        .isEqualTo("fill of db-1 has finished (GrpcCall db-1-rebuild-3-0123abcd)");
+    assertThat(NodeCalls.awaited(call, NOW).unblock()).isEqualTo("wait: 40 % done; copies");
 
     call.setStatus(status(Phase.FAILED, Result.FAILED, 43, "no room"));
     assertThat(NodeCalls.awaited(call, NOW).predicate())
-        .isEqualTo("GrpcCall db-1-rebuild-3-0123abcd is deleted by you: it failed: no room");
+        .isEqualTo("you delete GrpcCall db-1-rebuild-3-0123abcd, which failed: no room");
     assertThat(NodeCalls.awaited(call, NOW).unblock())
         .endsWith("kubectl delete grpccall db-1-rebuild-3-0123abcd");
     assertThat(NodeCalls.underWay(List.of(call), NOW)).isEmpty();
@@ -105,13 +104,14 @@ final class NodeCallsTest {
         .satisfies(awaited -> {
           assertThat(awaited.predicate())
               .isEqualTo(
-                  "what fill of db-1 did is seen, which GrpcCall db-1-rebuild-3-0123abcd has done");
+                  "the effect of fill of db-1 is visible (GrpcCall db-1-rebuild-3-0123abcd)");
           assertThat(awaited.until()).isEqualTo(NOW.plusSeconds(13));
-          assertThat(awaited.unblock()).startsWith("nothing to do");
+          assertThat(awaited.unblock()).startsWith("wait: the call has just finished");
         });
     assertThat(NodeCalls.awaited(call, NOW.plusSeconds(20)).predicate())
         .isEqualTo(
-            "GrpcCall db-1-rebuild-3-0123abcd is deleted by you: it is done, but its effect is gone");
+            "you delete GrpcCall db-1-rebuild-3-0123abcd, which succeeded, but its"
+                + " effect is gone");
   }
 
   private static GrpcCallStatus ended(Instant at) {

@@ -173,8 +173,7 @@ final class ReachedNodesTest {
     nodes.following(Map.of("shop", Reading.of(shop, NOW)));
 
     assertThat(nodes.report("shop").value()).contains(shop);
-    assertThat(nodes.report("bank").why())
-        .isEqualTo("bank is none of the topologies that it follows");
+    assertThat(nodes.report("bank").why()).isEqualTo("this topology doesn't follow bank");
   }
 
   @Test
@@ -208,10 +207,10 @@ final class ReachedNodesTest {
     assertThat(agents.kills()).containsExactly("db/a 7 1000 it came back");
     assertThatThrownBy(() -> nodes.killEngine("b", "it came back"))
         .isInstanceOf(PluginException.class)
-        .hasMessage("the agent of b told of no engine that runs");
+        .hasMessage("the agent of b reported no running engine");
     assertThatThrownBy(() -> nodes.killEngine("c", "it came back"))
         .isInstanceOf(PluginException.class)
-        .hasMessage("c has no agent that could end its engine: stop it yourself");
+        .hasMessage("c has no agent that could kill its engine: stop the server yourself");
   }
 
   @Test

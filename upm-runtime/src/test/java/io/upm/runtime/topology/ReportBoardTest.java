@@ -27,7 +27,7 @@ final class ReportBoardTest {
 
   @Test
   void aFollowerIsWokenForRoutesButNotForLag() {
-    assertThat(read("shop").why()).isEqualTo("shop has not been looked at yet");
+    assertThat(read("shop").why()).isEqualTo("shop has not been observed yet");
     shop.post(seen(Route.READONLY, 1));
     shop.post(seen(Route.READONLY, 2));
     assertThat(woken).hasValue(1);
@@ -41,7 +41,7 @@ final class ReportBoardTest {
     shop.post(seen(Route.READWRITE, 0));
     assertThat(read("shop").known()).isTrue();
     shop.withdraw("its Secret is missing");
-    assertThat(read("shop").why()).isEqualTo("shop can't be looked at: its Secret is missing");
+    assertThat(read("shop").why()).isEqualTo("shop can't be observed: its Secret is missing");
     shop.close();
     assertThat(read("shop").why()).isEqualTo("there is no topology shop");
     assertThat(woken).hasValue(2);

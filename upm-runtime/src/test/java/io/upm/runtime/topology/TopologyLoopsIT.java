@@ -191,7 +191,7 @@ final class TopologyLoopsIT extends TopologyScene {
         () -> assertThat(api.podLabels("demo-0").get(READONLY)).isNotEqualTo("false"));
     await().untilAsserted(() -> assertThat(status("demo").path("ready").asBoolean()).isFalse());
     assertThat(toys.changes).isEmpty();
-    assertThat(conditionMessage("demo", "Paused")).contains("next would be: demo-1");
+    assertThat(conditionMessage("demo", "Paused")).contains("the next step would be on demo-1");
 
     annotate("demo", "compose-operator/skip-reconcile", "false");
     awaitReady("demo");
@@ -209,8 +209,9 @@ final class TopologyLoopsIT extends TopologyScene {
     annotate("demo", "compose-operator/skip-reconcile", "true");
     edit("demo", spec("rebuild", "demo-0", "demo-1"));
     await()
-        .untilAsserted(
-            () -> assertThat(conditionMessage("demo", "Paused")).contains("next would be: demo-1"));
+        .untilAsserted(() ->
+            assertThat(conditionMessage("demo", "Paused"))
+                .contains("the next step would be on demo-1"));
     assertThat(calls()).isEmpty();
 
     annotate("demo", "compose-operator/skip-reconcile", "false");
@@ -225,7 +226,7 @@ final class TopologyLoopsIT extends TopologyScene {
     await()
         .untilAsserted(() ->
             assertThat(status("demo").path("waitingFor").path("predicate").asText())
-                .startsWith("fill of demo-1 has ended, which GrpcCall demo-1-rebuild-1-"));
+                .startsWith("fill of demo-1 has finished (GrpcCall demo-1-rebuild-1-"));
     api.client().resource(call).delete();
     await()
         .untilAsserted(() ->

@@ -82,7 +82,7 @@ final class TopologyObjectsIT extends TopologyScene {
 
     var other = owner.edit().withUid("another").build();
     assertThat(objects.own("toy", api.namespace(), view("demo-0"), other).getFirst().allowed())
-        .contains("was not made for this UnitSet");
+        .contains("doesn't belong to this UnitSet");
     objects.disown("toy", api.namespace(), "demo", "another");
     assertThat(object("demo").get()).isNotNull();
     objects.disown("toy", api.namespace(), "demo", owner.getUid());

@@ -73,7 +73,7 @@ class AgentUpgradeTest {
     add(container, waiting("ImagePullBackOff", "no such image"));
     assertThat(message()).contains("ImagePullBackOff: no such image");
     add(container, ended(0, null));
-    assertThat(message()).contains("as soon as no action runs");
+    assertThat(message()).contains("as soon as no action is running");
     views.agent = Optional.empty();
     assertThat(step())
         .hasValueSatisfying(step -> assertThat(step).isInstanceOf(AgentStep.Await.class));
@@ -113,7 +113,7 @@ class AgentUpgradeTest {
     }
     assertThat(step())
         .hasValueSatisfying(step -> assertThat(step).isInstanceOf(AgentStep.Refused.class));
-    assertThat(message()).endsWith("it can't be put there: install: no space left on device");
+    assertThat(message()).endsWith("the installation failed: install: no space left on device");
   }
 
   @Test
@@ -149,7 +149,8 @@ class AgentUpgradeTest {
     assertThat(condition()).contains("ChangesWithPod");
     assertThat(message())
         .isEqualTo(
-            "the agent is that of upm-agent:1 and changes with its Pod, which can't take another one");
+            "the agent is from upm-agent:1 and can't be upgraded in place; it is"
+                + " upgraded when the Pod is replaced");
   }
 
   @Test

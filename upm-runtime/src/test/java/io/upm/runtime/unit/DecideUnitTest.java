@@ -126,8 +126,8 @@ class DecideUnitTest {
     assertThat(decision.awaited().orElseThrow())
         .isEqualTo(
             new UnitDecision.Awaited(
-                "volume claim solo-0-data is bound",
-                "if it stays so: kubectl describe pvc solo-0-data"));
+                "waiting for PVC solo-0-data to be bound",
+                "if this persists, run: kubectl describe pvc solo-0-data"));
 
     views.place = UnitView.Place.NONE;
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Create.class);

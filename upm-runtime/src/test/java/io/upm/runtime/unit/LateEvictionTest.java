@@ -22,10 +22,10 @@ class LateEvictionTest {
     assertThat(views.waitingFor())
         .isEqualTo(
             new UnitStatus.WaitingFor(
-                "another unit takes the writes, so that the Pod can be evicted",
+                "waiting for a switchover, so that the Pod can be evicted",
                 "2026-11-21T12:00:00Z",
-                "it is evicted by 2026-11-21T12:01:00Z at the latest; what is in the way: upm"
-                    + " topology solo"));
+                "the eviction is allowed from 2026-11-21T12:01:00Z at the latest; to see"
+                    + " what blocks the switchover, run: upm topology solo"));
     assertThat(views.decide().recheck()).contains(Duration.ofMinutes(1));
     assertThat(views.status().phase()).isEqualTo(UnitStatus.Phase.READY);
   }

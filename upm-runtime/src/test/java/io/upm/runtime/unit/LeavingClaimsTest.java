@@ -38,7 +38,7 @@ class LeavingClaimsTest {
         .satisfies(condition -> {
           assertThat(condition.getStatus()).isEqualTo("False");
           assertThat(condition.getMessage())
-              .startsWith("volume claim solo-0-data is being deleted")
+              .startsWith("PVC solo-0-data is being deleted")
               .contains("kubectl patch pv pv-7 ");
         });
     assertThat(UnitConditions.told()).contains(ConditionTypes.VOLUMES_KEPT);
@@ -54,7 +54,7 @@ class LeavingClaimsTest {
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(views.waitingFor().predicate())
-        .contains("the template changed", "volume claim solo-0-data is being deleted");
+        .contains("the template changed", "PVC solo-0-data is being deleted");
     assertThat(views.waitingFor().unblock()).endsWith("kubectl delete pod solo-0");
   }
 

@@ -36,12 +36,12 @@ class LostDataTest {
     assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.Ask.class);
     assertThat(views.waitingFor().predicate())
         .isEqualTo(
-            "the unit's data: the volume of claim solo-0-data is new since %s, and empty"
-                .formatted(BEFORE));
+            "the unit's data is missing: the volume of PVC solo-0-data is new (created"
+                + " %s) and empty".formatted(BEFORE));
     assertThat(views.waitingFor().unblock())
         .isEqualTo(
-            "restore a backup by a GrpcCall with action polish, or begin without data: upm start"
-                + " unit/solo-0 --accept-data-loss");
+            "restore a backup with a GrpcCall with action polish, or start without"
+                + " data: upm start unit/solo-0 --accept-data-loss");
     assertThat(Conditions.find(views.status().conditions(), ConditionTypes.READY))
         .get()
         .satisfies(ready -> assertThat(ready.getReason()).isEqualTo(Reasons.DATA_LOST));
@@ -61,7 +61,9 @@ class LostDataTest {
     comeBackEmpty("first");
 
     assertThat(views.waitingFor().predicate())
-        .isEqualTo("the unit's data: the volume of claim solo-0-data had them, and is empty");
+        .isEqualTo(
+            "the unit's data is missing: the volume of PVC solo-0-data had it before,"
+                + " and is now empty");
     assertThat(Conditions.find(views.status().conditions(), ConditionTypes.READY))
         .get()
         .satisfies(ready -> assertThat(ready.getReason()).isEqualTo(Reasons.DATA_LOST));
@@ -118,7 +120,7 @@ class LostDataTest {
 
     assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.Ask.class);
     assertThat(views.waitingFor().unblock())
-        .contains("begin with what spec.restoreFrom names, which is older than what was lost");
+        .contains("start from spec.restoreFrom, which is older than the lost data");
 
     giveUp("first");
 

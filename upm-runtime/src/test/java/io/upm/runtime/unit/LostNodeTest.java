@@ -43,7 +43,7 @@ class LostNodeTest {
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Wait.class);
     assertThat(views.waitingFor().predicate())
-        .isEqualTo("the Pod is ending, and node node-a is not ready");
+        .isEqualTo("the Pod is terminating, and node node-a is not ready");
   }
 
   @Test
@@ -63,7 +63,8 @@ class LostNodeTest {
     views.pod.orElseThrow().getMetadata().setOwnerReferences(List.of());
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Wait.class);
-    assertThat(views.waitingFor().predicate()).contains("not made for this Unit is ending");
+    assertThat(views.waitingFor().predicate())
+        .contains("doesn't belong to this Unit is terminating");
   }
 
   @Test
@@ -92,7 +93,7 @@ class LostNodeTest {
                 .endStatus()
                 .build());
 
-    assertThat(deletion().reason()).contains("containers had ended");
+    assertThat(deletion().reason()).contains("containers have terminated");
   }
 
   @Test
@@ -103,7 +104,7 @@ class LostNodeTest {
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(views.waitingFor().unblock())
-        .contains("solo-0-data can be used on node node-a only");
+        .contains("solo-0-data can only be used on node node-a");
   }
 
   @Test
@@ -138,7 +139,7 @@ class LostNodeTest {
     views.unit = TestManifests.unit(UnitViews.BY_HAND, FREE);
     views.unit.setStatus(status);
 
-    assertThat(deletion().reason()).contains("waits for node node-a");
+    assertThat(deletion().reason()).contains("is waiting for node node-a");
   }
 
   private void lose(NodeState node) {

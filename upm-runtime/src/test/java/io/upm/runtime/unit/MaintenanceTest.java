@@ -46,12 +46,13 @@ class MaintenanceTest {
     assertThat(decision.claims()).isEmpty();
     assertThat(decision.agent().orElseThrow().desired().document()).isEqualTo(before);
     assertThat(decision.agent().orElseThrow().desired().engine()).isEmpty();
-    assertThat(views.waitingFor().predicate()).contains("end of maintenance");
+    assertThat(views.waitingFor().predicate())
+        .contains("the Unit is in maintenance, so nothing is created");
     assertThat(views.status().phase()).isEqualTo(io.upm.api.UnitStatus.Phase.READY);
 
     views.pod = Optional.empty();
     assertThat(views.decide().pod())
-        .isEqualTo(new PodStep.Wait("no Pod is made: the Unit is in maintenance"));
+        .isEqualTo(new PodStep.Wait("no Pod is created: the Unit is in maintenance"));
     views.unit = TestManifests.unit(UnitViews.BY_HAND, OTHER_IMAGE);
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Create.class);
   }
@@ -63,7 +64,7 @@ class MaintenanceTest {
     views.pod = Optional.of(ended(views.pod.orElseThrow()));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Wait.class);
-    assertThat(views.waitingFor().unblock()).isEqualTo("delete it to have another one");
+    assertThat(views.waitingFor().unblock()).isEqualTo("delete it to have it recreated");
   }
 
   @Test
@@ -125,19 +126,19 @@ class MaintenanceTest {
             UnitViews.BY_HAND,
             "spec/volumeClaimTemplates/0/spec/resources={requests: {storage: 200Gi}}");
     assertThat(size(views)).isEqualTo("200Gi");
-    assertThat(sized(views)).isEqualTo("claim solo-0-data holds 100Gi and grows to 200Gi");
+    assertThat(sized(views)).isEqualTo("PVC solo-0-data is being expanded from 100Gi to 200Gi");
 
     views.place =
         new UnitView.Place(
             Optional.empty(),
             List.of(),
-            Map.of("solo-0-data", "StorageClass \"standard\" does not allow volumes to grow"),
+            Map.of("solo-0-data", "StorageClass \"standard\" does not allow volume expansion"),
             List.of());
     assertThat(size(views)).isEqualTo("100Gi");
     assertThat(sized(views))
         .isEqualTo(
-            "claim solo-0-data keeps its size: StorageClass \"standard\" does not allow volumes to"
-                + " grow");
+            "PVC solo-0-data can't be expanded: StorageClass \"standard\" does not"
+                + " allow volume expansion");
   }
 
   @Test
@@ -151,14 +152,14 @@ class MaintenanceTest {
 
     assertThat(sized(views))
         .isEqualTo(
-            "volume data is full, less than 1 MiB of 3967 MiB is free: raise its size in"
-                + " spec.volumeClaimTemplates, or free room there; volume log is full, less than"
-                + " 2048 MiB of 100 GiB is free: free room there");
+            "volume data is full, less than 1 MiB of 3967 MiB is free: increase its"
+                + " size in spec.volumeClaimTemplates, or free up space on it; volume log is"
+                + " full, less than 2048 MiB of 100 GiB is free: free up space on it");
     assertThat(views.status().phase()).isEqualTo(UnitStatus.Phase.READY);
     assertThat(views.status().waitingFor()).isNull();
 
     views.agentReports();
-    assertThat(sized(views)).isEqualTo("the volumes hold what is asked for");
+    assertThat(sized(views)).isEqualTo("the volumes have the requested size");
   }
 
   private static String size(UnitViews views) {

@@ -87,11 +87,11 @@ class NamedBackupTest {
       delimiter = '|',
       textBlock =
           """
-          {phase: Pending, message: waits} | the end of Backup nightly: waits
-          {phase: Running, message: dumps} | the end of Backup nightly: dumps
-          {} | the end of Backup nightly
-          {phase: Failed, message: no room} | data: Backup nightly did not succeed: no room
-          {phase: Discarding, location: x} | data: Backup nightly is being removed
+          {phase: Pending, message: waits} | waiting for Backup nightly to finish: waits
+          {phase: Running, message: dumps} | waiting for Backup nightly to finish: dumps
+          {} | waiting for Backup nightly to finish
+          {phase: Failed, message: no room} | can't restore: Backup nightly did not succeed: no room
+          {phase: Discarding, location: x} | can't restore: Backup nightly is being deleted
           """)
   void whatItIsWaitedForIsSaid(String status, String awaited) {
     assertLacks(backup("status: " + status), awaited);
@@ -107,7 +107,8 @@ class NamedBackupTest {
             TestManifests.tree("{type: acme, action: log, unit: x}"), io.upm.api.BackupSpec.class));
     assertLacks(
         log,
-        "data: Backup nightly can't be restored by itself, as it goes on from that at s3://x/0/: name that one");
+        "can't restore: Backup nightly is incremental and can't be restored by"
+            + " itself; its base is at s3://x/0/");
 
     views.backup = Optional.of(backup(status));
 
@@ -121,17 +122,19 @@ class NamedBackupTest {
         TestManifests.SERIALIZATION.convertValue(
             TestManifests.tree("{type: other, action: copy, unit: x}"),
             io.upm.api.BackupSpec.class));
-    assertLacks(other, "data: Backup nightly is of \"other\", and this Unit is \"acme\"");
+    assertLacks(
+        other,
+        "can't restore: Backup nightly is for engine \"other\", but this Unit runs" + " \"acme\"");
 
     Backup going = backup(SUCCEEDED);
     going.setSpec(going.getSpec().toDiscard());
-    assertLacks(going, "data: Backup nightly is being removed");
+    assertLacks(going, "can't restore: Backup nightly is being deleted");
 
     reportNoData();
     views.backup = Optional.empty();
-    assertThat(views.waitingFor().predicate()).isEqualTo("Backup nightly, which isn't there");
+    assertThat(views.waitingFor().predicate()).isEqualTo("Backup nightly doesn't exist");
     assertThat(views.waitingFor().unblock())
-        .isEqualTo("make it, or name another Backup in spec.restoreFrom of the UnitSet");
+        .isEqualTo("create it, or name another Backup in spec.restoreFrom of the UnitSet");
   }
 
   private void assertLacks(Backup backup, String awaited) {

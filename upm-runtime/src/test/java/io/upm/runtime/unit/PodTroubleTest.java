@@ -62,7 +62,7 @@ class PodTroubleTest {
     has("Running", crashed);
 
     assertThat(agent().getMessage())
-        .isEqualTo("CrashLoopBackOff: back-off 10s; it ended with exit code 137, OOMKilled");
+        .isEqualTo("CrashLoopBackOff: back-off 10s; it terminated with exit code 137, OOMKilled");
   }
 
   @Test
@@ -98,10 +98,11 @@ class PodTroubleTest {
     views.place = classless("fast-ssd");
     assertThat(agent().getMessage())
         .isEqualTo(
-            "volume claim solo-0-data asks for StorageClass \"fast-ssd\", which isn't there; name"
-                + " one that is there in spec.volumeClaimTemplates");
+            "PVC solo-0-data requests StorageClass \"fast-ssd\", which doesn't exist;"
+                + " set an existing StorageClass in spec.volumeClaimTemplates");
     views.place = classless("");
-    assertThat(message("Ready")).contains("names no StorageClass, and there is no default one");
+    assertThat(message("Ready"))
+        .contains("has no StorageClass, and the cluster has no default one");
   }
 
   private static UnitView.Place classless(String name) {

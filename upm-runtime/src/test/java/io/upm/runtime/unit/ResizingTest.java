@@ -35,7 +35,7 @@ class ResizingTest {
     assertThat(step.metadata().orElseThrow()).contains("resizing:");
     assertThat(step.resources().orElseThrow())
         .contains("\"cpu\":\"3\"", "\"name\":\"acme\"", "\"uid\":\"pod-uid\"");
-    assertThat(condition("Updated")).contains("Kubernetes resizes the container");
+    assertThat(condition("Updated")).contains("Kubernetes is resizing the container");
 
     annotate(Names.ANNOTATION_TEMPLATE, "resizing:" + step.hash());
     resources("3", "1Gi", "3", "1Gi");
@@ -62,7 +62,7 @@ class ResizingTest {
     resources("3", "1Gi", "2", "1Gi");
 
     assertThat(((PodStep.Resize) views.decide().pod()).resources()).isEmpty();
-    assertThat(views.waitingFor().predicate()).contains("kubelet resizes");
+    assertThat(views.waitingFor().predicate()).contains("kubelet is resizing");
   }
 
   @Test
@@ -79,7 +79,7 @@ class ResizingTest {
     reports(true);
     UnitDecision second = views.decideAndKeepDocument();
     assertThat(second.agent().orElseThrow().desired().restart()).isTrue();
-    assertThat(condition("Updated")).contains("engine restarts");
+    assertThat(condition("Updated")).contains("engine is restarting");
 
     reports(false);
     assertThat(views.decide().pod())
@@ -104,14 +104,14 @@ class ResizingTest {
     annotate(Names.ANNOTATION_TEMPLATE, "resizing:other");
     resources("2", "2Gi", "2", "2Gi");
 
-    assertThat(reason()).contains("memory shrinks");
+    assertThat(reason()).contains("memory limit decreases");
   }
 
   @Test
   void replacesThePodWhenItCannotBeDoneInPlace() {
     run();
     change(RESOURCES + "{limits: {cpu: '2', memory: 768Mi}, requests: {cpu: '1'}}");
-    assertThat(reason()).contains("memory shrinks");
+    assertThat(reason()).contains("memory limit decreases");
 
     change(RESOURCES + "{limits: {memory: 1Gi}, requests: {cpu: '1'}}");
     assertThat(reason()).contains("a limit or request of cpu is removed");
@@ -129,7 +129,7 @@ class ResizingTest {
 
     change(SMALL);
 
-    assertThat(reason()).contains("another quality of service class");
+    assertThat(reason()).contains("QoS class would change");
   }
 
   @Test
@@ -153,7 +153,8 @@ class ResizingTest {
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Resize.class);
     assertThat(views.decide().recheck().orElseThrow()).isEqualTo(Resizing.DEFERRAL);
-    assertThat(views.waitingFor().predicate()).contains("no room", "enough resource");
+    assertThat(views.waitingFor().predicate())
+        .contains("doesn't have the capacity", "enough resource");
 
     views.now = UnitViews.NOW.plus(Resizing.DEFERRAL);
     assertThat(reason()).contains("enough resource");

@@ -65,7 +65,8 @@ class RestoreCallsTest {
     assertThat(views.status().phase()).isNotNull();
     assertThat(views.waitingFor().predicate())
         .isEqualTo(
-            "GrpcCall %s to restore the data: loads".formatted(call.getMetadata().getName()));
+            "waiting for GrpcCall %s to restore the data: loads"
+                .formatted(call.getMetadata().getName()));
   }
 
   @Test
@@ -83,7 +84,7 @@ class RestoreCallsTest {
         });
     assertThat(views.waitingFor().predicate())
         .isEqualTo(
-            "data: GrpcCall %s could not restore them: there is no backup"
+            "GrpcCall %s failed to restore the data: there is no backup"
                 .formatted(call.getMetadata().getName()));
     assertThat(views.waitingFor().unblock()).startsWith("fix spec.restoreFrom of the UnitSet");
   }

@@ -90,7 +90,7 @@ class UnitReportTest {
 
     assertThat(status.phase()).isEqualTo(UnitStatus.Phase.READY);
     assertThat(message(status, "Accessible"))
-        .isEqualTo("the engine runs, and answers UPM: BUSY with a script");
+        .isEqualTo("the engine is running, but refuses UPM's queries: BUSY with a script");
   }
 
   @Test
@@ -215,7 +215,7 @@ class UnitReportTest {
     views.sources = new UnitView.Sources(java.util.Map.of(), java.util.Map.of(), List.of("shared"));
 
     assertThat(message(views.status(), "ConfigApplied"))
-        .contains("there is no ConfigMap \"shared\"");
+        .contains("ConfigMap \"shared\", which the spec of solo-0 refers to, doesn't exist");
   }
 
   @Test
@@ -251,7 +251,7 @@ class UnitReportTest {
     views.agentReports(new AgentView.Accounts("too long", "", Optional.empty()));
     assertThat(reason(views.status(), "CredentialsApplied")).isEqualTo("Refused");
     assertThat(message(views.status(), "CredentialsApplied"))
-        .isEqualTo("the former passwords are in use: too long");
+        .isEqualTo("the previous passwords are still in use: too long");
 
     views.agentReports(new AgentView.Accounts("", "another has not", Optional.empty()));
     assertThat(reason(views.status(), "CredentialsApplied")).isEqualTo("Changing");
@@ -260,14 +260,16 @@ class UnitReportTest {
     views.agentReports(new AgentView.Accounts("", "", Optional.empty(), List.of("root")));
     assertThat(reason(views.status(), "CredentialsApplied")).isEqualTo("NotByPlugin");
     assertThat(message(views.status(), "CredentialsApplied"))
-        .startsWith("the Secret's password of root has changed, and the plugin changes none");
+        .startsWith(
+            "the password of root has changed in the Secret, but the plugin doesn't"
+                + " rotate passwords");
 
     Instant until = Instant.parse("2026-11-23T12:00:00.123Z");
     views.agentReports(new AgentView.Accounts("", "", Optional.of(until)));
     assertThat(reason(views.status(), "CredentialsApplied")).isEqualTo("Overlapping");
     assertThat(message(views.status(), "CredentialsApplied"))
         .isEqualTo(
-            "the engine takes the passwords of the Secret, and the former ones until"
+            "the engine accepts the Secret's passwords, and the previous ones until"
                 + " 2026-11-23T12:00:00Z");
     assertThat(reason(views.status(), "Ready")).isEqualTo("Serving");
   }

@@ -59,7 +59,7 @@ class ConventionsTest {
 
     assertThat(modes(labelled(world.edit("spec/units=4"), "pair"))).containsExactly("none");
     assertThat(world.units).hasSize(4);
-    assertThat(world.set.getStatus().toString()).contains("write spec.topology.mode: pair");
+    assertThat(world.set.getStatus().toString()).contains("set spec.topology.mode: pair");
   }
 
   @Test

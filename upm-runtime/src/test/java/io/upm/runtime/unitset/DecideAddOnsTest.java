@@ -103,12 +103,12 @@ class DecideAddOnsTest {
         .containsExactly(AddOnKind.ISSUER, AddOnKind.CERTIFICATE);
     assertThat(message(world, "Degraded"))
         .startsWith("spec.certificateProfile needs cert-manager")
-        .contains("install it", "spec.certificateSecret");
+        .contains("install cert-manager", "spec.certificateSecret");
 
     world.addOnKinds = Set.of(AddOnKind.values());
     world.run();
     assertThat(world.addOns).hasSize(4);
-    assertThat(message(world, "Degraded")).isEqualTo("no help is needed");
+    assertThat(message(world, "Degraded")).isEqualTo("no action is needed");
   }
 
   @Test
@@ -150,8 +150,8 @@ class DecideAddOnsTest {
     world.run();
 
     assertThat(message(world, "Valid"))
-        .contains("the spec can be carried out", "no kind PodMonitor (monitoring.coreos.com/v1)");
-    assertThat(message(world, "Degraded")).isEqualTo("no help is needed");
+        .contains("the spec is valid", "the CRD PodMonitor (monitoring.coreos.com/v1) is missing");
+    assertThat(message(world, "Degraded")).isEqualTo("no action is needed");
     assertThat(message(world, "Ready")).isEqualTo("all 3 units are ready");
   }
 

@@ -136,13 +136,15 @@ class DisruptionsTest {
     String all = "{matchLabels: {unit-operator/unitset.name: db}}";
     world.budgets.put("mine", budget("mine", all, "spec/minAvailable=2"));
     world.run();
-    assertThat(valid(world)).isEqualTo("the spec can be carried out");
+    assertThat(valid(world)).isEqualTo("the spec is valid");
 
     world.budgets.put("mine", budget("mine", all, share));
     world.run();
 
     assertThat(valid(world))
-        .contains("a drain never ends: PodDisruptionBudget mine needs minAvailable as a number");
+        .contains(
+            "a drain never finishes: PodDisruptionBudget mine needs minAvailable as an"
+                + " integer");
   }
 
   private static String valid(SetWorld world) {

@@ -54,7 +54,7 @@ class ScaleInTest {
 
     assertThat(world.units.keySet()).containsExactly("db-0", "db-1", "db-2", "db-3");
     assertThat(condition(world, "Degraded").getReason()).isEqualTo("ScaleInRefused");
-    assertThat(condition(world, "Degraded").getMessage()).contains("db-3 takes the writes");
+    assertThat(condition(world, "Degraded").getMessage()).contains("db-3 is the primary");
     assertThat(((TopologyStep.Own) world.topologyStep).set().units()).hasSize(4);
     world.topology = Optional.of(new TopologyState(true, "", "db-0"));
     world.run();

@@ -14,7 +14,7 @@ class UnitHoldingsTest {
   void saysThatAUnitIsConfiguredOtherwise() {
     var world = new SetWorld();
     world.run();
-    assertThat(progressing(world)).isEqualTo("all is as the spec says");
+    assertThat(progressing(world)).isEqualTo("all units match the spec");
 
     world.edit("spec/parameters={buffer: 2M}").run();
 
