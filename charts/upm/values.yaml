@@ -1,11 +1,11 @@
 # The runtime's image. There is no public one yet: `./upm up` builds and sets it.
 image:
-  reference: upm.local/upm-runtime:0.1.0
+  reference: upm.local/upm-runtime:0.2.0
   pullPolicy: IfNotPresent
 
 # Image with the agent, which an init container copies into each database Pod.
 agentImage:
-  reference: upm.local/upm-agent:0.1.0
+  reference: upm.local/upm-agent:0.2.0
   # How existing Pods get a new agent. InPlace: an ephemeral container installs it and the running agent restarts from it, so no Pod is
   # replaced and no database is restarted. WithPod: only when the Pod is replaced for another reason.
   changes: InPlace

@@ -137,7 +137,8 @@ share() {
 collect_plugins() {
   rm -rf "$PLUGIN_ZIPS"
   mkdir -p "$PLUGIN_ZIPS"
-  find "$REPO/plugins" -path '*/target/*-plugin.zip' -exec cp -t "$PLUGIN_ZIPS" {} +
+  # Only of this version: the target folders keep the zips of earlier ones.
+  find "$REPO/plugins" -path "*/target/*-$(project_version)-*plugin.zip" -exec cp -t "$PLUGIN_ZIPS" {} +
 }
 
 do_packages() {

@@ -90,7 +90,7 @@ take_built() {
   mkdir -p "$dir/lib" "$dir/plugins"
   cp "$target/$jar" "$target"/lib/*.jar "$dir/lib/"
   if [[ -d $REPO/plugins ]]; then
-    find "$REPO/plugins" -path '*/target/*-plugin.zip' -exec cp -t "$dir/plugins/" {} +
+    find "$REPO/plugins" -path "*/target/*-$(project_version)-*plugin.zip" -exec cp -t "$dir/plugins/" {} +
   fi
   find "$dir" -type f -exec chmod 644 {} +
 }

@@ -33,6 +33,11 @@ public final class LocalRepository {
 
   private LocalRepository() {}
 
+  /** The version that this checkout builds. Maven passes it to the integration tests. */
+  public static String upmVersion() {
+    return Objects.requireNonNull(System.getProperty("upm.version"), "system property upm.version");
+  }
+
   /** Whether the jars are there. */
   static boolean isBuilt(String version) {
     return ARTIFACTS.keySet().stream().allMatch(artifact -> Files.exists(jar(artifact, version)));

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("authors")
 class PluginReloadIT {
-  private static final String UPM = "0.1.0";
+  private static final String UPM = LocalRepository.upmVersion();
   private static final String UNIT = "db-0";
   private static final String LOOPBACK = "127.0.0.1";
   private static final Duration LIMIT = Duration.ofSeconds(60);

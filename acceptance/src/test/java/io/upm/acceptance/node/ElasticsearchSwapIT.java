@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("elasticsearch")
 @Lengthy
 class ElasticsearchSwapIT {
-  private static final String NEW = "0.2.0";
+  private static final String NEW = PluginZip.NEWER;
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {

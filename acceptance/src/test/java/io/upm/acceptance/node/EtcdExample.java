@@ -33,7 +33,8 @@ final class EtcdExample implements AutoCloseable {
 
   /** Builds plugin and image, and brings both to where the runtime and the nodes find them. */
   static EtcdExample build(Cluster cluster, NodeFaults nodes, Tool upm) throws IOException {
-    Path repository = LocalRepository.make(Files.createTempDirectory("m2"), "0.1.0");
+    Path repository =
+        LocalRepository.make(Files.createTempDirectory("m2"), LocalRepository.upmVersion());
     run("mvn", "-q", "-B", "-Dmaven.repo.local=" + repository, "clean", "verify");
     Path image = FOLDER.resolve("target").resolve("etcd.tar");
     run("image/build", VERSION, image.toString());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Lengthy
 class KafkaSwapIT {
   private static final String ENGINE = "kafka";
-  private static final String NEW = "0.2.0";
+  private static final String NEW = PluginZip.NEWER;
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {

@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MysqlPluginUpgradeIT {
   private static final String SET = "swap";
   private static final String ENGINE = "mysql";
-  private static final String OLD = "0.1.0";
-  private static final String NEW = "0.2.0";
+  private static final String OLD = LocalRepository.upmVersion();
+  private static final String NEW = PluginZip.NEWER;
   private static final String SHOWN = "Servers that replicate from the source.";
 
   @TempDir private static Path zips;
@@ -46,7 +47,7 @@ class MysqlPluginUpgradeIT {
     PluginZip.built(ENGINE).write(zips.resolve("mysql-" + OLD + ".zip"));
     PluginZip.built(ENGINE)
         .version(NEW)
-        .replace("crds/", SHOWN, SHOWN + " As of 0.2.0.")
+        .replace("crds/", SHOWN, SHOWN + " As of " + NEW + ".")
         .write(zips.resolve("mysql-" + NEW + ".zip"));
     runtime.put(zips);
     cluster.awaitReady(SET, 3);
@@ -84,7 +85,7 @@ class MysqlPluginUpgradeIT {
 
       exchange.underWrites(OLD, NEW);
 
-      assertThat(description()).contains("As of 0.2.0");
+      assertThat(description()).contains("As of " + NEW);
       assertThat(Cluster.at(calls.find("running"), "status", "phase")).isEqualTo("Running");
       store.thaw();
       GenericKubernetesResource running = calls.awaitEnd("running");
@@ -136,7 +137,7 @@ class MysqlPluginUpgradeIT {
   @Order(3)
   void andSoItIsOnTheWayBack() throws Exception {
     exchange.underWrites(NEW, OLD);
-    assertThat(description()).doesNotContain("As of 0.2.0");
+    assertThat(description()).doesNotContain("As of " + NEW);
   }
 
   private String description() {

@@ -154,8 +154,7 @@ class NewPluginIT {
   private void stayOffline() throws IOException {
     Path repository =
         LocalRepository.make(
-            Files.createDirectories(root.resolve("repository")),
-            Objects.requireNonNull(System.getProperty("upm.version")));
+            Files.createDirectories(root.resolve("repository")), LocalRepository.upmVersion());
     Path config = home.resolve("my-engine/.mvn/maven.config");
     Files.createDirectories(Objects.requireNonNull(config.getParent()));
     Files.writeString(config, "--offline\n-Dmaven.repo.local=%s\n".formatted(repository));

@@ -1,5 +1,6 @@
 package io.upm.acceptance.node;
 
+import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +14,11 @@ import java.util.zip.ZipOutputStream;
 
 /** A plugin as it was built, to be given another version. */
 final class PluginZip {
+  /** Two versions that are higher than that of the built-in plugins, in ascending order. */
+  static final String NEWER = "100.0.0";
+
+  static final String NEWEST = "100.1.0";
+
   private static final String PROPERTIES = "plugin.properties";
 
   private final Map<String, byte[]> entries = new TreeMap<>();
@@ -29,16 +35,8 @@ final class PluginZip {
 
   static PluginZip built(String id) throws IOException {
     Path target = Path.of("..", "plugins", id, "target");
-    try (var files = Files.list(target)) {
-      return new PluginZip(
-          files
-              .filter(file ->
-                  file.getFileName()
-                      .toString()
-                      .matches("upm-plugin-" + id + "-[0-9.]+-plugin\\.zip"))
-              .findFirst()
-              .orElseThrow());
-    }
+    return new PluginZip(
+        target.resolve("upm-plugin-%s-%s-plugin.zip".formatted(id, LocalRepository.upmVersion())));
   }
 
   PluginZip version(String version) {

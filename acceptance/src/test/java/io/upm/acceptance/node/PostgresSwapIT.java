@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Lengthy
 class PostgresSwapIT {
   private static final String ENGINE = "postgresql";
-  private static final String OLD = "0.1.9";
-  private static final String NEW = "0.2.0";
+  private static final String OLD = PluginZip.NEWER;
+  private static final String NEW = PluginZip.NEWEST;
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {

@@ -205,7 +205,7 @@ abstract class ProxyScenarios {
   @Test
   void aPluginSwapFailsNoStatementAndUnloadsTheOldVersion(@TempDir Path zips) throws Exception {
     String engine = kind().engine;
-    List<String> versions = List.of("0.2.0", "0.3.0");
+    List<String> versions = List.of(PluginZip.NEWER, PluginZip.NEWEST);
     for (String version : versions) {
       PluginZip.built(engine).version(version).write(zips.resolve(engine + "-" + version + ".zip"));
     }

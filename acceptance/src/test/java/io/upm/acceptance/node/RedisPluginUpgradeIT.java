@@ -2,6 +2,7 @@ package io.upm.acceptance.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RedisPluginUpgradeIT {
   private static final String SET = "cache";
-  private static final String OLD = "0.1.0";
-  private static final String NEW = "0.2.0";
-  private static final String FAULTY = "0.3.0";
+  private static final String OLD = LocalRepository.upmVersion();
+  private static final String NEW = PluginZip.NEWER;
+  private static final String FAULTY = PluginZip.NEWEST;
 
   @TempDir private static Path zips;
 

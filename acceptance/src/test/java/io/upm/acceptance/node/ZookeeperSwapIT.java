@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Lengthy
 class ZookeeperSwapIT {
   private static final String ENGINE = "zookeeper";
-  private static final String NEW = "0.2.0";
+  private static final String NEW = PluginZip.NEWER;
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {
