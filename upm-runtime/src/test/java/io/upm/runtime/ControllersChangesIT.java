@@ -16,29 +16,13 @@ import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.unitset.UnitHoldings;
-import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How changes of all kinds reach running units; nodes and agents are pretended. */
 @Tag("side-by-side")
-class ControllersChangesIT {
-  private ControllerScene scene;
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new ControllerScene();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
-  }
+class ControllersChangesIT extends WithControllers {
 
   @Test
   void rollsAVersionOutPodByPod() {

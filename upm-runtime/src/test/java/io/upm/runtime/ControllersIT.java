@@ -18,32 +18,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.Unit;
-import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The controllers of both kinds against a real API server; nodes and agents are pretended. */
 @Tag("side-by-side")
 @Tag("quick")
-class ControllersIT {
+class ControllersIT extends WithControllers {
   private static final String INSTANCE = "app.kubernetes.io/instance";
-
-  private ControllerScene scene;
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new ControllerScene();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
-  }
 
   @Test
   void makesEverythingOnceAndThenWritesNothing() {

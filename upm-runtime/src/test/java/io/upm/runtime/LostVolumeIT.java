@@ -11,30 +11,14 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Units that nobody else has the data of, and whose volumes are lost. */
 @Tag("side-by-side")
-class LostVolumeIT {
-  private ControllerScene scene;
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new ControllerScene();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
-  }
+class LostVolumeIT extends WithControllers {
 
   @Test
   void keepsThePodAndBeginsWithoutTheDataOnlyWhenToldTo() {

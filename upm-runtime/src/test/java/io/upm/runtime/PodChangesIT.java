@@ -18,35 +18,20 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pods that others change, on the way in or later, and those that change while they run. */
 @Tag("side-by-side")
-class PodChangesIT {
+class PodChangesIT extends WithControllers {
   private static final String SMALL = "spec/resources={limits: {cpu: '2', memory: 1Gi}}";
   private static final String LARGE = "spec/resources={limits: {cpu: '3', memory: 2Gi}}";
 
-  private ControllerScene scene;
   private Runnable undo = () -> {};
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new ControllerScene();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
-  }
 
   @Test
   void resizesRunningPodsUnitByUnit() {

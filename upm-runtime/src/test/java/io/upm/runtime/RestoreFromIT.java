@@ -13,36 +13,19 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.testing.PretendedOperation;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sets that begin with a backup; what their agents restore is up to the test. */
 @Tag("side-by-side")
-class RestoreFromIT {
+class RestoreFromIT extends WithControllers {
   private static final String SHELF = from("shelf");
   private static final String ATTIC = from("attic");
-
-  private ControllerScene scene;
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new ControllerScene();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
-  }
 
   @Test
   void eachUnitBeginsWithItOnce() {

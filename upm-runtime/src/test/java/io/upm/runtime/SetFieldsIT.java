@@ -12,35 +12,18 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Unit;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fields of a UnitSet, and their removal, on a real API server. */
 @Tag("side-by-side")
-class SetFieldsIT {
+class SetFieldsIT extends WithControllers {
   private static final String BALANCED =
       "spec/externalService={type: LoadBalancer, loadBalancerClass: example.com/fast,"
           + " allocateLoadBalancerNodePorts: false, externalTrafficPolicy: Local,"
           + " loadBalancerSourceRanges: [10.0.0.0/8], annotations: {a: b}}";
-
-  private ControllerScene scene;
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new ControllerScene();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
-  }
 
   @Test
   void makeALoadBalancerAndTakeEachPartBack() {

@@ -22,28 +22,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups that are restored for trial; what agents do is up to the test. */
 @Tag("side-by-side")
-class TrialIT {
-  private ControllerScene scene;
+class TrialIT extends WithControllers {
 
   @BeforeEach
   void open() throws IOException {
-    scene = new ControllerScene();
     scene.cluster().apply("db", "spec/units=1");
     scene.awaitReady("db", 1);
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
   }
 
   @Test

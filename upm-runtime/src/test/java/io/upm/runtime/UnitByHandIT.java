@@ -13,28 +13,18 @@ import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users say about one Unit. */
 @Tag("side-by-side")
-class UnitByHandIT {
-  private ControllerScene scene;
+class UnitByHandIT extends WithControllers {
 
   @BeforeEach
   void open() throws IOException {
-    scene = new ControllerScene();
     scene.cluster().applyUnit("solo");
     awaitServing();
-  }
-
-  @AfterEach
-  void close() {
-    if (scene != null) {
-      scene.close();
-    }
   }
 
   @Test

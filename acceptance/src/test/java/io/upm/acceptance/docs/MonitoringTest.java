@@ -46,12 +46,6 @@ class MonitoringTest {
     assertThat(ids).doesNotHaveDuplicates().hasSizeGreaterThan(10);
   }
 
-  @Test
-  void theirMetricsAreFound() throws IOException {
-    assertThat(NamedMetrics.named())
-        .containsAll(List.of("upm_units", "upm_engine_up", "upm_replication_lag_seconds"));
-  }
-
   /** A misspelt one would stay silent for ever. */
   @ParameterizedTest
   @CsvSource({

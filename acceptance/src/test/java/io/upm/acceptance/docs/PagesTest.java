@@ -3,8 +3,8 @@ package io.upm.acceptance.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.upm.cli.UpmCli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,35 +26,10 @@ class PagesTest {
 
   /** Of the script and of the tool. */
   private static final Set<String> COMMANDS =
-      Set.of(
-          "up",
-          "down",
-          "build",
-          "release",
-          "test",
-          "status",
-          "get",
-          "logs",
-          "plan",
-          "explain",
-          "parameters",
-          "restart",
-          "stop",
-          "start",
-          "pause",
-          "resume",
-          "topology",
-          "switchover",
-          "promote",
-          "fence",
-          "unfence",
-          "rebuild",
-          "plugin",
-          "assemble",
-          "report",
-          "completion",
-          "version",
-          "help");
+      Stream.concat(
+              Stream.of("up", "down", "build", "release", "test"),
+              UpmCli.commandLine().getSubcommands().keySet().stream())
+          .collect(Collectors.toSet());
 
   /** Maps that users fill, so that what stands in them is theirs. */
   private static final Set<String> FREE =
@@ -63,10 +39,6 @@ class PagesTest {
 
   static List<Path> pages() {
     return Pages.all();
-  }
-
-  static Stream<Pages.Block> manifests() {
-    return Pages.manifests().stream();
   }
 
   static Stream<Pages.Block> values() {
@@ -99,22 +71,6 @@ class PagesTest {
     }
 
     assertThat(unknown).isEmpty();
-  }
-
-  /** Which {@code PagesIT} then has the API server judge. */
-  @ParameterizedTest
-  @MethodSource("manifests")
-  void showWholeObjects(Pages.Block block) throws IOException {
-    try (MappingIterator<JsonNode> documents =
-        YAML.readerFor(JsonNode.class).readValues(block.text())) {
-      assertThat(documents.readAll())
-          .isNotEmpty()
-          .allSatisfy(object -> {
-            assertThat(object.at("/apiVersion").asText()).isNotEmpty();
-            assertThat(object.at("/kind").asText()).isNotEmpty();
-            assertThat(object.at("/metadata/name").asText()).isNotEmpty();
-          });
-    }
   }
 
   @ParameterizedTest

@@ -20,14 +20,11 @@ class ElasticsearchSwapIT {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-swap")) {
       var set =
           new ElasticsearchSet(cluster, "search").apply(ElasticsearchSet.NEWEST, "cluster", 2);
-      PluginZip.built(ElasticsearchSet.ENGINE)
-          .version(NEW)
-          .write(zips.resolve("elasticsearch-" + NEW + ".zip"));
-      RuntimePods.ofClusterUnderTest(cluster).put(zips);
+      var plugin = new InstalledPlugin(cluster, ElasticsearchSet.ENGINE);
+      plugin.offer(zips, NEW);
       set.awaitSettled(2);
       Map<String, Long> started = set.startTimes();
       var ledger = new ElasticsearchLedger(set.login());
-      var plugin = new InstalledPlugin(cluster, ElasticsearchSet.ENGINE);
       try (var writer = NumberedWriter.start(ledger, 20_000)) {
         plugin.want(NEW);
         plugin.awaitServing(NEW);

@@ -2,12 +2,40 @@ package io.upm.acceptance.node;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A Plugin object whose zips lie in the runtime's Pods. */
 record InstalledPlugin(Cluster cluster, String id) {
+  /** Puts the built plugin into the runtime's Pods, once under each of these versions. */
+  void offer(Path folder, String... versions) throws IOException {
+    for (String version : versions) {
+      PluginZip.built(id).version(version).write(folder.resolve(id + "-" + version + ".zip"));
+    }
+    RuntimePods.ofClusterUnderTest(cluster).put(folder);
+  }
+
+  /** Upgrades the plugin, waits until every agent in the namespace has it, and runs the checks. */
+  void whileUpgraded(Path folder, Runnable checks) throws IOException {
+    String version = PluginZip.NEWER;
+    offer(folder, version);
+    try {
+      want(version);
+      awaitServing(version);
+      cluster.await(
+          "all agents have " + version,
+          () ->
+              cluster.list("Unit").stream()
+                  .allMatch(unit -> version.equals(Cluster.at(unit, "status", "agent", "plugin"))));
+      checks.run();
+    } finally {
+      remove();
+    }
+  }
+
   void want(String version) {
     want(version, "");
   }

@@ -14,32 +14,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Lengthy
 class KafkaSwapIT {
   private static final String ENGINE = "kafka";
-  private static final String NEW = PluginZip.NEWER;
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-swap");
         var set = new KafkaSet(cluster, KafkaSet.example(KafkaSet.PATIENT))) {
 
-      PluginZip.built(ENGINE).version(NEW).write(zips.resolve(ENGINE + "-" + NEW + ".zip"));
-      RuntimePods.ofClusterUnderTest(cluster).put(zips);
       List<String> processes = processes(cluster, set);
-      var plugin = new InstalledPlugin(cluster, ENGINE);
-      try {
-        plugin.want(NEW);
-        plugin.awaitServing(NEW);
-        cluster.await(
-            "all agents have it",
-            () ->
-                cluster.list("Unit").stream()
-                    .allMatch(unit -> NEW.equals(Cluster.at(unit, "status", "agent", "plugin"))));
-
-        set.awaitWell(3);
-        set.assertNothingLost();
-        assertThat(processes(cluster, set)).isEqualTo(processes);
-      } finally {
-        plugin.remove();
-      }
+      new InstalledPlugin(cluster, ENGINE)
+          .whileUpgraded(
+              zips,
+              () -> {
+                set.awaitWell(3);
+                set.assertNothingLost();
+                assertThat(processes(cluster, set)).isEqualTo(processes);
+              });
     }
   }
 

@@ -2,7 +2,6 @@ package io.upm.acceptance.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("postgresql")
 @Lengthy
 class PostgresSwapIT {
-  private static final String ENGINE = "postgresql";
   private static final String OLD = PluginZip.NEWER;
   private static final String NEW = PluginZip.NEWEST;
 
@@ -20,13 +18,8 @@ class PostgresSwapIT {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-swap")) {
       var set = new ReplicatedSet(cluster, "shop", Replicated.POSTGRESQL);
       PostgresStandbysIT.apply(set, 3);
-      for (String version : List.of(OLD, NEW)) {
-        PluginZip.built(ENGINE)
-            .version(version)
-            .write(zips.resolve(ENGINE + "-" + version + ".zip"));
-      }
-      RuntimePods.ofClusterUnderTest(cluster).put(zips);
       var exchange = new PluginExchange(set);
+      exchange.plugin().offer(zips, OLD, NEW);
       try {
         // A Plugin tells only of its own versions, not of the one that came with the runtime.
         exchange.plugin().want(OLD);

@@ -206,11 +206,8 @@ abstract class ProxyScenarios {
   void aPluginSwapFailsNoStatementAndUnloadsTheOldVersion(@TempDir Path zips) throws Exception {
     String engine = kind().engine;
     List<String> versions = List.of(PluginZip.NEWER, PluginZip.NEWEST);
-    for (String version : versions) {
-      PluginZip.built(engine).version(version).write(zips.resolve(engine + "-" + version + ".zip"));
-    }
-    RuntimePods.ofClusterUnderTest(cluster).put(zips);
     var plugin = new InstalledPlugin(cluster, engine);
+    plugin.offer(zips, versions.toArray(String[]::new));
     try (var clients = new KeptClients(set)) {
       for (String version : versions) {
         plugin.wantForGood(version);

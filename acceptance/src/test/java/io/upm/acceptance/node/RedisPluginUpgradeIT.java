@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.acceptance.author.LocalRepository;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,19 +34,13 @@ class RedisPluginUpgradeIT {
   @BeforeAll
   void createSet() throws IOException {
     cluster = Cluster.inNamespace("acceptance-redis-swap");
-    RuntimePods runtime = RuntimePods.ofClusterUnderTest(cluster);
     exchange = new PluginExchange(new ReplicatedSet(cluster, SET, Replicated.REDIS));
     cluster.apply(Replicated.REDIS.manifest(SET, 3));
-    for (String version : List.of(OLD, NEW)) {
-      PluginZip.built("redis")
-          .version(version)
-          .write(zips.resolve("redis-%s.zip".formatted(version)));
-    }
     PluginZip.built("redis")
         .version(FAULTY)
         .without("classes/io/upm/plugin/redis/replication/RedisDecide.class")
         .write(zips.resolve("redis-%s.zip".formatted(FAULTY)));
-    runtime.put(zips);
+    exchange.plugin().offer(zips, OLD, NEW);
   }
 
   @BeforeEach

@@ -15,33 +15,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Lengthy
 class ZookeeperSwapIT {
   private static final String ENGINE = "zookeeper";
-  private static final String NEW = PluginZip.NEWER;
 
   @Test
   void restartsNothingAndFailsNoWrite(@TempDir Path zips) throws IOException {
     try (Cluster cluster = ZookeeperEnsembleIT.create("acceptance-zookeeper-swap", 3);
         var writer = ZookeeperEnsembleIT.write(cluster)) {
       ZookeeperEnsembleIT.awaitWell(cluster, 3, writer);
-      PluginZip.built(ENGINE).version(NEW).write(zips.resolve(ENGINE + "-" + NEW + ".zip"));
-      RuntimePods.ofClusterUnderTest(cluster).put(zips);
       List<String> servers = servers(cluster);
       List<String> errors = writer.errors();
-      var plugin = new InstalledPlugin(cluster, ENGINE);
-      try {
-        plugin.want(NEW);
-        plugin.awaitServing(NEW);
-        cluster.await(
-            "all agents have it",
-            () ->
-                cluster.list("Unit").stream()
-                    .allMatch(unit -> NEW.equals(Cluster.at(unit, "status", "agent", "plugin"))));
-
-        ZookeeperEnsembleIT.awaitWell(cluster, 3, writer);
-        assertThat(writer.errors()).isEqualTo(errors);
-        assertThat(servers(cluster)).isEqualTo(servers);
-      } finally {
-        plugin.remove();
-      }
+      new InstalledPlugin(cluster, ENGINE)
+          .whileUpgraded(
+              zips,
+              () -> {
+                ZookeeperEnsembleIT.awaitWell(cluster, 3, writer);
+                assertThat(writer.errors()).isEqualTo(errors);
+                assertThat(servers(cluster)).isEqualTo(servers);
+              });
     }
   }
 
