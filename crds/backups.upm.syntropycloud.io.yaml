@@ -57,30 +57,30 @@ spec:
           spec:
             properties:
               action:
-                description: "Action that makes the backup, as the engine's reference page names it."
+                description: Action that takes the backup. The engine's reference page lists the actions.
                 maxLength: 63
                 minLength: 1
                 type: string
               deadlineSeconds:
-                description: "Deadline in seconds after its creation, waiting included; none when not given. An action that can't be cancelled runs to its end."
+                description: "Deadline in seconds after creation, including time spent waiting. There is none by default. An action that can't be cancelled runs to completion."
                 minimum: 1.0
                 type: integer
               discard:
-                description: "true removes the stored backup, and then this object. A running backup is cancelled."
+                description: "If true, the stored backup is deleted, and then this object. A running backup is cancelled."
                 type: boolean
               parameters:
-                description: "Parameters of the action, as the engine's reference page lists them. No secrets: those are for secretRef."
+                description: "Parameters of the action, as listed on the engine's reference page. Put secrets in secretRef instead."
                 x-kubernetes-preserve-unknown-fields: true
               retries:
-                description: How many more attempts follow a temporary failure; 0 when not given.
+                description: Number of retries after a temporary failure. Defaults to 0.
                 maximum: 10.0
                 minimum: 0.0
                 type: integer
               secretRef:
-                description: "Secret in the same namespace with the keys of the store, for making and removing the backup."
+                description: Secret in the same namespace with the credentials of the object store. It is used to write and to delete the backup.
                 properties:
                   name:
-                    description: Name of the Secret. The action's parameters say which keys it reads.
+                    description: Name of the Secret. The action's parameters determine which keys are read.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -88,7 +88,7 @@ spec:
                 - name
                 type: object
               type:
-                description: Engine whose plugin has the action.
+                description: Engine whose plugin provides the action.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -98,7 +98,7 @@ spec:
                 minLength: 1
                 type: string
               unitSet:
-                description: "Name of the UnitSet, in the same namespace. One of its ready Units makes the backup, the source only if there is no other."
+                description: "Name of the UnitSet, in the same namespace. One of its ready Units takes the backup. The primary is used only if no other Unit is ready."
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -106,7 +106,7 @@ spec:
                 description: "Restores the finished backup into a temporary UnitSet and checks its data. {} uses the sizes of the original UnitSet."
                 properties:
                   resources:
-                    description: CPU and memory for the trial; those of the original UnitSet when not given.
+                    description: CPU and memory for the test restore. Defaults to those of the original UnitSet.
                     properties:
                       limits:
                         additionalProperties:
@@ -116,11 +116,11 @@ spec:
                       requests:
                         additionalProperties:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: What is reserved on the node.
+                        description: Resources that are reserved on the node.
                         type: object
                     type: object
                   storages:
-                    description: Volumes with another size than those of the original UnitSet.
+                    description: Volumes whose size differs from the original UnitSet.
                     items:
                       properties:
                         name:
@@ -140,7 +140,7 @@ spec:
                     maxItems: 16
                     type: array
                   timeoutSeconds:
-                    description: "Time limit of the trial in seconds; 21600, six hours, when not given."
+                    description: "Timeout of the test restore in seconds. Defaults to 21600, which is six hours."
                     minimum: 60.0
                     type: integer
                 type: object
@@ -149,21 +149,21 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: "exactly one of unitSet and unit must be given: what is to be backed up"
+            - message: "exactly one of unitSet and unit must be set, to select what is backed up"
               rule: has(self.unitSet) != has(self.unit)
           status:
             properties:
               bytes:
-                description: "Size of what was backed up, in bytes."
+                description: "Size of the backed-up data, in bytes."
                 type: integer
               call:
-                description: GrpcCall that makes it.
+                description: GrpcCall that takes the backup.
                 type: string
               completionTime:
-                description: When it ended.
+                description: When the backup ended.
                 type: string
               conditions:
-                description: "Complete: the backup is stored. Failed: it failed or was cancelled, and isn't tried again. Verified: a trial restore succeeded, and the data are sound."
+                description: "Complete: the backup is stored. Failed: it failed or was cancelled, and is not retried. Verified: a test restore succeeded, and the data passed its check."
                 items:
                   properties:
                     lastTransitionTime:
@@ -190,13 +190,13 @@ spec:
                 description: Version of the engine.
                 type: string
               location:
-                description: Where it is.
+                description: Where the backup is stored.
                 type: string
               message:
-                description: "What is being done; at the end the result, or why it failed."
+                description: "The current step, or the result or cause of failure once the backup has ended."
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               phase:
                 description: "Pending, Running, Succeeded, Failed or Discarding."
@@ -208,49 +208,49 @@ spec:
                 - Succeeded
                 type: string
               plugin:
-                description: Version of the plugin that makes it.
+                description: Version of the plugin that takes the backup.
                 type: string
               progress:
-                description: How far it is.
+                description: Progress of the backup.
                 properties:
                   done:
-                    description: Bytes or items that are done.
+                    description: Number of bytes or items processed.
                     type: integer
                   perSecond:
-                    description: "Bytes or items a second, on average."
+                    description: Average number of bytes or items per second.
                     type: integer
                   percent:
-                    description: Percent of the total.
+                    description: Percentage of the total that is processed.
                     type: integer
                   secondsLeft:
-                    description: Seconds that are left if it goes on at that rate.
+                    description: Estimated seconds remaining at that rate.
                     type: integer
                   total:
-                    description: "Total of bytes or items, if known."
+                    description: "Total number of bytes or items, if known."
                     type: integer
                 type: object
               startTime:
-                description: When it began.
+                description: When the backup started.
                 type: string
               storedBytes:
-                description: "Size of what is stored, in bytes."
+                description: "Size of the stored backup, in bytes."
                 type: integer
               trial:
-                description: The trial restore that spec.verify asks for.
+                description: The test restore that spec.verify requests.
                 properties:
                   checked:
                     additionalProperties:
                       type: string
-                    description: "What the check of the data found, by name."
+                    description: "Results of the data check, by name."
                     type: object
                   completionTime:
-                    description: When it ended and everything temporary was removed.
+                    description: When it ended and all temporary objects were removed.
                     type: string
                   message:
-                    description: "What is being done; at the end the result, or why it failed."
+                    description: "The current step, or the result or cause of failure once the test restore has ended."
                     type: string
                   passed:
-                    description: Whether the data were restored and are sound; missing until that is known.
+                    description: Whether the data was restored and passed its check. Absent until that is known.
                     type: boolean
                   phase:
                     description: "Pending, Starting, Restoring, Checking, Removing, Succeeded or Failed."
@@ -264,47 +264,47 @@ spec:
                     - Succeeded
                     type: string
                   restoreSeconds:
-                    description: "How long restoring it took, in seconds."
+                    description: Duration of the restore in seconds.
                     type: integer
                   startTime:
-                    description: When it began.
+                    description: When the test restore started.
                     type: string
                   unitSet:
-                    description: Temporary UnitSet that it is restored into.
+                    description: Temporary UnitSet that the backup is restored into.
                     type: string
                 type: object
               unit:
-                description: Unit that makes it.
+                description: Unit that takes the backup.
                 type: string
               values:
                 additionalProperties:
                   type: string
-                description: "Further results of the action by name, such as the position in the engine's history."
+                description: "Additional results of the action by name, such as the replication position."
                 type: object
               volumesCreationTime:
-                description: Since when the volumes of the UnitSet or Unit existed. Retention keeps the last backup from before that time.
+                description: When the volumes of the UnitSet or Unit were created. Retention keeps the last backup from before that time.
                 type: string
               waitingFor:
-                description: What it waits for.
+                description: What the backup is waiting for.
                 properties:
                   predicate:
-                    description: What is awaited.
+                    description: The state that UPM is waiting for.
                     type: string
                   since:
-                    description: Since when it is awaited.
+                    description: When the wait began.
                     type: string
                   unblock:
-                    description: What you can do; missing when there is nothing to do.
+                    description: What you can do to end the wait. Absent if no action is needed.
                     type: string
                 type: object
             type: object
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must not be longer than 63 characters: it is the value of a label"
+        - message: "metadata.name must not be longer than 63 characters: it is used as a label value"
           rule: size(self.metadata.name) <= 63
-        - message: "spec.unitSet, spec.unit, spec.type and spec.action can't be changed: make another Backup"
+        - message: "spec.unitSet, spec.unit, spec.type and spec.action can't be changed: create another Backup"
           rule: "self.spec.type == oldSelf.spec.type && self.spec.action == oldSelf.spec.action && (has(self.spec.unitSet) ? self.spec.unitSet : '') == (has(oldSelf.spec.unitSet) ? oldSelf.spec.unitSet : '') && (has(self.spec.unit) ? self.spec.unit : '') == (has(oldSelf.spec.unit) ? oldSelf.spec.unit : '')"
-        - message: "spec.discard can't be taken back: make another Backup"
+        - message: "spec.discard can't be unset: create another Backup"
           rule: '!(has(oldSelf.spec.discard) && oldSelf.spec.discard) || (has(self.spec.discard) && self.spec.discard)'
         required:
         - spec

@@ -49,33 +49,33 @@ spec:
           spec:
             properties:
               backup:
-                description: The backup to be made.
+                description: Template for the Backups.
                 properties:
                   action:
-                    description: "Action that makes the backup, as the engine's reference page names it."
+                    description: Action that takes the backup. The engine's reference page lists the actions.
                     maxLength: 63
                     minLength: 1
                     type: string
                   deadlineSeconds:
-                    description: "Deadline in seconds after its creation, waiting included; none when not given. An action that can't be cancelled runs to its end."
+                    description: "Deadline in seconds after creation, including time spent waiting. There is none by default. An action that can't be cancelled runs to completion."
                     minimum: 1.0
                     type: integer
                   discard:
-                    description: "true removes the stored backup, and then this object. A running backup is cancelled."
+                    description: "If true, the stored backup is deleted, and then this object. A running backup is cancelled."
                     type: boolean
                   parameters:
-                    description: "Parameters of the action, as the engine's reference page lists them. No secrets: those are for secretRef."
+                    description: "Parameters of the action, as listed on the engine's reference page. Put secrets in secretRef instead."
                     x-kubernetes-preserve-unknown-fields: true
                   retries:
-                    description: How many more attempts follow a temporary failure; 0 when not given.
+                    description: Number of retries after a temporary failure. Defaults to 0.
                     maximum: 10.0
                     minimum: 0.0
                     type: integer
                   secretRef:
-                    description: "Secret in the same namespace with the keys of the store, for making and removing the backup."
+                    description: Secret in the same namespace with the credentials of the object store. It is used to write and to delete the backup.
                     properties:
                       name:
-                        description: Name of the Secret. The action's parameters say which keys it reads.
+                        description: Name of the Secret. The action's parameters determine which keys are read.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -83,7 +83,7 @@ spec:
                     - name
                     type: object
                   type:
-                    description: Engine whose plugin has the action.
+                    description: Engine whose plugin provides the action.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -93,7 +93,7 @@ spec:
                     minLength: 1
                     type: string
                   unitSet:
-                    description: "Name of the UnitSet, in the same namespace. One of its ready Units makes the backup, the source only if there is no other."
+                    description: "Name of the UnitSet, in the same namespace. One of its ready Units takes the backup. The primary is used only if no other Unit is ready."
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -101,7 +101,7 @@ spec:
                     description: "Restores the finished backup into a temporary UnitSet and checks its data. {} uses the sizes of the original UnitSet."
                     properties:
                       resources:
-                        description: CPU and memory for the trial; those of the original UnitSet when not given.
+                        description: CPU and memory for the test restore. Defaults to those of the original UnitSet.
                         properties:
                           limits:
                             additionalProperties:
@@ -111,11 +111,11 @@ spec:
                           requests:
                             additionalProperties:
                               x-kubernetes-preserve-unknown-fields: true
-                            description: What is reserved on the node.
+                            description: Resources that are reserved on the node.
                             type: object
                         type: object
                       storages:
-                        description: Volumes with another size than those of the original UnitSet.
+                        description: Volumes whose size differs from the original UnitSet.
                         items:
                           properties:
                             name:
@@ -135,7 +135,7 @@ spec:
                         maxItems: 16
                         type: array
                       timeoutSeconds:
-                        description: "Time limit of the trial in seconds; 21600, six hours, when not given."
+                        description: "Timeout of the test restore in seconds. Defaults to 21600, which is six hours."
                         minimum: 60.0
                         type: integer
                     type: object
@@ -144,48 +144,48 @@ spec:
                 - type
                 type: object
                 x-kubernetes-validations:
-                - message: "exactly one of unitSet and unit must be given: what is to be backed up"
+                - message: "exactly one of unitSet and unit must be set, to select what is backed up"
                   rule: has(self.unitSet) != has(self.unit)
               concurrencyPolicy:
-                description: "Whether a backup may begin while another runs: Forbid (the default) or Allow."
+                description: "Whether a backup may start while another is running: Forbid (the default) or Allow."
                 enum:
                 - Allow
                 - Forbid
                 type: string
               failedHistoryLimit:
-                description: How many failed Backups are kept; 3 when not given.
+                description: Number of failed Backups to keep. Defaults to 3.
                 minimum: 0.0
                 type: integer
               retention:
-                description: How long backups are kept; for ever when not given.
+                description: How long backups are kept. By default they are kept forever.
                 properties:
                   keepFor:
                     description: "How long each backup is kept, in hours, days or weeks, such as 14d."
                     pattern: "^[1-9][0-9]{0,4}[hdw]$"
                     type: string
                   keepLast:
-                    description: How many of the last successful backups are kept.
+                    description: Number of latest successful backups to keep.
                     maximum: 10000.0
                     minimum: 1.0
                     type: integer
                 type: object
                 x-kubernetes-validations:
-                - message: "keepLast or keepFor must be given, or no retention at all"
+                - message: "keepLast or keepFor must be set; to keep all backups, omit retention"
                   rule: has(self.keepLast) || has(self.keepFor)
               schedule:
-                description: "When backups begin, in cron's format: minute, hour, day of the month, month, day of the week; or @hourly, @daily, @weekly, @monthly or @yearly."
+                description: "When backups start, in cron format: minute, hour, day of the month, month, day of the week; or @hourly, @daily, @weekly, @monthly or @yearly."
                 maxLength: 200
                 minLength: 6
                 type: string
               startingDeadlineSeconds:
-                description: "How many seconds late a missed backup may begin, as after a time without a runtime; no limit when not given. However many were missed, one is made."
+                description: "How many seconds late a missed backup may still start, for example after the runtime was down. Unlimited by default. Only one backup is taken, however many were missed."
                 minimum: 1.0
                 type: integer
               suspend:
-                description: true begins no further backups. Existing ones stay.
+                description: "If true, no new backups start. Existing backups are kept."
                 type: boolean
               timeZone:
-                description: "Time zone of the schedule, such as Europe/Berlin; Etc/UTC when not given."
+                description: "Time zone of the schedule, such as Europe/Berlin. Defaults to Etc/UTC."
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -195,17 +195,17 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .backup
-              message: "backup.discard can't be given: it is for a Backup that is there"
+              message: "backup.discard can't be set in a schedule: it only applies to an existing Backup"
               rule: '!has(self.backup.discard)'
           status:
             properties:
               active:
-                description: Backups that are being made.
+                description: Backups that are in progress.
                 items:
                   type: string
                 type: array
               conditions:
-                description: "Ready: backups begin when they are due, unless the schedule is suspended. LastBackupSucceeded: the last finished backup succeeded."
+                description: "Ready: backups start when they are due, unless the schedule is suspended. LastBackupSucceeded: the last finished backup succeeded."
                 items:
                   properties:
                     lastTransitionTime:
@@ -229,27 +229,27 @@ spec:
                   type: object
                 type: array
               kept:
-                description: How many of its backups are there.
+                description: Number of backups that the schedule currently keeps.
                 type: integer
               lastScheduleTime:
-                description: Scheduled time of the last backup that was begun.
+                description: Scheduled time of the latest backup that was started.
                 type: string
               lastSuccessfulBackup:
-                description: Backup that succeeded last.
+                description: Name of the latest successful Backup.
                 type: string
               lastSuccessfulTime:
-                description: When a backup succeeded last.
+                description: Time of the latest successful backup.
                 type: string
               nextScheduleTime:
-                description: When the next backup begins; missing while the schedule is suspended.
+                description: When the next backup starts. Absent while the schedule is suspended.
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
             type: object
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must not be longer than 50 characters: names of at most 63 characters are made from it"
+        - message: "metadata.name must not be longer than 50 characters: names of at most 63 characters are derived from it"
           rule: size(self.metadata.name) <= 50
         required:
         - spec

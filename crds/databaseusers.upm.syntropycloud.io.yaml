@@ -49,13 +49,13 @@ spec:
           spec:
             properties:
               deletionPolicy:
-                description: "What happens when this object is deleted: Retain (the default) keeps the user, Delete drops it."
+                description: "What happens when this object is deleted: Retain (the default) keeps the user, and Delete drops it."
                 enum:
                 - Delete
                 - Retain
                 type: string
               grants:
-                description: All privileges of the user in databases. Others are revoked.
+                description: All database privileges of the user. Privileges that are not listed are revoked.
                 items:
                   properties:
                     database:
@@ -64,7 +64,7 @@ spec:
                       minLength: 1
                       type: string
                     privileges:
-                      description: "Privileges in it, as the engine names them."
+                      description: "Privileges in that database, by their names in the engine."
                       items:
                         type: string
                       minItems: 1
@@ -78,25 +78,25 @@ spec:
                 x-kubernetes-list-map-keys:
                 - database
               host:
-                description: "Address or network that the user may connect from, in the engine's notation; everywhere when not given."
+                description: "Address or network that the user may connect from, in the engine's notation. Defaults to any address."
                 maxLength: 255
                 minLength: 1
                 type: string
               name:
-                description: Its name in the engine; that of this object when not given.
+                description: Name of the user in the engine. Defaults to the name of this object.
                 maxLength: 253
                 minLength: 1
                 type: string
               options:
                 additionalProperties:
                   type: string
-                description: "What is particular to the engine, by name, as its page says, such as rules that say what the user may do."
+                description: "Engine-specific settings by name, such as ACL rules. The engine's page lists them."
                 type: object
               secretRef:
-                description: Where its password is.
+                description: Secret key that holds the user's password.
                 properties:
                   key:
-                    description: Key in it whose value is the password.
+                    description: Key in the Secret whose value is the password.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -110,7 +110,7 @@ spec:
                 - name
                 type: object
               unitSet:
-                description: "Name of the UnitSet that it is in, in the same namespace."
+                description: "Name of the UnitSet that hosts the user, in the same namespace."
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -121,22 +121,22 @@ spec:
           status:
             properties:
               applied:
-                description: What was applied to the engine last.
+                description: What was last applied to the engine.
                 properties:
                   hash:
-                    description: Hash of what was declared.
+                    description: Hash of the applied spec.
                     type: string
                   message:
-                    description: One sentence about what was done.
+                    description: Summary of what was done.
                     type: string
                   plugin:
-                    description: Version of the plugin that did it.
+                    description: Version of the plugin that applied it.
                     type: string
                   secretVersion:
                     description: Version of the Secret that the password is from.
                     type: string
                   time:
-                    description: When.
+                    description: When it was applied.
                     type: string
                   unit:
                     description: Unit that it was applied to.
@@ -144,14 +144,14 @@ spec:
                   values:
                     additionalProperties:
                       type: string
-                    description: State in the engine by name.
+                    description: "State in the engine, by name."
                     type: object
                 type: object
               call:
-                description: "GrpcCall that is under way for it, or failed."
+                description: GrpcCall that is in progress or has failed.
                 type: string
               conditions:
-                description: "Ready: the engine has it as declared."
+                description: "Ready: the engine matches the spec."
                 items:
                   properties:
                     lastTransitionTime:
@@ -175,35 +175,35 @@ spec:
                   type: object
                 type: array
               formerPasswordUntil:
-                description: Until when the former password is valid too; missing when it isn't.
+                description: Until when the previous password also remains valid. Absent if it is no longer valid.
                 type: string
               name:
-                description: Its name in the engine.
+                description: Name in the engine.
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               units:
-                description: "What each unit was given, where each has its own; not there where the others get it by replication."
+                description: "State on each unit, for engines that are provisioned unit by unit. Absent if replication distributes the change."
                 items:
                   properties:
                     applied:
-                      description: What it was given last.
+                      description: What was last applied to this unit.
                       properties:
                         hash:
-                          description: Hash of what was declared.
+                          description: Hash of the applied spec.
                           type: string
                         message:
-                          description: One sentence about what was done.
+                          description: Summary of what was done.
                           type: string
                         plugin:
-                          description: Version of the plugin that did it.
+                          description: Version of the plugin that applied it.
                           type: string
                         secretVersion:
                           description: Version of the Secret that the password is from.
                           type: string
                         time:
-                          description: When.
+                          description: When it was applied.
                           type: string
                         unit:
                           description: Unit that it was applied to.
@@ -211,17 +211,17 @@ spec:
                         values:
                           additionalProperties:
                             type: string
-                          description: State in the engine by name.
+                          description: "State in the engine, by name."
                           type: object
                       type: object
                     call:
-                      description: "GrpcCall that is under way for it, or failed."
+                      description: GrpcCall that is in progress or has failed.
                       type: string
                     engineSince:
-                      description: "Since when its engine ran when it was given this: it is looked at again after each start."
+                      description: Start time of the engine when this was applied. The unit is checked again after each start.
                       type: string
                     formerPasswordUntil:
-                      description: "Until when it takes the password before the present one, too."
+                      description: Until when this unit also accepts the previous password.
                       type: string
                     unit:
                       description: Name of the unit.
@@ -229,24 +229,24 @@ spec:
                   type: object
                 type: array
               waitingFor:
-                description: What it waits for.
+                description: What the object is waiting for.
                 properties:
                   predicate:
-                    description: What is awaited.
+                    description: The state that UPM is waiting for.
                     type: string
                   since:
-                    description: Since when it is awaited.
+                    description: When the wait began.
                     type: string
                   unblock:
-                    description: What you can do; missing when there is nothing to do.
+                    description: What you can do to end the wait. Absent if no action is needed.
                     type: string
                 type: object
             type: object
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must not be longer than 63 characters: it is the value of a label"
+        - message: "metadata.name must not be longer than 63 characters: it is used as a label value"
           rule: size(self.metadata.name) <= 63
-        - message: "spec.unitSet, spec.name and spec.host can't be changed: make another DatabaseUser"
+        - message: "spec.unitSet, spec.name and spec.host can't be changed: create another DatabaseUser"
           rule: "self.spec.unitSet == oldSelf.spec.unitSet && (has(self.spec.name) ? self.spec.name : self.metadata.name) == (has(oldSelf.spec.name) ? oldSelf.spec.name : self.metadata.name) && (has(self.spec.host) ? self.spec.host : '') == (has(oldSelf.spec.host) ? oldSelf.spec.host : '')"
         required:
         - spec

@@ -60,64 +60,64 @@ spec:
                 additionalProperties:
                   properties:
                     answered:
-                      description: Whether it answered.
+                      description: Whether the node was reachable.
                       type: boolean
                     lagSeconds:
-                      description: Seconds that it was behind.
+                      description: Replication lag in seconds.
                       type: integer
                     position:
-                      description: "How far it was, as the engine writes it."
+                      description: "Replication position, in the engine's notation."
                       type: string
                     problem:
-                      description: What was wrong.
+                      description: "Problem of the node, if any."
                       type: string
                     role:
-                      description: Its role.
+                      description: Role of the node.
                       type: string
                   type: object
-                description: "State of the nodes at the decision, by name."
+                description: "State of each node at the time of the decision, by name."
                 type: object
               began:
-                description: When the decision was made.
+                description: When UPM decided to start the operation.
                 type: string
               ended:
-                description: When a node was seen to take writes again.
+                description: When a node was observed to accept writes again.
                 type: string
               epoch:
-                description: Epoch of the topology; no two records of an object have the same.
+                description: Epoch of the topology. It is unique among the records of one topology object.
                 type: integer
               from:
-                description: Node that took writes before.
+                description: The previous primary.
                 type: string
               intent:
-                description: "Kind of the change, as the plugin names it, such as switchover."
+                description: "Type of the operation as the plugin names it, such as switchover."
                 type: string
               kind:
                 description: Kind of the topology object.
                 type: string
               lastSeen:
-                description: When the former node was last seen to take writes.
+                description: When the previous primary was last observed to accept writes.
                 type: string
               loss:
-                description: "What may be lost, as the plugin says."
+                description: "Possible data loss, as reported by the plugin."
                 type: string
               message:
-                description: What is being done; at the end what came of it.
+                description: "The current step, or the outcome once the operation has ended."
                 type: string
               millis:
-                description: Milliseconds between the two.
+                description: Milliseconds between began and ended.
                 type: integer
               notes:
                 additionalProperties:
                   type: string
-                description: "Notes of the plugin, such as positions and a ranking."
+                description: "Notes from the plugin, such as replication positions and the ranking of candidates."
                 type: object
               phases:
                 description: Phases in order.
                 items:
                   properties:
                     millis:
-                      description: "Duration in milliseconds, with the observations in between."
+                      description: "Duration in milliseconds, including the observations between the steps."
                       type: integer
                     name:
                       description: "Kind of the steps, or wait."
@@ -125,10 +125,10 @@ spec:
                   type: object
                 type: array
               reason:
-                description: Why.
+                description: Why the operation was started.
                 type: string
               result:
-                description: "UnderWay, Done, or Abandoned: the former node takes writes again."
+                description: "UnderWay, Done or Abandoned. After Abandoned, the previous primary accepts writes again."
                 enum:
                 - Abandoned
                 - Done
@@ -139,30 +139,30 @@ spec:
                 items:
                   properties:
                     after:
-                      description: "When it ended, in milliseconds after the beginning."
+                      description: "When the step ended, in milliseconds after the operation began."
                       type: integer
                     failure:
-                      description: Why it failed.
+                      description: Why the step failed.
                       type: string
                     kind:
                       description: "Kind of the step, or wait or remember."
                       type: string
                     millis:
-                      description: "How long it took, in milliseconds."
+                      description: Duration of the step in milliseconds.
                       type: integer
                     node:
-                      description: Node that it was done on.
+                      description: Node that the step ran on.
                       type: string
                     reason:
-                      description: "Why, or what was awaited."
+                      description: "Reason for the step, or what it waited for."
                       type: string
                     times:
-                      description: "How many times it was done in a row, if more than once."
+                      description: "Number of consecutive repetitions, if more than one."
                       type: integer
                   type: object
                 type: array
               to:
-                description: "Node that takes them, or was to take them."
+                description: The new or intended primary.
                 type: string
               topology:
                 description: "Name of the topology object, in the same namespace."

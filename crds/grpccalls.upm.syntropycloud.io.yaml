@@ -45,22 +45,22 @@ spec:
           spec:
             properties:
               action:
-                description: "Action, as the engine's reference page names it."
+                description: Name of the action. The engine's reference page lists the actions.
                 maxLength: 63
                 minLength: 1
                 type: string
               cancel:
-                description: "true cancels the call, if its action can be cancelled."
+                description: "If true, the call is cancelled, provided that its action can be cancelled."
                 type: boolean
               deadlineSeconds:
-                description: "Deadline in seconds after its creation, waiting included; none when not given. An action that can't be cancelled runs to its end."
+                description: "Deadline in seconds after creation, including time spent waiting. There is none by default. An action that can't be cancelled runs to completion."
                 minimum: 1.0
                 type: integer
               parameters:
-                description: "Parameters of the action, as the engine's reference page lists them. No secrets: those are for secretRef."
+                description: "Parameters of the action, as listed on the engine's reference page. Put secrets in secretRef instead."
                 x-kubernetes-preserve-unknown-fields: true
               retries:
-                description: How many more attempts follow a temporary failure; 0 when not given.
+                description: Number of retries after a temporary failure. Defaults to 0.
                 maximum: 10.0
                 minimum: 0.0
                 type: integer
@@ -68,7 +68,7 @@ spec:
                 description: Secret in the same namespace with passwords and keys for the action.
                 properties:
                   name:
-                    description: Name of the Secret. The action's parameters say which keys it reads.
+                    description: Name of the Secret. The action's parameters determine which keys are read.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -76,7 +76,7 @@ spec:
                 - name
                 type: object
               stopEngine:
-                description: "true stops the running database if the action needs that, after all other checks, and starts it again at the end. Without it such a call waits until the database is stopped."
+                description: "If true and the action needs a stopped database, UPM stops it after all other checks, and starts it again afterwards. Otherwise such a call waits until the database is stopped."
                 type: boolean
               targetUnit:
                 description: "Name of the Unit, in the same namespace."
@@ -84,11 +84,11 @@ spec:
                 minLength: 1
                 type: string
               ttlSecondsAfterFinished:
-                description: Deletes this object so many seconds after its end; it stays when not given.
+                description: Deletes this object this many seconds after the call has ended. By default it is kept.
                 minimum: 0.0
                 type: integer
               type:
-                description: "Engine of the Unit, whose plugin has the action."
+                description: Engine of the Unit. Its plugin provides the action.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -98,21 +98,21 @@ spec:
             - type
             type: object
             x-kubernetes-validations:
-            - message: "spec.targetUnit, spec.type and spec.action can't be changed: make another GrpcCall"
+            - message: "spec.targetUnit, spec.type and spec.action can't be changed: create another GrpcCall"
               rule: self.targetUnit == oldSelf.targetUnit && self.type == oldSelf.type && self.action == oldSelf.action
             - fieldPath: .cancel
-              message: "spec.cancel can't be taken back: make another GrpcCall"
+              message: "spec.cancel can't be unset: create another GrpcCall"
               rule: '!(has(oldSelf.cancel) && oldSelf.cancel) || (has(self.cancel) && self.cancel)'
           status:
             properties:
               attempt:
-                description: "Which attempt this is about, from 1."
+                description: "Number of the current attempt, starting at 1."
                 type: integer
               completionTime:
-                description: When it ended.
+                description: When the call ended.
                 type: string
               conditions:
-                description: "Complete: it succeeded. Failed: it failed or was cancelled, and isn't tried again."
+                description: "Complete: the call succeeded. Failed: it failed or was cancelled, and is not retried."
                 items:
                   properties:
                     lastTransitionTime:
@@ -136,18 +136,18 @@ spec:
                   type: object
                 type: array
               log:
-                description: The last lines of its log.
+                description: The last lines of the action's log.
                 items:
                   type: string
                 type: array
               message:
-                description: "What is being done; at the end the result, or why it failed."
+                description: "The current step, or the result or cause of failure once the call has ended."
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               operationId:
-                description: "Id of this attempt at the agent, which runs no id twice."
+                description: Id of this attempt in the agent. The agent never runs the same id twice.
                 type: string
               phase:
                 description: "Pending, Running, Succeeded, Failed or Cancelled."
@@ -162,32 +162,32 @@ spec:
                 description: Version of the plugin that runs the attempt.
                 type: string
               progress:
-                description: How far it is.
+                description: Progress of the action.
                 properties:
                   done:
-                    description: Bytes or items that are done.
+                    description: Number of bytes or items processed.
                     type: integer
                   perSecond:
-                    description: "Bytes or items a second, on average."
+                    description: Average number of bytes or items per second.
                     type: integer
                   percent:
-                    description: Percent of the total.
+                    description: Percentage of the total that is processed.
                     type: integer
                   secondsLeft:
-                    description: Seconds that are left if it goes on at that rate.
+                    description: Estimated seconds remaining at that rate.
                     type: integer
                   total:
-                    description: "Total of bytes or items, if known."
+                    description: "Total number of bytes or items, if known."
                     type: integer
                 type: object
               result:
-                description: Success or Failed; missing before the end.
+                description: Success or Failed. Absent until the call has ended.
                 enum:
                 - Failed
                 - Success
                 type: string
               startTime:
-                description: When it began.
+                description: When the call started.
                 type: string
               values:
                 additionalProperties:
@@ -195,16 +195,16 @@ spec:
                 description: Results by name.
                 type: object
               waitingFor:
-                description: What it waits for.
+                description: What the call is waiting for.
                 properties:
                   predicate:
-                    description: What is awaited.
+                    description: The state that UPM is waiting for.
                     type: string
                   since:
-                    description: Since when it is awaited.
+                    description: When the wait began.
                     type: string
                   unblock:
-                    description: What you can do; missing when there is nothing to do.
+                    description: What you can do to end the wait. Absent if no action is needed.
                     type: string
                 type: object
             type: object

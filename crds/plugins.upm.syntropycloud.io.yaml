@@ -53,16 +53,16 @@ spec:
           spec:
             properties:
               digest:
-                description: "SHA-256 of the zip, as sha256:<64 hexadecimal digits>. Other content is refused. Without it, the digest of the first download counts."
+                description: "SHA-256 of the zip, as sha256:<64 hexadecimal digits>. Other content is rejected. Defaults to the digest of the first download."
                 pattern: "^sha256:[0-9a-f]{64}$"
                 type: string
               images:
                 additionalProperties:
                   type: string
-                description: "Images to use instead of the plugin's own, by engine version, such as 8.4.2, or by series, such as 8.4; {version} in an image stands for the version. They apply to Pods that are created or changed later; none is replaced for them."
+                description: "Images to use instead of the plugin's defaults, by engine version, such as 8.4.2, or by release series, such as 8.4. {version} in an image is replaced with the version. They apply to Pods that are created or changed later, and don't trigger a restart."
                 type: object
               pullSecret:
-                description: "Secret of type kubernetes.io/dockerconfigjson in the runtime's namespace, with the source's password; oci:// and https:// only."
+                description: "Secret of type kubernetes.io/dockerconfigjson in the runtime's namespace, with the credentials for the source. Only for oci:// and https://."
                 maxLength: 253
                 minLength: 1
                 type: string
@@ -70,54 +70,54 @@ spec:
                 description: "How a new version is rolled out, and what happens if it fails."
                 properties:
                   automaticRollback:
-                    description: Whether the former version returns by itself if calls of a new one fail within an hour; true when not given.
+                    description: Whether to roll back automatically if calls to a new version fail within an hour. Defaults to true.
                     type: boolean
                   errorBudget:
-                    description: Percentage of its calls that may fail meanwhile; 1 when not given. With more it is rolled back.
+                    description: "Percentage of the new version's calls that may fail during that time. Above it, the version is rolled back. Defaults to 1."
                     maximum: 100.0
                     minimum: 0.0
                     type: integer
                   pause:
-                    description: "How long a new version serves only those, such as 30m; 10m when not given. Then it serves all."
+                    description: "How long only the canaries use a new version before all UnitSets get it, such as 30m. Defaults to 10m."
                     maxLength: 7
                     minLength: 2
                     type: string
                   percent:
-                    description: "Share of UnitSets that a new version serves first, chosen by their names."
+                    description: "Percentage of UnitSets that get a new version first, as canaries. They are chosen by their names."
                     maximum: 99.0
                     minimum: 1.0
                     type: integer
                   selector:
                     additionalProperties:
                       type: string
-                    description: Labels of the UnitSets that a new version serves first.
+                    description: "Labels of the UnitSets that get a new version first, as canaries."
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: "spec.rollout.percent and spec.rollout.selector both say which UnitSets are first: give one of them"
+                - message: "spec.rollout.percent and spec.rollout.selector both select the canary UnitSets: set only one of them"
                   rule: '!(has(self.percent) && has(self.selector))'
-                - message: "spec.rollout.pause and spec.rollout.errorBudget are about UnitSets that are first: say with percent or selector which are"
+                - message: "spec.rollout.pause and spec.rollout.errorBudget apply to canary UnitSets: select those with percent or selector"
                   rule: has(self.percent) || has(self.selector) || !(has(self.pause) || has(self.errorBudget))
                 - fieldPath: .pause
                   message: "spec.rollout.pause must be a whole number of seconds, minutes or hours, such as 90s, 30m or 2h"
                   rule: "!has(self.pause) || self.pause.matches('^[1-9][0-9]{0,5}[smh]$')"
               signaturePolicy:
-                description: "Whether the zip must be signed with a key that the runtime trusts: Required, IfPresent (only an existing signature is checked) or None. The runtime's own policy applies when not given, or when it is stricter."
+                description: "Whether the zip must be signed with a key that the runtime trusts: Required, IfPresent (only an existing signature is checked) or None. The runtime's own policy applies by default, and whenever it is stricter."
                 enum:
                 - IfPresent
                 - None
                 - Required
                 type: string
               source:
-                description: "Where the plugin's zip comes from: oci://<registry>/<repository>, with the version as the tag unless another tag or a digest follows; https://<host>/<path>; or file:///<path>, in the runtime's container. {version} stands for the version. It is read once for each version."
+                description: "Location of the plugin's zip: oci://<registry>/<repository>, with the version as the tag unless another tag or a digest follows; https://<host>/<path>; or file:///<path>, in the runtime's container. {version} is replaced with the version. Each version is downloaded once."
                 maxLength: 1024
                 minLength: 1
                 type: string
               suspend:
-                description: "true fetches nothing, and keeps the version that serves."
+                description: "If true, nothing is downloaded and the active version stays active."
                 type: boolean
               version:
-                description: "Version to serve, such as 1.1.0. An older one than now rolls back."
+                description: "Version to activate, such as 1.1.0. Setting an older version rolls back."
                 maxLength: 80
                 minLength: 5
                 pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+([-+][0-9A-Za-z.+-]{1,64})?$"
@@ -128,15 +128,15 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .source
-              message: "spec.source must begin with oci://, https:// or file:///, followed by where the plugin is"
+              message: "spec.source must begin with oci://, https:// or file:///, followed by the plugin's location"
               rule: "self.source.matches('^(oci://[^/]+/.+|https://[^/]+/.+|file:///.+)$')"
             - fieldPath: .pullSecret
-              message: "spec.pullSecret is for oci:// and https:// only: a file asks for no password"
+              message: "spec.pullSecret is for oci:// and https:// only: a file needs no credentials"
               rule: '!has(self.pullSecret) || !self.source.startsWith(''file://'')'
           status:
             properties:
               conditions:
-                description: "Ready: the version that the spec wants serves. Serving: a version of the plugin serves. Healthy: its calls succeed."
+                description: "Ready: the version in the spec is active. Serving: some version of the plugin is active. Healthy: calls to the plugin succeed."
                 items:
                   properties:
                     lastTransitionTime:
@@ -160,22 +160,22 @@ spec:
                   type: object
                 type: array
               digest:
-                description: SHA-256 of its zip.
+                description: SHA-256 of the active version's zip.
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               rollout:
-                description: Result of the last rollout; missing for a version that served before.
+                description: Result of the last rollout. Absent for a version that was active before.
                 properties:
                   digest:
                     description: SHA-256 of its zip.
                     type: string
                   generation:
-                    description: Generation of the spec that wanted it.
+                    description: Generation of the spec that requested it.
                     type: integer
                   phase:
-                    description: "Canary: serves some UnitSets first. Promoted: serves all that follow the plugin. RolledBack: failed; the one before it serves, and it isn't tried again until the spec changes."
+                    description: "Canary: only some UnitSets use it so far. Promoted: all UnitSets that don't pin a version use it. RolledBack: it failed, the previous version is active, and it is not retried until the spec changes."
                     enum:
                     - Canary
                     - Promoted
@@ -188,33 +188,33 @@ spec:
                     description: When that phase began.
                     type: string
                   unitSets:
-                    description: UnitSets that it serves while it is a Canary.
+                    description: Number of UnitSets that use it during the Canary phase.
                     type: integer
                   version:
                     description: Version that is or was rolled out.
                     type: string
                 type: object
               unitSets:
-                description: UnitSets that versions of this plugin serve.
+                description: Number of UnitSets that use any version of this plugin.
                 type: integer
               version:
-                description: Version that serves; not there before the first one.
+                description: The active version. Absent until the first version is active.
                 type: string
               versions:
-                description: "Cached versions: first the one that serves, then those that UnitSets name, or that can be restored without their source."
+                description: "Cached versions: first the active one, then those that UnitSets pin or that are available for a rollback without their source."
                 items:
                   properties:
                     apiRange:
-                      description: SPI versions that it works with.
+                      description: SPI versions that it is compatible with.
                       type: string
                     digest:
                       description: SHA-256 of its zip.
                       type: string
                     engine:
-                      description: Engine that it serves.
+                      description: Engine that it manages.
                       type: string
                     engineVersions:
-                      description: Series of the engine that it serves.
+                      description: Release series of the engine that it supports.
                       items:
                         type: string
                       type: array
@@ -222,10 +222,10 @@ spec:
                       description: "For a Leaked version: how to find out what keeps it in memory."
                       type: string
                     inFlight:
-                      description: Calls that are inside it while it drains.
+                      description: Number of calls still running while it drains.
                       type: integer
                     phase:
-                      description: "Resolved: known, but its zip isn't here. Verified: its zip has passed all checks. Active: takes calls. Draining: takes no new calls. Unloaded: its class loader is closed. Reclaimed: nothing of it is left in memory. Leaked: something still refers to it."
+                      description: "Resolved: known, but its zip is not downloaded. Verified: its zip has passed all checks. Active: accepts calls. Draining: accepts no new calls. Unloaded: its class loader is closed. Reclaimed: it has been garbage collected. Leaked: something still refers to it."
                       enum:
                       - Active
                       - Draining
@@ -236,19 +236,19 @@ spec:
                       - Verified
                       type: string
                     signedBy:
-                      description: Name of the trusted key that its signature is of.
+                      description: Name of the trusted key that signed it.
                       type: string
                     source:
-                      description: Where it came from.
+                      description: Source that it was downloaded from.
                       type: string
                     tck:
-                      description: "What the TCK proved when it was built, or why that isn't known."
+                      description: "Result of the TCK when it was built, or why that is unknown."
                       type: string
                     trouble:
-                      description: "Misbehaviour that the runtime contains, such as calls that don't end, or too much log output."
+                      description: "Misbehaviour that the runtime has contained, such as calls that hang or excessive logging."
                       type: string
                     unitSets:
-                      description: UnitSets that it serves.
+                      description: Number of UnitSets that use it.
                       type: integer
                     version:
                       description: Version of the plugin.
@@ -256,22 +256,22 @@ spec:
                   type: object
                 type: array
               waitingFor:
-                description: What is awaited; not there while nothing is.
+                description: What the plugin is waiting for. Absent if it is not waiting.
                 properties:
                   predicate:
-                    description: What is awaited.
+                    description: The state that UPM is waiting for.
                     type: string
                   since:
-                    description: Since when it is awaited.
+                    description: When the wait began.
                     type: string
                   unblock:
-                    description: What you can do; missing when there is nothing to do.
+                    description: What you can do to end the wait. Absent if no action is needed.
                     type: string
                 type: object
             type: object
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must be the plugin's id: a lower-case letter, then lower-case letters, digits and dashes, at most 63 in all"
+        - message: "metadata.name must be the plugin's id: a lower-case letter, then lower-case letters, digits and dashes, at most 63 characters in total"
           rule: "self.metadata.name.matches('^[a-z][a-z0-9-]{0,62}$')"
         required:
         - spec

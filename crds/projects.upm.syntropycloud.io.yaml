@@ -33,24 +33,24 @@ spec:
           spec:
             properties:
               ca:
-                description: "Certificate authority of the namespace, which cert-manager makes."
+                description: "Certificate authority (CA) of the namespace, which cert-manager creates."
                 properties:
                   commonName:
-                    description: Common name in its certificate.
+                    description: Common name in the CA's certificate.
                     maxLength: 64
                     minLength: 1
                     type: string
                   duration:
-                    description: How long its certificate is valid; 87600h when not given.
+                    description: How long the CA's certificate is valid. Defaults to 87600h.
                     maxLength: 32
                     pattern: "^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$"
                     type: string
                   enabled:
                     default: false
-                    description: Whether there is an authority.
+                    description: Whether to create a CA.
                     type: boolean
                   privateKey:
-                    description: Key of the authority.
+                    description: Private key of the CA.
                     properties:
                       algorithm:
                         description: "RSA (the default), ECDSA or Ed25519."
@@ -60,22 +60,22 @@ spec:
                         - RSA
                         type: string
                       size:
-                        description: Bits of the key; 2048 for RSA and 256 for ECDSA when not given.
+                        description: Key size in bits. Defaults to 2048 for RSA and 256 for ECDSA.
                         maximum: 16384.0
                         minimum: 1.0
                         type: integer
                     type: object
                     x-kubernetes-validations:
                     - fieldPath: .size
-                      message: "size must be 2048, 3072 or 4096 for RSA, 256, 384 or 521 for ECDSA, and be left out for Ed25519"
+                      message: "size must be 2048, 3072 or 4096 for RSA, 256, 384 or 521 for ECDSA, and omitted for Ed25519"
                       rule: "!has(self.size) || (has(self.algorithm) && self.algorithm == 'ECDSA' ? self.size in [256, 384, 521] : has(self.algorithm) && self.algorithm == 'Ed25519' ? false : self.size in [2048, 3072, 4096])"
                   renewBefore:
-                    description: How long before its end it is renewed; 2160h when not given.
+                    description: How long before expiry the certificate is renewed. Defaults to 2160h.
                     maxLength: 32
                     pattern: "^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$"
                     type: string
                   secretName:
-                    description: "Secret in the namespace for its certificate and key, for spec.certificateProfile.rootSecret of a UnitSet."
+                    description: Secret in the namespace that stores the CA's certificate and key. Use it as spec.certificateProfile.rootSecret of a UnitSet.
                     maxLength: 63
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
@@ -83,10 +83,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .commonName
-                  message: "spec.ca.commonName is missing: the name of the authority"
+                  message: "spec.ca.commonName is missing: set the name of the CA"
                   rule: '!self.enabled || has(self.commonName)'
                 - fieldPath: .secretName
-                  message: "spec.ca.secretName is missing: the Secret that its certificate and key go to"
+                  message: "spec.ca.secretName is missing: set the Secret that will store the CA's certificate and key"
                   rule: '!self.enabled || has(self.secretName)'
                 - fieldPath: .secretName
                   message: "spec.ca.secretName must not be aes-secret-key: that Secret holds the Project's key"
@@ -95,7 +95,7 @@ spec:
           status:
             properties:
               conditions:
-                description: "Ready: everything is there."
+                description: "Ready: all objects of the Project exist."
                 items:
                   properties:
                     lastTransitionTime:
@@ -119,20 +119,20 @@ spec:
                   type: object
                 type: array
               key:
-                description: The key that was made for the namespace; never its value.
+                description: Reference to the encryption key that was created for the namespace. It never contains the key itself.
                 properties:
                   namespaceUid:
-                    description: UID of the namespace that it was created for. A lost key is created again only in a new namespace.
+                    description: UID of the namespace that the key was created for. A lost key is recreated only in a new namespace.
                     type: string
                   secretName:
-                    description: Name of the Secret that holds it.
+                    description: Name of the Secret that holds the key.
                     type: string
                 type: object
               namespace:
                 description: The namespace.
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               serviceAccount:
                 description: Service account in the namespace.
@@ -140,11 +140,11 @@ spec:
             type: object
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must hold lower-case letters, digits and dashes only: it is the name of a namespace"
+        - message: "metadata.name must contain only lower-case letters, digits and dashes: it is the name of a namespace"
           rule: "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
         - message: "metadata.name must not be longer than 63 characters: it is the name of a namespace"
           rule: size(self.metadata.name) <= 63
-        - message: "metadata.name must not begin with kube-: such namespaces are Kubernetes' own"
+        - message: "metadata.name must not begin with kube-: such namespaces are reserved for Kubernetes"
           rule: '!self.metadata.name.startsWith(''kube-'')'
     served: true
     storage: true

@@ -49,64 +49,64 @@ spec:
           spec:
             properties:
               configTemplateName:
-                description: "ConfigMap with engine parameters for several units: key is the parameter's name, or the engine's type with YAML of names and values. Ignored while it does not exist."
+                description: "ConfigMap with engine parameters for several units. Each key is a parameter's name, or the engine's type with a YAML map of parameters. It is ignored while it doesn't exist."
                 type: string
               configValueName:
-                description: "ConfigMap with engine parameters for this unit, in the same form; they win over those of configTemplateName."
+                description: "ConfigMap with engine parameters for this unit, in the same format. They override those of configTemplateName."
                 type: string
               failedPodRecoveryPolicy:
-                description: What happens to a Pod that ended; it is replaced after 10 s by default.
+                description: What happens to a terminated Pod. By default it is replaced after 10 s.
                 properties:
                   enabled:
                     default: true
-                    description: "false keeps a Pod that ended until you delete it, so that it can be examined."
+                    description: "If false, a terminated Pod is kept until you delete it, so that you can examine it."
                     type: boolean
                   reconcileThreshold:
-                    description: How many times 10 s a Pod that ended is kept before it is replaced; 1 when not given.
+                    description: "How long a terminated Pod is kept before it is replaced, in multiples of 10 s. Defaults to 1."
                     minimum: 1.0
                     type: integer
                 type: object
               maintenance:
                 default: false
-                description: "true makes UPM create, change and replace no Pod, and hand over no configuration or plugin. The annotation unit-operator/maintenance: \"true\" does the same, also on a UnitSet."
+                description: "If true, UPM doesn't create, change or replace the Pod, and sends it no configuration or plugin. The annotation unit-operator/maintenance: \"true\" does the same, also on a UnitSet."
                 type: boolean
               mode:
-                description: "Replication or cluster mode that the engine is configured for; when empty, the environment variable ARCH_MODE of its container."
+                description: Replication or cluster mode that the engine is configured for. Defaults to the environment variable ARCH_MODE of its container.
                 maxLength: 63
                 type: string
               parameters:
                 additionalProperties:
                   x-kubernetes-preserve-unknown-fields: true
-                description: Engine parameters by name; they win over those of configValueName.
+                description: Engine parameters by name. They override those of configValueName.
                 type: object
               podUpdatePolicy:
                 default: Automatic
-                description: "Automatic: the Pod is replaced when the template changes. OnDelete: when somebody deletes it."
+                description: "Automatic: the Pod is replaced when the template changes. OnDelete: it is replaced only when you delete it."
                 enum:
                 - Automatic
                 - OnDelete
                 type: string
               restoreFrom:
-                description: What fills an empty data volume before the engine starts for the first time. A volume that holds an instance is never restored to.
+                description: Backup that is restored to an empty data volume before the engine's first start. A volume that has data is never overwritten.
                 properties:
                   action:
-                    description: "Action that restores, as the engine's reference page names it; restore when not given, or with backup the engine's only one."
+                    description: "Restore action, as listed on the engine's reference page. Defaults to restore or, with backup, to the engine's only restore action."
                     maxLength: 63
                     minLength: 1
                     type: string
                   backup:
-                    description: "Backup in the same namespace, which gives place, parameters and Secret. It is read when the action begins."
+                    description: "Backup in the same namespace, which provides the location, parameters and Secret. It is read when the action starts."
                     maxLength: 63
                     minLength: 1
                     type: string
                   parameters:
-                    description: "Parameters of the action, such as the place of the backup. With backup, they are added to those of the Backup, or replace them. No secrets: those are for secretRef."
+                    description: "Parameters of the action, such as the backup's location. With backup, they extend or override the Backup's parameters. Put secrets in secretRef instead."
                     x-kubernetes-preserve-unknown-fields: true
                   secretRef:
-                    description: Secret in the same namespace that opens the store; that of backup when not given.
+                    description: Secret in the same namespace with the credentials of the object store. Defaults to the Backup's Secret.
                     properties:
                       name:
-                        description: Name of the Secret. The action's parameters say which keys it reads.
+                        description: Name of the Secret. The action's parameters determine which keys are read.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -115,14 +115,14 @@ spec:
                     type: object
                 type: object
               sharedConfigName:
-                description: "ConfigMap with settings shared by several sets. Key <type>_ports: JSON list of {name, containerPort} that replaces the engine's port numbers."
+                description: "ConfigMap with settings shared by several sets. Its key <type>_ports is a JSON list of {name, containerPort} that overrides the engine's port numbers."
                 type: string
               startup:
                 default: true
-                description: "Whether the engine runs. false stops it and keeps the Pod, its agent and its volumes."
+                description: "Whether the engine runs. If false, the engine is stopped, and the Pod, its agent and its volumes are kept."
                 type: boolean
               template:
-                description: "The Pod. The engine's container is the one that the annotation kubectl.kubernetes.io/default-container names, else the first. The agent is added to it."
+                description: "Pod template. The annotation kubectl.kubernetes.io/default-container names the engine's container, which defaults to the first one. UPM adds the agent to it."
                 properties:
                   metadata:
                     description: Labels and annotations of the Pod.
@@ -4231,18 +4231,18 @@ spec:
                 type: object
               unbindNode:
                 default: false
-                description: "false: a new Pod runs on the node that the last one ran on. true: on any node."
+                description: "If false, a new Pod runs on the same node as the previous one. If true, it may run on any node."
                 type: boolean
               volumeClaimRetention:
                 default: Retain
-                description: "When the volume claims are deleted: Retain: never. Unit: with this Unit. UnitSet: with the UnitSet that owns it."
+                description: "When the PVCs are deleted. Retain: never. Unit: with this Unit. UnitSet: with the UnitSet that owns it."
                 enum:
                 - Retain
                 - Unit
                 - UnitSet
                 type: string
               volumeClaimTemplates:
-                description: "Volume claims that are made, named <unit>-<name>."
+                description: "PVCs to create, named <unit>-<name>."
                 items:
                   properties:
                     metadata:
@@ -4251,15 +4251,15 @@ spec:
                         annotations:
                           additionalProperties:
                             type: string
-                          description: Annotations of the claim.
+                          description: Annotations of the PVC.
                           type: object
                         labels:
                           additionalProperties:
                             type: string
-                          description: Labels of the claim.
+                          description: Labels of the PVC.
                           type: object
                         name:
-                          description: Name of the volume; the claim is named <unit>-<name>.
+                          description: Name of the volume. The PVC is named <unit>-<name>.
                           maxLength: 63
                           minLength: 1
                           type: string
@@ -4267,7 +4267,7 @@ spec:
                       - name
                       type: object
                     spec:
-                      description: "Spec of the claim, as Kubernetes defines it."
+                      description: "Spec of the PVC, as Kubernetes defines it."
                       properties:
                         accessModes:
                           items:
@@ -4380,7 +4380,7 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - fieldPath: .metadata
-                    message: metadata.name has to be given
+                    message: metadata.name is required
                     rule: has(self.metadata) || has(self.name)
                 maxItems: 16
                 type: array
@@ -4389,7 +4389,7 @@ spec:
             type: object
             x-kubernetes-validations:
             - fieldPath: .volumeClaimTemplates
-              message: "spec.volumeClaimTemplates.metadata.name: each name of a volume claim once"
+              message: "spec.volumeClaimTemplates.metadata.name: each name must be unique"
               rule: "!has(self.volumeClaimTemplates) || self.volumeClaimTemplates.all(s, !has(s.metadata) || self.volumeClaimTemplates.exists_one(o, has(o.metadata) && o.metadata.name == s.metadata.name))"
           status:
             properties:
@@ -4407,7 +4407,7 @@ spec:
                     type: string
                 type: object
               conditions:
-                description: "Ready: the engine serves clients. EngineRunning: its process runs. AgentConnected: its agent reports. PluginAvailable: the runtime has a plugin for it. ConfigApplied: its configuration is in force. CredentialsApplied: the engine takes the passwords of a changed Secret. Updated: the Pod is as the template says."
+                description: "Ready: the engine serves clients. EngineRunning: its process is running. AgentConnected: its agent is connected. PluginAvailable: the runtime has a plugin for it. ConfigApplied: its configuration is in effect. CredentialsApplied: the engine accepts the passwords of a changed Secret. Updated: the Pod matches the template."
                 items:
                   properties:
                     lastTransitionTime:
@@ -4431,38 +4431,38 @@ spec:
                   type: object
                 type: array
               configSyncStatus:
-                description: Whether the engine has the configuration that the spec wants.
+                description: Whether the engine's configuration matches the spec.
                 properties:
                   lastTransitionTime:
-                    description: When that changed last.
+                    description: When the status last changed.
                     type: string
                   status:
                     description: "True, False or Unknown."
                     type: string
                 type: object
               dataClaim:
-                description: "Identifies the unit's data: the UID of their claim, with a number if data were given up there before; missing if other units have the same data. The unit doesn't begin on an empty volume until you say so."
+                description: "Identifies the unit's data: the UID of its PVC, plus a counter if data loss was accepted on that PVC before. Absent if other units have the same data. While it is set, the unit doesn't start on an empty volume until you accept the data loss."
                 type: string
               engineStarts:
-                description: Starts of the engine since its container started.
+                description: Number of engine starts since its container started.
                 type: integer
               failureCause:
-                description: "Why the engine doesn't run, for programs. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user may not write to the data volume. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. Missing for other causes."
+                description: "Machine-readable cause why the engine isn't running. EngineKilled: it got SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't write to the data volume. LimitRangeTooLow: the namespace's default limits are below the engine's minimum. Absent for other causes."
                 type: string
               hostIP:
                 description: Address of that node.
                 type: string
               nodeName:
-                description: "Node that the Pod runs on, or ran on last."
+                description: "Node that the Pod runs on, or last ran on."
                 type: string
               nodeReady:
-                description: "Whether that node is ready as Kubernetes says: True, False or Unknown."
+                description: "Ready condition of that node: True, False or Unknown."
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               persistentVolumeClaim:
-                description: The volume claims.
+                description: The unit's PVCs.
                 items:
                   properties:
                     accessModes:
@@ -4471,7 +4471,7 @@ spec:
                         type: string
                       type: array
                     capacity:
-                      description: What it holds.
+                      description: Capacity of the volume.
                       properties:
                         storage:
                           anyOf:
@@ -4481,10 +4481,10 @@ spec:
                           x-kubernetes-int-or-string: true
                       type: object
                     name:
-                      description: Name of the claim.
+                      description: Name of the PVC.
                       type: string
                     phase:
-                      description: "Pending, Bound or Lost; Terminating while the claim is being deleted."
+                      description: "Pending, Bound or Lost, or Terminating while the PVC is being deleted."
                       type: string
                     volumeName:
                       description: Name of the volume that it is bound to.
@@ -4492,7 +4492,7 @@ spec:
                   type: object
                 type: array
               phase:
-                description: "Pending: no running Pod yet. Running: the Pod runs. Ready: the engine serves clients. Succeeded, Failed: the Pod ended. Unknown: its node or agent is silent."
+                description: "Pending: the Pod is not running yet. Running: the Pod is running. Ready: the engine serves clients. Succeeded, Failed: the Pod has terminated. Unknown: its node or agent is unreachable."
                 enum:
                 - Failed
                 - Pending
@@ -4511,25 +4511,25 @@ spec:
                   type: object
                 type: array
               preparedFor:
-                description: "Version that the unit's data were made ready for, where the engine needs that before an upgrade."
+                description: "Version that the unit's data was prepared for, for engines that need this step before an upgrade."
                 type: string
               processState:
-                description: "State of the engine's process as its agent says: waiting, initializing, starting, running, stopping, stopped, crashed, blocked; unknown while the agent is silent."
+                description: "State of the engine's process as reported by its agent: waiting, initializing, starting, running, stopping, stopped, crashed or blocked. It is unknown while the agent is unreachable."
                 type: string
               role:
-                description: Role as the engine itself sees it.
+                description: Role as reported by the engine.
                 type: string
               waitingFor:
-                description: What the unit waits for; missing while it waits for nothing.
+                description: What the unit is waiting for. Absent if it is not waiting.
                 properties:
                   predicate:
-                    description: What is awaited.
+                    description: The state that UPM is waiting for.
                     type: string
                   since:
-                    description: Since when it is awaited.
+                    description: When the wait began.
                     type: string
                   unblock:
-                    description: What you can do; missing when there is nothing to do.
+                    description: What you can do to end the wait. Absent if no action is needed.
                     type: string
                 type: object
               zone:
@@ -4539,7 +4539,7 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must hold lower-case letters, digits and dashes only: it is a host name"
+        - message: "metadata.name must contain only lower-case letters, digits and dashes: it is a host name"
           rule: "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')"
         - message: "metadata.name must not be longer than 63 characters: it is a host name"
           rule: size(self.metadata.name) <= 63

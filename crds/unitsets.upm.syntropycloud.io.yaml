@@ -45,16 +45,16 @@ spec:
           spec:
             properties:
               certificateProfile:
-                description: "A certificate for each unit, issued by cert-manager and mounted at /CERT_MOUNT. Either this or certificateSecret."
+                description: "A certificate for each unit, issued by cert-manager and mounted at /CERT_MOUNT. It can't be combined with certificateSecret."
                 properties:
                   organizations:
-                    description: "Organizations of the certificates, also in the annotation unit-operator/certificate.volume.certORG of Units and Pods."
+                    description: Organizations of the certificates. They also appear in the annotation unit-operator/certificate.volume.certORG of Units and Pods.
                     items:
                       type: string
                     maxItems: 8
                     type: array
                   rootSecret:
-                    description: "Name of a Secret in the same namespace with the authority that issues them, as tls.crt and tls.key."
+                    description: "Name of a Secret in the same namespace with the issuing CA, as tls.crt and tls.key."
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -62,7 +62,7 @@ spec:
                 - rootSecret
                 type: object
               certificateSecret:
-                description: Secret with the certificate that the engine shows to its clients.
+                description: Secret with the certificate that the engine presents to its clients.
                 properties:
                   name:
                     description: "Name of a Secret in the same namespace, mounted read-only at /CERT_MOUNT."
@@ -78,7 +78,7 @@ spec:
                 - name
                 type: object
               edition:
-                description: "Edition of the engine. Empty and \"community\" stand for the plain image of the version; any other is added to the image's version, as in 8.0.41-enterprise."
+                description: "Edition of the engine. Empty and \"community\" select the version's standard image. Any other value is appended to the image tag, as in 8.0.41-enterprise."
                 maxLength: 40
                 type: string
               emptyDir:
@@ -97,7 +97,7 @@ spec:
                       minLength: 1
                       type: string
                     size:
-                      description: "Size limit, such as 1Gi; none when not given. The kubelet evicts a Pod that exceeds it."
+                      description: "Size limit, such as 1Gi. There is none by default. The kubelet evicts a Pod that exceeds it."
                       maxLength: 32
                       minLength: 1
                       type: string
@@ -195,15 +195,15 @@ spec:
                   type: object
                 type: array
               externalService:
-                description: Service <unitset>-svc to all ready units. Removing this field removes the Service.
+                description: "Service <unitset>-svc, which selects all ready units. Removing this field removes the Service."
                 properties:
                   allocateLoadBalancerNodePorts:
-                    description: "Whether a load balancer gets node ports, too; true when not given. Only with type LoadBalancer."
+                    description: Whether node ports are allocated for the load balancer. Defaults to true. Only with type LoadBalancer.
                     type: boolean
                   annotations:
                     additionalProperties:
                       type: string
-                    description: "Annotations of the Service, as load balancers want them."
+                    description: "Annotations of the Service, for example for a load balancer."
                     type: object
                   externalTrafficPolicy:
                     description: "Cluster: any node forwards to any unit. Local: a node forwards to its own units only, which preserves the client's address. Only with type NodePort or LoadBalancer."
@@ -212,18 +212,18 @@ spec:
                     - Local
                     type: string
                   loadBalancerClass:
-                    description: Which of the cluster's load balancers serves it; only with type LoadBalancer. Can't be changed while the Service has that type.
+                    description: "Load balancer implementation to use. Only with type LoadBalancer, and can't be changed while the Service has that type."
                     maxLength: 317
                     minLength: 1
                     type: string
                   loadBalancerSourceRanges:
-                    description: "Networks, such as 10.0.0.0/8, whose clients the load balancer lets in; only with type LoadBalancer."
+                    description: "Client networks that the load balancer allows, such as 10.0.0.0/8. Only with type LoadBalancer."
                     items:
                       type: string
                     maxItems: 64
                     type: array
                   type:
-                    description: Type of the Service; ClusterIP when not given.
+                    description: Type of the Service. Defaults to ClusterIP.
                     enum:
                     - ClusterIP
                     - LoadBalancer
@@ -234,7 +234,7 @@ spec:
                 - message: "loadBalancerClass can't be changed while the type is LoadBalancer: remove the Service, then add it with another class"
                   rule: "!has(self.type) || self.type != 'LoadBalancer' || !has(oldSelf.type) || oldSelf.type != 'LoadBalancer' || (has(oldSelf.loadBalancerClass) ? oldSelf.loadBalancerClass : '') == (has(self.loadBalancerClass) ? self.loadBalancerClass : '')"
               extraVolume:
-                description: "Further volumes, mounted into the engine's container."
+                description: "Additional volumes, mounted into the engine's container."
                 items:
                   properties:
                     volume:
@@ -1223,7 +1223,7 @@ spec:
                 maxItems: 16
                 type: array
               imagePullSecrets:
-                description: Secrets with passwords of the images' registries.
+                description: Secrets with credentials for the image registries.
                 items:
                   properties:
                     name:
@@ -1240,7 +1240,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               minReadySeconds:
-                description: Seconds that a changed unit must have been ready before the next one is changed; 0 when not given.
+                description: Seconds that an updated unit must be ready before the next one is updated. Defaults to 0.
                 maximum: 86400.0
                 minimum: 0.0
                 type: integer
@@ -1267,35 +1267,35 @@ spec:
               parameters:
                 additionalProperties:
                   x-kubernetes-preserve-unknown-fields: true
-                description: "Engine parameters by name, such as max_connections: 500. They are applied to the running engine if it allows that; others wait for a restart."
+                description: "Engine parameters by name, such as max_connections: 500. Dynamic parameters are applied to the running engine. The others take effect at the next restart."
                 type: object
               pause:
                 default: false
-                description: Stops all changes to this set's Units and Services; Pods are still kept alive and status is still written.
+                description: "Pauses all changes to this set's Units and Services. Terminated Pods are still replaced, and status is still updated."
                 type: boolean
               persistentVolumeClaimRetentionPolicy:
-                description: What happens to the volume claims.
+                description: What happens to the PVCs when units are deleted.
                 properties:
                   whenDeleted:
                     default: Retain
-                    description: "When the UnitSet is deleted: Retain keeps claims and data, Delete deletes them."
+                    description: "What happens when the UnitSet is deleted: Retain keeps the PVCs and their data, and Delete deletes them."
                     enum:
                     - Delete
                     - Retain
                     type: string
                   whenScaled:
                     default: Retain
-                    description: "When a unit is removed by scaling in: Retain keeps its claims for a later scale-out, Delete deletes them once its Pod is gone."
+                    description: "What happens when a scale-in removes a unit: Retain keeps its PVCs for a later scale-out, and Delete deletes them once its Pod is gone."
                     enum:
                     - Delete
                     - Retain
                     type: string
                 type: object
               plugin:
-                description: The engine's plugin; the newest when not given.
+                description: The engine's plugin. Defaults to the newest version.
                 properties:
                   version:
-                    description: "Version of the plugin that serves this set's units, such as 0.1.0; the newest when not given. Changing it replaces no Pod."
+                    description: "Pins the plugin version for this set's units, such as 0.1.0. Defaults to the newest. Changing it replaces no Pod."
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -1307,31 +1307,31 @@ spec:
                 - soft
                 type: string
               podMonitor:
-                description: How Prometheus finds the metrics of the units.
+                description: How Prometheus discovers the metrics of the units.
                 properties:
                   enable:
                     default: false
-                    description: true creates the PodMonitor <unitset>-exporter-podmon. This needs the Prometheus operator's resource kinds.
+                    description: "If true, UPM creates the PodMonitor <unitset>-exporter-podmon. This needs the Prometheus operator's CRDs."
                     type: boolean
                   endpoints:
-                    description: What is scraped; the agent's metrics when empty.
+                    description: Endpoints to scrape. Defaults to the agent's metrics.
                     items:
                       properties:
                         interval:
-                          description: "Time between two scrapes, such as 30s; Prometheus' own when not given."
+                          description: "Scrape interval, such as 30s. Defaults to Prometheus' global interval."
                           maxLength: 16
                           type: string
                         path:
-                          description: Path of the metrics; /metrics when not given.
+                          description: Path of the metrics. Defaults to /metrics.
                           maxLength: 255
                           pattern: ^/.*
                           type: string
                         port:
-                          description: "Name of a port of the Pods: metrics (the default) is the agent's, else one of the engine's ports."
+                          description: "Name of the Pods' port: metrics (the default) for the agent's port, or one of the engine's ports."
                           maxLength: 63
                           type: string
                         relabelConfigs:
-                          description: "Rules that change the target's labels, in order."
+                          description: "Relabeling rules for the target, in order."
                           items:
                             properties:
                               action:
@@ -1339,11 +1339,11 @@ spec:
                                 maxLength: 16
                                 type: string
                               regex:
-                                description: Regular expression for their values; all match when not given.
+                                description: Regular expression that their values must match. By default all values match.
                                 maxLength: 1024
                                 type: string
                               replacement:
-                                description: Its value; the first group of regex when not given.
+                                description: Value of the target label. Defaults to the first group of regex.
                                 maxLength: 1024
                                 type: string
                               sourceLabels:
@@ -1364,14 +1364,14 @@ spec:
                     type: array
                 type: object
               priorityClassName:
-                description: Priority class of the Pods; the cluster's default when empty.
+                description: Priority class of the Pods. Defaults to the cluster's default class.
                 maxLength: 253
                 type: string
               proxy:
                 description: "Puts a proxy in front of the database, as the UnitSet <unitset>-proxy. Write {} for the defaults. Removing this field removes the proxy."
                 properties:
                   certificateSecret:
-                    description: Secret with the certificate that the proxy shows to clients; the database's when not given.
+                    description: Secret with the certificate that the proxy presents to clients. Defaults to the database's.
                     properties:
                       name:
                         description: "Name of a Secret in the same namespace, mounted read-only at /CERT_MOUNT."
@@ -1408,19 +1408,19 @@ spec:
                           - type: integer
                           - type: string
                           x-kubernetes-int-or-string: true
-                        description: What is reserved on the node.
+                        description: Resources that are reserved on the node.
                         type: object
                     type: object
                   service:
                     description: "The Service <unitset>-proxy-svc, which applications connect to."
                     properties:
                       allocateLoadBalancerNodePorts:
-                        description: "Whether a load balancer gets node ports, too; true when not given. Only with type LoadBalancer."
+                        description: Whether node ports are allocated for the load balancer. Defaults to true. Only with type LoadBalancer.
                         type: boolean
                       annotations:
                         additionalProperties:
                           type: string
-                        description: "Annotations of the Service, as load balancers want them."
+                        description: "Annotations of the Service, for example for a load balancer."
                         type: object
                       externalTrafficPolicy:
                         description: "Cluster: any node forwards to any unit. Local: a node forwards to its own units only, which preserves the client's address. Only with type NodePort or LoadBalancer."
@@ -1429,18 +1429,18 @@ spec:
                         - Local
                         type: string
                       loadBalancerClass:
-                        description: Which of the cluster's load balancers serves it; only with type LoadBalancer. Can't be changed while the Service has that type.
+                        description: "Load balancer implementation to use. Only with type LoadBalancer, and can't be changed while the Service has that type."
                         maxLength: 317
                         minLength: 1
                         type: string
                       loadBalancerSourceRanges:
-                        description: "Networks, such as 10.0.0.0/8, whose clients the load balancer lets in; only with type LoadBalancer."
+                        description: "Client networks that the load balancer allows, such as 10.0.0.0/8. Only with type LoadBalancer."
                         items:
                           type: string
                         maxItems: 64
                         type: array
                       type:
-                        description: Type of the Service; ClusterIP when not given.
+                        description: Type of the Service. Defaults to ClusterIP.
                         enum:
                         - ClusterIP
                         - LoadBalancer
@@ -1455,7 +1455,7 @@ spec:
                     maxLength: 31
                     type: string
                   units:
-                    description: Number of proxy units; 2 when not given.
+                    description: Number of proxy units. Defaults to 2.
                     maximum: 99.0
                     minimum: 1.0
                     type: integer
@@ -1466,7 +1466,7 @@ spec:
                     type: string
                 type: object
               resizePolicy:
-                description: Whether a change of CPU or memory restarts the engine's container; Kubernetes' default when not given.
+                description: Whether a change of CPU or memory restarts the engine's container. Kubernetes' default applies if this is omitted.
                 items:
                   properties:
                     resourceName:
@@ -1476,7 +1476,7 @@ spec:
                       - memory
                       type: string
                     restartPolicy:
-                      description: "NotRequired: changed while the container runs. RestartContainer: the container is restarted."
+                      description: "NotRequired: the resource is changed while the container runs. RestartContainer: the container is restarted."
                       enum:
                       - NotRequired
                       - RestartContainer
@@ -1501,30 +1501,30 @@ spec:
                   requests:
                     additionalProperties:
                       x-kubernetes-preserve-unknown-fields: true
-                    description: What is reserved on the node.
+                    description: Resources that are reserved on the node.
                     type: object
                 type: object
               restoreFrom:
-                description: Backup that each unit restores to its empty data volume. A unit with data is never restored to.
+                description: Backup that each unit restores to its empty data volume. A unit that has data is never overwritten.
                 properties:
                   action:
-                    description: "Action that restores, as the engine's reference page names it; restore when not given, or with backup the engine's only one."
+                    description: "Restore action, as listed on the engine's reference page. Defaults to restore or, with backup, to the engine's only restore action."
                     maxLength: 63
                     minLength: 1
                     type: string
                   backup:
-                    description: "Backup in the same namespace, which gives place, parameters and Secret. It is read when the action begins."
+                    description: "Backup in the same namespace, which provides the location, parameters and Secret. It is read when the action starts."
                     maxLength: 63
                     minLength: 1
                     type: string
                   parameters:
-                    description: "Parameters of the action, such as the place of the backup. With backup, they are added to those of the Backup, or replace them. No secrets: those are for secretRef."
+                    description: "Parameters of the action, such as the backup's location. With backup, they extend or override the Backup's parameters. Put secrets in secretRef instead."
                     x-kubernetes-preserve-unknown-fields: true
                   secretRef:
-                    description: Secret in the same namespace that opens the store; that of backup when not given.
+                    description: Secret in the same namespace with the credentials of the object store. Defaults to the Backup's Secret.
                     properties:
                       name:
-                        description: Name of the Secret. The action's parameters say which keys it reads.
+                        description: Name of the Secret. The action's parameters determine which keys are read.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1536,10 +1536,10 @@ spec:
                 description: Secret with the passwords of the database accounts.
                 properties:
                   cipher:
-                    description: "Key of encrypted passwords. Leave it out if the values are the passwords themselves, or raw bytes that are encrypted with the key of the namespace's Project."
+                    description: "Encryption key for encrypted passwords. Omit it if the values are plain passwords, or raw bytes that are encrypted with the key of the namespace's Project."
                     properties:
                       key:
-                        description: Key in it that holds the 32 characters of the AES-256 key.
+                        description: Key in the Secret that holds the 32 characters of the AES-256 key.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1559,7 +1559,7 @@ spec:
                     pattern: ^/.*
                     type: string
                   name:
-                    description: "Name of a Secret in the same namespace. A key is a user name, its value the password."
+                    description: "Name of a Secret in the same namespace. Each key is a user name, and its value is the password."
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -1568,14 +1568,14 @@ spec:
                 - name
                 type: object
               serviceAccountName:
-                description: "Service account of the Pods, such as one with a role for the store of the backups; the namespace's default one when empty. A change is rolled out unit by unit."
+                description: "Service account of the Pods, for example one with a role for the backups' object store. Defaults to the namespace's default account. A change is rolled out unit by unit."
                 maxLength: 253
                 type: string
               sharedConfigName:
-                description: "ConfigMap in the same namespace with settings shared by several sets. Key <type>_ports: JSON list of {name, containerPort} that replaces the engine's port numbers. When there is no such ConfigMap the engine's own ports are used."
+                description: "ConfigMap in the same namespace with settings shared by several sets. Its key <type>_ports is a JSON list of {name, containerPort} that overrides the engine's port numbers. If the ConfigMap doesn't exist, the engine's default ports are used."
                 type: string
               storages:
-                description: "Persistent volumes, one claim for each unit, named <unit>-<name>."
+                description: "Persistent volumes. Each unit gets one PVC per entry, named <unit>-<name>."
                 items:
                   properties:
                     mountPath:
@@ -1590,12 +1590,12 @@ spec:
                       minLength: 1
                       type: string
                     size:
-                      description: "Size, such as 10Gi. It can grow where the storage class allows it, and never shrinks."
+                      description: "Size, such as 10Gi. It can be increased if the storage class allows that, but never decreased."
                       maxLength: 32
                       minLength: 1
                       type: string
                     storageClassName:
-                      description: Storage class; the cluster's default class when not given. Can't be changed once there is a volume.
+                      description: Storage class. Defaults to the cluster's default class. It can't be changed once a volume exists.
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -1613,13 +1613,13 @@ spec:
                 description: Replication or cluster that the units form.
                 properties:
                   backend:
-                    description: "For a UnitSet of proxies: the database that they are in front of. The database's spec.proxy fills it in."
+                    description: "For a UnitSet of proxies: the database behind them. UPM sets this field from the database's spec.proxy."
                     properties:
                       cipher:
-                        description: "Key of that password, if it is encrypted."
+                        description: "Encryption key of that password, if it is encrypted."
                         properties:
                           key:
-                            description: Key in it that holds the 32 characters of the AES-256 key.
+                            description: Key in the Secret that holds the 32 characters of the AES-256 key.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -1653,7 +1653,7 @@ spec:
                     - user
                     type: object
                   mode:
-                    description: "Mode of the engine, such as rpl_semi_sync. The runtime makes and owns the object that manages it; it has the UnitSet's name."
+                    description: "Replication or cluster mode of the engine, such as rpl_semi_sync. The runtime creates and owns a topology object for it, with the UnitSet's name."
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -1661,7 +1661,7 @@ spec:
                     description: Services <unitset>-readwrite and <unitset>-readonly.
                     properties:
                       type:
-                        description: Type of both Services; ClusterIP when not given.
+                        description: Type of both Services. Defaults to ClusterIP.
                         enum:
                         - ClusterIP
                         - LoadBalancer
@@ -1676,7 +1676,7 @@ spec:
                 items:
                   properties:
                     labelSelector:
-                      description: "Pods that are counted, as a Kubernetes label selector; those of this set when not given."
+                      description: Label selector for the Pods that are counted. Defaults to the Pods of this set.
                       properties:
                         matchExpressions:
                           items:
@@ -1702,12 +1702,12 @@ spec:
                           description: "See: kubectl explain deployment.spec.selector.matchLabels"
                       type: object
                     maxSkew:
-                      description: By how many units two domains may differ; 1 spreads them as evenly as possible.
+                      description: Maximum difference in the number of units between two domains. 1 spreads them as evenly as possible.
                       maximum: 999.0
                       minimum: 1.0
                       type: integer
                     minDomains:
-                      description: How many domains there must be at least; only with DoNotSchedule.
+                      description: Minimum number of domains. Only with DoNotSchedule.
                       maximum: 999.0
                       minimum: 1.0
                       type: integer
@@ -1717,7 +1717,7 @@ spec:
                       minLength: 1
                       type: string
                     whenUnsatisfiable:
-                      description: "DoNotSchedule: a unit that can't be placed accordingly stays pending. ScheduleAnyway: it is placed where it skews least."
+                      description: "DoNotSchedule: a unit that would violate the constraint stays pending. ScheduleAnyway: it is placed where the skew is smallest."
                       enum:
                       - DoNotSchedule
                       - ScheduleAnyway
@@ -1734,20 +1734,20 @@ spec:
                 - topologyKey
                 - whenUnsatisfiable
               type:
-                description: "Database engine, by the name that its plugin gives it. Also the name of the engine's container. Can't be changed."
+                description: "Database engine, as its plugin names it. It is also the name of the engine's container, and can't be changed."
                 maxLength: 31
                 minLength: 1
                 type: string
               unitService:
-                description: "One Service <unit>-svc to each unit, ready or not. Removing this field removes them."
+                description: "One Service <unit>-svc for each unit, whether it is ready or not. Removing this field removes them."
                 properties:
                   allocateLoadBalancerNodePorts:
-                    description: "Whether a load balancer gets node ports, too; true when not given. Only with type LoadBalancer."
+                    description: Whether node ports are allocated for the load balancer. Defaults to true. Only with type LoadBalancer.
                     type: boolean
                   annotations:
                     additionalProperties:
                       type: string
-                    description: "Annotations of the Service, as load balancers want them."
+                    description: "Annotations of the Service, for example for a load balancer."
                     type: object
                   externalTrafficPolicy:
                     description: "Cluster: any node forwards to any unit. Local: a node forwards to its own units only, which preserves the client's address. Only with type NodePort or LoadBalancer."
@@ -1756,18 +1756,18 @@ spec:
                     - Local
                     type: string
                   loadBalancerClass:
-                    description: Which of the cluster's load balancers serves it; only with type LoadBalancer. Can't be changed while the Service has that type.
+                    description: "Load balancer implementation to use. Only with type LoadBalancer, and can't be changed while the Service has that type."
                     maxLength: 317
                     minLength: 1
                     type: string
                   loadBalancerSourceRanges:
-                    description: "Networks, such as 10.0.0.0/8, whose clients the load balancer lets in; only with type LoadBalancer."
+                    description: "Client networks that the load balancer allows, such as 10.0.0.0/8. Only with type LoadBalancer."
                     items:
                       type: string
                     maxItems: 64
                     type: array
                   type:
-                    description: Type of the Service; ClusterIP when not given.
+                    description: Type of the Service. Defaults to ClusterIP.
                     enum:
                     - ClusterIP
                     - LoadBalancer
@@ -1786,10 +1786,10 @@ spec:
                 - message: "a UnitSet needs at least one unit; to stop the database and keep its data, run: upm stop NAME"
                   rule: self >= 1
               updateStrategy:
-                description: How changes reach running units.
+                description: How changes are rolled out to running units.
                 properties:
                   parameterRestart:
-                    description: "What happens with changed parameters that need a restart. OnRequest (the default): they wait for one, and the condition ConfigApplied of the Unit names them. Automatic: units are restarted one after the other."
+                    description: "What happens when changed parameters need a restart. OnRequest (the default): they wait for the next restart, and the Unit's condition ConfigApplied lists them. Automatic: UPM does a rolling restart."
                     enum:
                     - Automatic
                     - OnRequest
@@ -1798,23 +1798,23 @@ spec:
                     description: Settings of RollingUpdate.
                     properties:
                       maxUnavailable:
-                        description: How many units may be away at a time; 1 when not given.
+                        description: Maximum number of units that may be unavailable at a time. Defaults to 1.
                         minimum: 1.0
                         type: integer
                       partition:
-                        description: Units with a lower number aren't changed. 0 (the default) changes all.
+                        description: Units with a lower ordinal are not updated. 0 (the default) updates all.
                         minimum: 0.0
                         type: integer
                     type: object
                   type:
-                    description: "RollingUpdate (the default): unit by unit, the one that takes writes last, halting at the first that does not become ready. OnDelete: a unit changes when its Pod is deleted."
+                    description: "RollingUpdate (the default): units are updated one by one, with the primary last, and the rollout halts at the first unit that doesn't become ready. OnDelete: a unit is updated when its Pod is deleted."
                     enum:
                     - OnDelete
                     - RollingUpdate
                     type: string
                 type: object
               version:
-                description: "Engine version, as a string in quotes, such as \"8.0.41\". Another version is rolled out unit by unit."
+                description: "Engine version, as a string in quotes, such as \"8.0.41\". A change is rolled out unit by unit."
                 maxLength: 63
                 minLength: 1
                 x-kubernetes-preserve-unknown-fields: true
@@ -1839,15 +1839,15 @@ spec:
               messageExpression: "\"spec.type can't be changed from \" + oldSelf.type + \" to \" + self.type + \": create another UnitSet and move the data\""
               rule: self.type == oldSelf.type
             - fieldPath: .certificateProfile
-              message: "either certificateSecret or certificateProfile: both are mounted at /CERT_MOUNT"
+              message: "set either certificateSecret or certificateProfile: both are mounted at /CERT_MOUNT"
               rule: '!has(self.certificateSecret) || !has(self.certificateProfile)'
             - fieldPath: .restoreFrom
-              message: "spec.restoreFrom can only be given when the UnitSet is made: what its units hold is not replaced"
+              message: "spec.restoreFrom can only be set when the UnitSet is created: existing data is never overwritten"
               rule: '!has(self.restoreFrom) || has(oldSelf.restoreFrom)'
           status:
             properties:
               conditions:
-                description: "Ready: all units and their topology. Progressing: changes are under way. Degraded: help is needed. Valid: the spec can be carried out. IndependentUnits: only present while several units run without a topology."
+                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1878,28 +1878,28 @@ spec:
                     type: string
                 type: object
               inUpdate:
-                description: "Units that are being changed, separated by commas; \"false\" when there are none."
+                description: "Units that are being updated, separated by commas, or \"false\" if there are none."
                 type: string
               observedGeneration:
-                description: Generation of the spec that this status is about.
+                description: Generation of the spec that this status describes.
                 type: integer
               pluginId:
                 description: Id of the plugin that manages the set.
                 type: string
               readyUnits:
-                description: Units whose engine serves clients.
+                description: Number of units whose engine serves clients.
                 type: integer
               selector:
                 description: "Label selector of the Pods, for the scale subresource."
                 type: string
               unitImageSynced:
-                description: Whether all units run the wanted version.
+                description: Whether all units run the desired version.
                 x-kubernetes-preserve-unknown-fields: true
               unitPVCSynced:
-                description: Whether the volume claims are bound and as large as wanted.
+                description: Whether the PVCs are bound and have the desired size.
                 x-kubernetes-preserve-unknown-fields: true
               unitResourceSynced:
-                description: Whether all units have the wanted CPU and memory.
+                description: Whether all units have the desired CPU and memory.
                 x-kubernetes-preserve-unknown-fields: true
               unitService:
                 description: The Services of the units.
@@ -1917,9 +1917,9 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
         type: object
         x-kubernetes-validations:
-        - message: "metadata.name must start with a letter and hold lower-case letters, digits and dashes: names of Services are made from it"
+        - message: "metadata.name must start with a letter and contain only lower-case letters, digits and dashes: Service names are derived from it"
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
-        - message: "metadata.name must not be longer than 50 characters: names of at most 63 characters are made from it"
+        - message: "metadata.name must not be longer than 50 characters: names of at most 63 characters are derived from it"
           rule: size(self.metadata.name) <= 50
         - message: "storageClassName of a storage can't be changed: Kubernetes can't move a volume"
           rule: "!has(oldSelf.status) || !has(oldSelf.status.readyUnits) || oldSelf.status.readyUnits == 0 || !has(oldSelf.spec.storages) || !has(self.spec.storages) || self.spec.storages.all(s, !oldSelf.spec.storages.exists(o, o.name == s.name && (has(o.storageClassName) ? o.storageClassName : '') != (has(s.storageClassName) ? s.storageClassName : '')))"

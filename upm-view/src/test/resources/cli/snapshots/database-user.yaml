@@ -13,13 +13,13 @@ status:
   observedGeneration: 1
   name: app
   waitingFor:
-    predicate: a Unit of UnitSet orders takes the writes
+    predicate: UnitSet orders has a primary
     since: "2026-03-01T11:59:00Z"
     unblock: upm status orders
   conditions:
     - type: Ready
       status: "False"
       reason: Waiting
-      message: waits that a Unit of UnitSet orders takes the writes
+      message: waiting until UnitSet orders has a primary
       lastTransitionTime: "2026-03-01T11:59:00Z"
       observedGeneration: 1

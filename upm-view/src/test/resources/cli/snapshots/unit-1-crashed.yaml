@@ -20,6 +20,6 @@ status:
   - {name: orders-1-data, volumeName: pv-1, accessModes: [ReadWriteOnce], capacity: {storage: 10Gi}, phase: Bound}
   agent: {version: 0.1.0, plugin: engine@0.1.0}
   conditions:
-  - {type: Ready, status: "False", reason: EngineDown, message: "the engine does not run", lastTransitionTime: "2026-03-01T11:58:00Z"}
-  - {type: EngineRunning, status: "False", reason: Crashed, message: "the engine ended with exit code 1, again in 8 s", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Ready, status: "False", reason: EngineDown, message: "the engine is not running", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: EngineRunning, status: "False", reason: Crashed, message: "the engine exited with code 1; it restarts in 8 s", lastTransitionTime: "2026-03-01T11:58:00Z"}
   - {type: AgentConnected, status: "True", reason: Reporting, message: "", lastTransitionTime: "2026-03-01T11:00:00Z"}

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** One backup of a database: it is made once, and this object outlives what it was made of. */
+/** One backup of a database. It is taken once, and this object outlives the database. */
 @Group(Names.GROUP)
 @Version(Names.BACKUP_VERSION)
 @Kind("Backup")
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "MESSAGE", jsonPath = ".status.message", priority = 1)
 @ValidationRule(
     value = "size(self.metadata.name) <= 63",
-    message = "metadata.name must not be longer than 63 characters: it is the value of a label")
+    message = "metadata.name must not be longer than 63 characters: it is used as a label value")
 @ValidationRule(
     value =
         "self.spec.type == oldSelf.spec.type && self.spec.action == oldSelf.spec.action"
@@ -50,16 +50,20 @@ import org.jspecify.annotations.Nullable;
             + " && (has(self.spec.unit) ? self.spec.unit : '') =="
             + " (has(oldSelf.spec.unit) ? oldSelf.spec.unit : '')",
     message =
-        "spec.unitSet, spec.unit, spec.type and spec.action can't be changed: make another Backup")
+        "spec.unitSet, spec.unit, spec.type and spec.action can't be changed:"
+            + " create another Backup")
 @ValidationRule(
     value =
         "!(has(oldSelf.spec.discard) && oldSelf.spec.discard)"
             + " || (has(self.spec.discard) && self.spec.discard)",
-    message = "spec.discard can't be taken back: make another Backup")
+    message = "spec.discard can't be unset: create another Backup")
 public final class Backup extends CustomResource<BackupSpec, BackupStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable BackupSpec initSpec() {
     return null;

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Backups that are made again and again, and removed when there are enough later ones. */
+/** Takes backups on a schedule, and deletes old ones according to a retention policy. */
 @Group(Names.GROUP)
 @Version(Names.BACKUP_VERSION)
 @Kind("BackupSchedule")
@@ -41,13 +41,16 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "size(self.metadata.name) <= 50",
     message =
-        "metadata.name must not be longer than 50 characters: names of at most 63 characters are"
-            + " made from it")
+        "metadata.name must not be longer than 50 characters: names of at most 63"
+            + " characters are derived from it")
 public final class BackupSchedule extends CustomResource<BackupScheduleSpec, BackupScheduleStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable BackupScheduleSpec initSpec() {
     return null;

@@ -13,41 +13,43 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is backed up when, and how long that is kept. */
+/** What to back up, when, and how long to keep the backups. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "!has(self.backup.discard)",
-    message = "backup.discard can't be given: it is for a Backup that is there",
+    message = "backup.discard can't be set in a schedule: it only applies to an existing Backup",
     fieldPath = ".backup")
 public record BackupScheduleSpec(
     @Required
         @Size(min = 6, max = 200)
         @JsonPropertyDescription(
-            "When backups begin, in cron's format: minute, hour, day of the month, month, day of"
-                + " the week; or @hourly, @daily, @weekly, @monthly or @yearly.")
+            "When backups start, in cron format: minute, hour, day of the month, month,"
+                + " day of the week; or @hourly, @daily, @weekly, @monthly or @yearly.")
         String schedule,
     @Size(min = 1, max = 64)
         @JsonPropertyDescription(
-            "Time zone of the schedule, such as Europe/Berlin; Etc/UTC when not given.")
+            "Time zone of the schedule, such as Europe/Berlin. Defaults to Etc/UTC.")
         @Nullable String timeZone,
-    @JsonPropertyDescription("true begins no further backups. Existing ones stay.")
+    @JsonPropertyDescription("If true, no new backups start. Existing backups are kept.")
         @Nullable Boolean suspend,
     @JsonPropertyDescription(
-            "Whether a backup may begin while another runs: Forbid (the default) or Allow.")
+            "Whether a backup may start while another is running: Forbid (the default)"
+                + " or Allow.")
         @Nullable ConcurrencyPolicy concurrencyPolicy,
     @Min(1)
         @JsonPropertyDescription(
-            "How many seconds late a missed backup may begin, as after a time without a runtime;"
-                + " no limit when not given. However many were missed, one is made.")
+            "How many seconds late a missed backup may still start, for example after"
+                + " the runtime was down. Unlimited by default. Only one backup is taken,"
+                + " however many were missed.")
         @Nullable Integer startingDeadlineSeconds,
-    @JsonPropertyDescription("How long backups are kept; for ever when not given.")
+    @JsonPropertyDescription("How long backups are kept. By default they are kept forever.")
         @Nullable RetentionSpec retention,
-    @Min(0) @JsonPropertyDescription("How many failed Backups are kept; 3 when not given.")
+    @Min(0) @JsonPropertyDescription("Number of failed Backups to keep. Defaults to 3.")
         @Nullable Integer failedHistoryLimit,
-    @Required @JsonPropertyDescription("The backup to be made.") BackupSpec backup) {
+    @Required @JsonPropertyDescription("Template for the Backups.") BackupSpec backup) {
   private static final int FAILED_HISTORY = 3;
 
-  /** Whether backups of a schedule may be made beside each other. */
+  /** Whether backups of one schedule may run concurrently. */
   public enum ConcurrencyPolicy {
     @JsonProperty("Forbid")
     FORBID,
@@ -55,21 +57,22 @@ public record BackupScheduleSpec(
     ALLOW
   }
 
-  /** What is kept: what either of the two keeps, and the last that succeeded in any case. */
+  /**
+   * The retention policy. A backup is kept if either rule keeps it. The latest successful backup is
+   * always kept.
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(
       value = "has(self.keepLast) || has(self.keepFor)",
-      message = "keepLast or keepFor must be given, or no retention at all")
+      message = "keepLast or keepFor must be set; to keep all backups, omit retention")
   public record RetentionSpec(
-      @Min(1)
-          @Max(10_000)
-          @JsonPropertyDescription("How many of the last successful backups are kept.")
+      @Min(1) @Max(10_000) @JsonPropertyDescription("Number of latest successful backups to keep.")
           @Nullable Integer keepLast,
       @Pattern("^[1-9][0-9]{0,4}[hdw]$")
           @JsonPropertyDescription(
               "How long each backup is kept, in hours, days or weeks, such as 14d.")
           @Nullable String keepFor) {
-    /** How long all are kept. */
+    /** Returns {@code keepFor} as a duration. */
     public Optional<Duration> span() {
       return Optional.ofNullable(keepFor).map(RetentionSpec::span);
     }
@@ -84,7 +87,7 @@ public record BackupScheduleSpec(
     }
   }
 
-  /** Whether nothing is begun for now. */
+  /** Whether new backups are suspended. */
   public boolean suspended() {
     return Boolean.TRUE.equals(suspend);
   }
@@ -101,7 +104,7 @@ public record BackupScheduleSpec(
     return failedHistoryLimit == null ? FAILED_HISTORY : failedHistoryLimit;
   }
 
-  /** How late one may begin. */
+  /** Returns how late a missed backup may still start. */
   public Optional<Duration> startingDeadline() {
     return Optional.ofNullable(startingDeadlineSeconds).map(Duration::ofSeconds);
   }

@@ -6,22 +6,24 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a schedule goes. */
+/** The observed state of a BackupSchedule. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupScheduleStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("Scheduled time of the last backup that was begun.")
+    @JsonPropertyDescription("Scheduled time of the latest backup that was started.")
         @Nullable String lastScheduleTime,
-    @JsonPropertyDescription("When a backup succeeded last.") @Nullable String lastSuccessfulTime,
-    @JsonPropertyDescription("Backup that succeeded last.") @Nullable String lastSuccessfulBackup,
-    @JsonPropertyDescription(
-            "When the next backup begins; missing while the schedule is suspended.")
+    @JsonPropertyDescription("Time of the latest successful backup.")
+        @Nullable String lastSuccessfulTime,
+    @JsonPropertyDescription("Name of the latest successful Backup.")
+        @Nullable String lastSuccessfulBackup,
+    @JsonPropertyDescription("When the next backup starts. Absent while the schedule is suspended.")
         @Nullable String nextScheduleTime,
-    @JsonPropertyDescription("Backups that are being made.") List<String> active,
-    @JsonPropertyDescription("How many of its backups are there.") @Nullable Integer kept,
+    @JsonPropertyDescription("Backups that are in progress.") List<String> active,
+    @JsonPropertyDescription("Number of backups that the schedule currently keeps.")
+        @Nullable Integer kept,
     @JsonPropertyDescription(
-            "Ready: backups begin when they are due, unless the schedule is suspended."
+            "Ready: backups start when they are due, unless the schedule is suspended."
                 + " LastBackupSucceeded: the last finished backup succeeded.")
         List<Condition> conditions) {
   public BackupScheduleStatus {

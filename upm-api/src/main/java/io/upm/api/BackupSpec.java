@@ -14,57 +14,57 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is to be backed up, and how. */
+/** What to back up, and how. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "has(self.unitSet) != has(self.unit)",
-    message = "exactly one of unitSet and unit must be given: what is to be backed up")
+    message = "exactly one of unitSet and unit must be set, to select what is backed up")
 public record BackupSpec(
     @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "Name of the UnitSet, in the same namespace. One of its ready Units makes the"
-                + " backup, the source only if there is no other.")
+            "Name of the UnitSet, in the same namespace. One of its ready Units takes"
+                + " the backup. The primary is used only if no other Unit is ready.")
         @Nullable String unitSet,
     @Size(min = 1, max = 63)
         @JsonPropertyDescription("Name of the Unit, in the same namespace, instead of a UnitSet.")
         @Nullable String unit,
     @Required
         @Size(min = 1, max = 63)
-        @JsonPropertyDescription("Engine whose plugin has the action.")
+        @JsonPropertyDescription("Engine whose plugin provides the action.")
         String type,
     @Required
         @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "Action that makes the backup, as the engine's reference page names it.")
+            "Action that takes the backup. The engine's reference page lists the actions.")
         String action,
     @PreserveUnknownFields
         @JsonPropertyDescription(
-            "Parameters of the action, as the engine's reference page lists them. No secrets: those"
-                + " are for secretRef.")
+            "Parameters of the action, as listed on the engine's reference page. Put"
+                + " secrets in secretRef instead.")
         @Nullable JsonNode parameters,
     @JsonPropertyDescription(
-            "Secret in the same namespace with the keys of the store, for making and removing"
-                + " the backup.")
+            "Secret in the same namespace with the credentials of the object store. It"
+                + " is used to write and to delete the backup.")
         @Nullable SecretReference secretRef,
     @Min(1)
         @JsonPropertyDescription(
-            "Deadline in seconds after its creation, waiting included; none when not given. An"
-                + " action that can't be cancelled runs to its end.")
+            "Deadline in seconds after creation, including time spent waiting. There is"
+                + " none by default. An action that can't be cancelled runs to completion.")
         @Nullable Integer deadlineSeconds,
     @Min(0)
         @Max(10)
-        @JsonPropertyDescription(
-            "How many more attempts follow a temporary failure; 0 when not given.")
+        @JsonPropertyDescription("Number of retries after a temporary failure. Defaults to 0.")
         @Nullable Integer retries,
     @JsonPropertyDescription(
             "Restores the finished backup into a temporary UnitSet and checks its data. {} uses"
                 + " the sizes of the original UnitSet.")
         @Nullable VerifySpec verify,
     @JsonPropertyDescription(
-            "true removes the stored backup, and then this object. A running backup is cancelled.")
+            "If true, the stored backup is deleted, and then this object. A running"
+                + " backup is cancelled.")
         @Nullable Boolean discard) {
 
-  /** Whether the user wants it to be gone. */
+  /** Whether the user asked to delete the backup. */
   public boolean discarded() {
     return Boolean.TRUE.equals(discard);
   }
@@ -73,18 +73,18 @@ public record BackupSpec(
     return Optional.ofNullable(deadlineSeconds).map(Duration::ofSeconds);
   }
 
-  /** What it is of, for messages. */
+  /** Returns the kind and name of the backed-up object, for messages. */
   public String subject() {
     return unitSet == null ? "Unit " + unit : "UnitSet " + unitSet;
   }
 
-  /** The call that makes it. */
+  /** Returns the spec of the GrpcCall that takes the backup. */
   public GrpcCallSpec call(String targetUnit, @Nullable Integer secondsLeft) {
     return new GrpcCallSpec(
         targetUnit, type, action, parameters, secretRef, null, secondsLeft, retries, null);
   }
 
-  /** The same to be gone. */
+  /** Returns a copy with {@code discard} set. */
   public BackupSpec toDiscard() {
     return new BackupSpec(
         unitSet, unit, type, action, parameters, secretRef, deadlineSeconds, retries, verify, true);

@@ -11,42 +11,45 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a backup. */
+/** The observed state of a Backup. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record BackupStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription("Pending, Running, Succeeded, Failed or Discarding.")
         @Nullable Phase phase,
-    @JsonPropertyDescription("What is being done; at the end the result, or why it failed.")
+    @JsonPropertyDescription(
+            "The current step, or the result or cause of failure once the backup has ended.")
         @Nullable String message,
-    @JsonPropertyDescription("Unit that makes it.") @Nullable String unit,
-    @JsonPropertyDescription("GrpcCall that makes it.") @Nullable String call,
-    @JsonPropertyDescription("Version of the plugin that makes it.") @Nullable String plugin,
+    @JsonPropertyDescription("Unit that takes the backup.") @Nullable String unit,
+    @JsonPropertyDescription("GrpcCall that takes the backup.") @Nullable String call,
+    @JsonPropertyDescription("Version of the plugin that takes the backup.")
+        @Nullable String plugin,
     @JsonPropertyDescription("Version of the engine.") @Nullable String engineVersion,
-    @JsonPropertyDescription("When it began.") @Nullable String startTime,
-    @JsonPropertyDescription("When it ended.") @Nullable String completionTime,
+    @JsonPropertyDescription("When the backup started.") @Nullable String startTime,
+    @JsonPropertyDescription("When the backup ended.") @Nullable String completionTime,
     @JsonPropertyDescription(
-            "Since when the volumes of the UnitSet or Unit existed. Retention keeps the last"
-                + " backup from before that time.")
+            "When the volumes of the UnitSet or Unit were created. Retention keeps the"
+                + " last backup from before that time.")
         @Nullable String volumesCreationTime,
-    @JsonPropertyDescription("Where it is.") @Nullable String location,
-    @JsonPropertyDescription("Size of what was backed up, in bytes.") @Nullable Long bytes,
-    @JsonPropertyDescription("Size of what is stored, in bytes.") @Nullable Long storedBytes,
+    @JsonPropertyDescription("Where the backup is stored.") @Nullable String location,
+    @JsonPropertyDescription("Size of the backed-up data, in bytes.") @Nullable Long bytes,
+    @JsonPropertyDescription("Size of the stored backup, in bytes.") @Nullable Long storedBytes,
     @JsonPropertyDescription(
-            "Further results of the action by name, such as the position in the engine's history.")
+            "Additional results of the action by name, such as the replication position.")
         Map<String, String> values,
-    @JsonPropertyDescription("How far it is.") @Nullable ProgressStatus progress,
-    @JsonPropertyDescription("What it waits for.") @Nullable WaitingFor waitingFor,
-    @JsonPropertyDescription("The trial restore that spec.verify asks for.")
+    @JsonPropertyDescription("Progress of the backup.") @Nullable ProgressStatus progress,
+    @JsonPropertyDescription("What the backup is waiting for.") @Nullable WaitingFor waitingFor,
+    @JsonPropertyDescription("The test restore that spec.verify requests.")
         @Nullable TrialStatus trial,
     @JsonPropertyDescription(
-            "Complete: the backup is stored. Failed: it failed or was cancelled, and isn't tried"
-                + " again. Verified: a trial restore succeeded, and the data are sound.")
+            "Complete: the backup is stored. Failed: it failed or was cancelled, and is"
+                + " not retried. Verified: a test restore succeeded, and the data passed its"
+                + " check.")
         List<Condition> conditions) {
 
-  /** Where a backup is on its way. */
+  /** The phases of a backup. */
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -59,7 +62,7 @@ public record BackupStatus(
     @JsonProperty("Discarding")
     DISCARDING;
 
-    /** Whether it is made no longer. */
+    /** Whether the backup is neither pending nor running. */
     public boolean isOver() {
       return this != PENDING && this != RUNNING;
     }
@@ -70,7 +73,7 @@ public record BackupStatus(
     conditions = Lists.copy(conditions);
   }
 
-  /** The same with what is known of its trial. */
+  /** Returns a copy with the status of the test restore and new conditions. */
   public BackupStatus with(TrialStatus tried, List<Condition> known) {
     return new BackupStatus(
         observedGeneration,
@@ -116,7 +119,7 @@ public record BackupStatus(
         conditions);
   }
 
-  /** Whether it is made no longer. */
+  /** Whether the backup is neither pending nor running. */
   public boolean over() {
     return phase != null && phase.isOver();
   }

@@ -11,14 +11,14 @@ import java.util.List;
 public record CertificateProfileSpec(
     @Size(max = 8)
         @JsonPropertyDescription(
-            "Organizations of the certificates, also in the annotation"
+            "Organizations of the certificates. They also appear in the annotation"
                 + " unit-operator/certificate.volume.certORG of Units and Pods.")
         List<String> organizations,
     @Required
         @Size(min = 1, max = 253)
         @JsonPropertyDescription(
-            "Name of a Secret in the same namespace with the authority that issues them, as tls.crt"
-                + " and tls.key.")
+            "Name of a Secret in the same namespace with the issuing CA, as tls.crt and"
+                + " tls.key.")
         String rootSecret) {
   public CertificateProfileSpec {
     organizations = Lists.copy(organizations);

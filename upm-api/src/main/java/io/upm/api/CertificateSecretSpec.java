@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** The Secret with the engine's own certificate. */
+/** The Secret with the engine's server certificate. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CertificateSecretSpec(
     @Required

@@ -7,22 +7,23 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of volume claims whose units go. */
+/** What happens to PVCs when their units are deleted. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClaimRetentionSpec(
     @Default("Retain")
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "When the UnitSet is deleted: Retain keeps claims and data, Delete deletes them.")
+            "What happens when the UnitSet is deleted: Retain keeps the PVCs and their"
+                + " data, and Delete deletes them.")
         @Nullable Policy whenDeleted,
     @Default("Retain")
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "When a unit is removed by scaling in: Retain keeps its claims for a later scale-out,"
-                + " Delete deletes them once its Pod is gone.")
+            "What happens when a scale-in removes a unit: Retain keeps its PVCs for a"
+                + " later scale-out, and Delete deletes them once its Pod is gone.")
         @Nullable Policy whenScaled) {
 
-  /** Whether claims outlive their unit. */
+  /** Whether PVCs outlive their unit. */
   public enum Policy {
     @JsonProperty("Retain")
     RETAIN,
@@ -30,7 +31,7 @@ public record ClaimRetentionSpec(
     DELETE
   }
 
-  /** Keeps everything: what holds when the user says nothing. */
+  /** Returns the spec, or the default, which retains all PVCs. */
   public static ClaimRetentionSpec orDefault(@Nullable ClaimRetentionSpec spec) {
     return spec == null ? new ClaimRetentionSpec(Policy.RETAIN, Policy.RETAIN) : spec;
   }

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** A database inside an engine, as it is to be. */
+/** Declares a database inside an engine. */
 @Group(Names.GROUP)
 @Version(Names.PROVISION_VERSION)
 @Kind("Database")
@@ -38,18 +38,21 @@ import org.jspecify.annotations.Nullable;
     priority = 1)
 @ValidationRule(
     value = "size(self.metadata.name) <= 63",
-    message = "metadata.name must not be longer than 63 characters: it is the value of a label")
+    message = "metadata.name must not be longer than 63 characters: it is used as a label value")
 @ValidationRule(
     value =
         "self.spec.unitSet == oldSelf.spec.unitSet"
             + " && (has(self.spec.name) ? self.spec.name : self.metadata.name) =="
             + " (has(oldSelf.spec.name) ? oldSelf.spec.name : self.metadata.name)",
-    message = "spec.unitSet and spec.name can't be changed: make another Database")
+    message = "spec.unitSet and spec.name can't be changed: create another Database")
 public final class Database extends CustomResource<DatabaseSpec, ProvisionStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable DatabaseSpec initSpec() {
     return null;

@@ -7,23 +7,25 @@ import io.fabric8.generator.annotation.Size;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A database that is to be in an engine. */
+/** The desired state of a database inside an engine. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record DatabaseSpec(
     @Required
         @Size(min = 1, max = 63)
-        @JsonPropertyDescription("Name of the UnitSet that it is in, in the same namespace.")
+        @JsonPropertyDescription(
+            "Name of the UnitSet that hosts the database, in the same namespace.")
         String unitSet,
     @Size(min = 1, max = 253)
-        @JsonPropertyDescription("Its name in the engine; that of this object when not given.")
+        @JsonPropertyDescription(
+            "Name of the database in the engine. Defaults to the name of this object.")
         @Nullable String name,
     @JsonPropertyDescription(
-            "Settings of the database by name, as the engine's plugin knows them; the engine's"
-                + " defaults when not given.")
+            "Engine-specific settings of the database, by name. Omitted settings use"
+                + " the engine's defaults.")
         Map<String, String> options,
     @JsonPropertyDescription(
-            "What happens when this object is deleted: Retain (the default) keeps the database,"
-                + " Delete drops it with all its data.")
+            "What happens when this object is deleted: Retain (the default) keeps the"
+                + " database, and Delete drops it with all its data.")
         @Nullable DeletionPolicy deletionPolicy)
     implements ProvisionSpec {
   public DatabaseSpec {

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** A user inside an engine, with their password and what they may do, as it is to be. */
+/** Declares a user inside an engine, with a password and privileges. */
 @Group(Names.GROUP)
 @Version(Names.PROVISION_VERSION)
 @Kind("DatabaseUser")
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
     priority = 1)
 @ValidationRule(
     value = "size(self.metadata.name) <= 63",
-    message = "metadata.name must not be longer than 63 characters: it is the value of a label")
+    message = "metadata.name must not be longer than 63 characters: it is used as a label value")
 @ValidationRule(
     value =
         "self.spec.unitSet == oldSelf.spec.unitSet"
@@ -46,12 +46,16 @@ import org.jspecify.annotations.Nullable;
             + " (has(oldSelf.spec.name) ? oldSelf.spec.name : self.metadata.name)"
             + " && (has(self.spec.host) ? self.spec.host : '') =="
             + " (has(oldSelf.spec.host) ? oldSelf.spec.host : '')",
-    message = "spec.unitSet, spec.name and spec.host can't be changed: make another DatabaseUser")
+    message =
+        "spec.unitSet, spec.name and spec.host can't be changed: create another" + " DatabaseUser")
 public final class DatabaseUser extends CustomResource<DatabaseUserSpec, ProvisionStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable DatabaseUserSpec initSpec() {
     return null;

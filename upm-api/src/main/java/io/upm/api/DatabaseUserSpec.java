@@ -8,35 +8,38 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A user that is to be in an engine, and what they may do. */
+/** The desired state of a user inside an engine. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record DatabaseUserSpec(
     @Required
         @Size(min = 1, max = 63)
-        @JsonPropertyDescription("Name of the UnitSet that it is in, in the same namespace.")
+        @JsonPropertyDescription("Name of the UnitSet that hosts the user, in the same namespace.")
         String unitSet,
     @Size(min = 1, max = 253)
-        @JsonPropertyDescription("Its name in the engine; that of this object when not given.")
+        @JsonPropertyDescription(
+            "Name of the user in the engine. Defaults to the name of this object.")
         @Nullable String name,
     @Size(min = 1, max = 255)
         @JsonPropertyDescription(
-            "Address or network that the user may connect from, in the engine's notation;"
-                + " everywhere when not given.")
+            "Address or network that the user may connect from, in the engine's"
+                + " notation. Defaults to any address.")
         @Nullable String host,
-    @Required @JsonPropertyDescription("Where its password is.") PasswordReference secretRef,
-    @JsonPropertyDescription("All privileges of the user in databases. Others are revoked.")
+    @Required @JsonPropertyDescription("Secret key that holds the user's password.")
+        PasswordReference secretRef,
+    @JsonPropertyDescription(
+            "All database privileges of the user. Privileges that are not listed are revoked.")
         List<GrantSpec> grants,
     @JsonPropertyDescription(
-            "What is particular to the engine, by name, as its page says, such as rules that say"
-                + " what the user may do.")
+            "Engine-specific settings by name, such as ACL rules. The engine's page"
+                + " lists them.")
         Map<String, String> options,
     @JsonPropertyDescription(
-            "What happens when this object is deleted: Retain (the default) keeps the user,"
-                + " Delete drops it.")
+            "What happens when this object is deleted: Retain (the default) keeps the"
+                + " user, and Delete drops it.")
         @Nullable DeletionPolicy deletionPolicy)
     implements ProvisionSpec {
 
-  /** Key of a Secret. */
+  /** A reference to a key of a Secret. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record PasswordReference(
       @Required
@@ -45,10 +48,10 @@ public record DatabaseUserSpec(
           String name,
       @Required
           @Size(min = 1, max = 253)
-          @JsonPropertyDescription("Key in it whose value is the password.")
+          @JsonPropertyDescription("Key in the Secret whose value is the password.")
           String key) {}
 
-  /** What a user may do in one database. */
+  /** A user's privileges in one database. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record GrantSpec(
       @Required
@@ -57,7 +60,7 @@ public record DatabaseUserSpec(
           String database,
       @Required
           @Size(min = 1)
-          @JsonPropertyDescription("Privileges in it, as the engine names them.")
+          @JsonPropertyDescription("Privileges in that database, by their names in the engine.")
           List<String> privileges) {
     public GrantSpec {
       privileges = Lists.copy(privileges);

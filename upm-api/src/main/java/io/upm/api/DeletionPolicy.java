@@ -2,12 +2,12 @@ package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What becomes of what an object declared when the object is deleted. */
+/** What happens to a database or user in the engine when its Kubernetes object is deleted. */
 public enum DeletionPolicy {
-  /** It stays in the engine as it is. */
+  /** It is kept in the engine, unchanged. */
   @JsonProperty("Retain")
   RETAIN,
-  /** It is dropped there, before the object goes. */
+  /** It is dropped from the engine before the object is removed. */
   @JsonProperty("Delete")
   DELETE
 }

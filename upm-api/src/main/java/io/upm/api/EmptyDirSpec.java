@@ -19,6 +19,6 @@ public record EmptyDirSpec(
         String mountPath,
     @Size(min = 1, max = 32)
         @JsonPropertyDescription(
-            "Size limit, such as 1Gi; none when not given. The kubelet evicts a Pod that exceeds"
-                + " it.")
+            "Size limit, such as 1Gi. There is none by default. The kubelet evicts a"
+                + " Pod that exceeds it.")
         @Nullable String size) {}

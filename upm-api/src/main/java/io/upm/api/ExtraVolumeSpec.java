@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Volume;
 
-/** A volume of any kind that Kubernetes knows. */
+/** An additional volume of any type that Kubernetes supports. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ExtraVolumeSpec(
     @Required @JsonPropertyDescription("The volume, as in a Pod.") Volume volume,

@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened when another node of a topology was to take writes. Written by the runtime alone,
- * as a Lease is, so all of it is its spec: one write says what is so.
+ * The record of a failover, switchover or promotion. Only the runtime writes it, as with a Lease,
+ * so all of its content is in the spec and one write updates it.
  */
 @Group(Names.GROUP)
 @Version(Names.RECORD_VERSION)
@@ -43,7 +43,10 @@ public final class FailoverRecord extends CustomResource<FailoverRecordSpec, Voi
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable FailoverRecordSpec initSpec() {
     return null;

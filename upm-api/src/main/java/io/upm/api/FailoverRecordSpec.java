@@ -8,37 +8,46 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What happened, in what order, and how long it took. Times are those of the runtime's clock. */
+/**
+ * The steps of a primary change, with their order and duration. Times are from the runtime's clock.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FailoverRecordSpec(
     @JsonPropertyDescription("Kind of the topology object.") String kind,
     @JsonPropertyDescription("Name of the topology object, in the same namespace.") String topology,
-    @JsonPropertyDescription("Epoch of the topology; no two records of an object have the same.")
+    @JsonPropertyDescription(
+            "Epoch of the topology. It is unique among the records of one topology object.")
         long epoch,
-    @JsonPropertyDescription("Kind of the change, as the plugin names it, such as switchover.")
+    @JsonPropertyDescription("Type of the operation as the plugin names it, such as switchover.")
         String intent,
-    @JsonPropertyDescription("Why.") String reason,
-    @JsonPropertyDescription("Node that took writes before.") String from,
-    @JsonPropertyDescription("Node that takes them, or was to take them.") @Nullable String to,
+    @JsonPropertyDescription("Why the operation was started.") String reason,
+    @JsonPropertyDescription("The previous primary.") String from,
+    @JsonPropertyDescription("The new or intended primary.") @Nullable String to,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "UnderWay, Done, or Abandoned: the former node takes writes again.")
+            "UnderWay, Done or Abandoned. After Abandoned, the previous primary accepts"
+                + " writes again.")
         @Nullable Result result,
-    @JsonPropertyDescription("What is being done; at the end what came of it.") String message,
-    @JsonPropertyDescription("What may be lost, as the plugin says.") @Nullable String loss,
-    @JsonPropertyDescription("When the former node was last seen to take writes.")
+    @JsonPropertyDescription("The current step, or the outcome once the operation has ended.")
+        String message,
+    @JsonPropertyDescription("Possible data loss, as reported by the plugin.")
+        @Nullable String loss,
+    @JsonPropertyDescription("When the previous primary was last observed to accept writes.")
         @Nullable String lastSeen,
-    @JsonPropertyDescription("When the decision was made.") String began,
-    @JsonPropertyDescription("When a node was seen to take writes again.") @Nullable String ended,
-    @JsonPropertyDescription("Milliseconds between the two.") @Nullable Long millis,
-    @JsonPropertyDescription("State of the nodes at the decision, by name.")
+    @JsonPropertyDescription("When UPM decided to start the operation.") String began,
+    @JsonPropertyDescription("When a node was observed to accept writes again.")
+        @Nullable String ended,
+    @JsonPropertyDescription("Milliseconds between began and ended.") @Nullable Long millis,
+    @JsonPropertyDescription("State of each node at the time of the decision, by name.")
         Map<String, SeenNode> before,
-    @JsonPropertyDescription("Notes of the plugin, such as positions and a ranking.")
+    @JsonPropertyDescription(
+            "Notes from the plugin, such as replication positions and the ranking of"
+                + " candidates.")
         Map<String, String> notes,
     @JsonPropertyDescription("Phases in order.") List<Phase> phases,
     @JsonPropertyDescription("Steps in order.") List<Deed> steps) {
 
-  /** How it ended. */
+  /** The outcome of the operation. */
   public enum Result {
     @JsonProperty("UnderWay")
     UNDER_WAY,
@@ -48,32 +57,34 @@ public record FailoverRecordSpec(
     ABANDONED
   }
 
-  /** A node as it was seen. */
+  /** The observed state of a node. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record SeenNode(
-      @JsonPropertyDescription("Whether it answered.") boolean answered,
-      @JsonPropertyDescription("Its role.") @Nullable String role,
-      @JsonPropertyDescription("What was wrong.") @Nullable String problem,
-      @JsonPropertyDescription("How far it was, as the engine writes it.")
+      @JsonPropertyDescription("Whether the node was reachable.") boolean answered,
+      @JsonPropertyDescription("Role of the node.") @Nullable String role,
+      @JsonPropertyDescription("Problem of the node, if any.") @Nullable String problem,
+      @JsonPropertyDescription("Replication position, in the engine's notation.")
           @Nullable String position,
-      @JsonPropertyDescription("Seconds that it was behind.") @Nullable Long lagSeconds) {}
+      @JsonPropertyDescription("Replication lag in seconds.") @Nullable Long lagSeconds) {}
 
-  /** Steps of one kind that followed each other, from the end of those before. */
+  /** Consecutive steps of one kind, timed from the end of the previous phase. */
   public record Phase(
       @JsonPropertyDescription("Kind of the steps, or wait.") String name,
-      @JsonPropertyDescription("Duration in milliseconds, with the observations in between.")
+      @JsonPropertyDescription(
+              "Duration in milliseconds, including the observations between the steps.")
           long millis) {}
 
-  /** One thing that was done, awaited or remembered. */
+  /** One step: an action, a wait, or an update of persisted state. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record Deed(
       @JsonPropertyDescription("Kind of the step, or wait or remember.") String kind,
-      @JsonPropertyDescription("Node that it was done on.") @Nullable String node,
-      @JsonPropertyDescription("Why, or what was awaited.") String reason,
-      @JsonPropertyDescription("When it ended, in milliseconds after the beginning.") long after,
-      @JsonPropertyDescription("How long it took, in milliseconds.") @Nullable Long millis,
-      @JsonPropertyDescription("Why it failed.") @Nullable String failure,
-      @JsonPropertyDescription("How many times it was done in a row, if more than once.")
+      @JsonPropertyDescription("Node that the step ran on.") @Nullable String node,
+      @JsonPropertyDescription("Reason for the step, or what it waited for.") String reason,
+      @JsonPropertyDescription("When the step ended, in milliseconds after the operation began.")
+          long after,
+      @JsonPropertyDescription("Duration of the step in milliseconds.") @Nullable Long millis,
+      @JsonPropertyDescription("Why the step failed.") @Nullable String failure,
+      @JsonPropertyDescription("Number of consecutive repetitions, if more than one.")
           @Nullable Integer times) {}
 
   public FailoverRecordSpec {

@@ -16,12 +16,14 @@ public enum FailureCause {
     this.value = value;
   }
 
-  /** The value in status. */
+  /** Returns the value as it appears in status. */
   public String value() {
     return value;
   }
 
-  /** Empty for no value, and for one that only a newer runtime knows. */
+  /**
+   * Parses a value. The result is empty for null, and for a value that only a newer runtime knows.
+   */
   public static Optional<FailureCause> of(@Nullable String value) {
     return Arrays.stream(values()).filter(cause -> cause.value.equals(value)).findFirst();
   }

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that is to be done beside a database, once. */
+/** An action that runs once in a database's Pod. */
 @Group(Names.GROUP)
 @Version(Names.CALL_VERSION)
 @Kind("GrpcCall")
@@ -34,7 +34,10 @@ public final class GrpcCall extends CustomResource<GrpcCallSpec, GrpcCallStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable GrpcCallSpec initSpec() {
     return null;

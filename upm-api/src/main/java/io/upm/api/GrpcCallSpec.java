@@ -14,16 +14,17 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is to be done beside which database. */
+/** The action to run, and the unit to run it on. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "self.targetUnit == oldSelf.targetUnit && self.type == oldSelf.type && self.action =="
             + " oldSelf.action",
-    message = "spec.targetUnit, spec.type and spec.action can't be changed: make another GrpcCall")
+    message =
+        "spec.targetUnit, spec.type and spec.action can't be changed: create" + " another GrpcCall")
 @ValidationRule(
     value = "!(has(oldSelf.cancel) && oldSelf.cancel) || (has(self.cancel) && self.cancel)",
-    message = "spec.cancel can't be taken back: make another GrpcCall",
+    message = "spec.cancel can't be unset: create another GrpcCall",
     fieldPath = ".cancel")
 public record GrpcCallSpec(
     @Required
@@ -32,42 +33,44 @@ public record GrpcCallSpec(
         String targetUnit,
     @Required
         @Size(min = 1, max = 63)
-        @JsonPropertyDescription("Engine of the Unit, whose plugin has the action.")
+        @JsonPropertyDescription("Engine of the Unit. Its plugin provides the action.")
         String type,
     @Required
         @Size(min = 1, max = 63)
-        @JsonPropertyDescription("Action, as the engine's reference page names it.")
+        @JsonPropertyDescription(
+            "Name of the action. The engine's reference page lists the actions.")
         String action,
     @PreserveUnknownFields
         @JsonPropertyDescription(
-            "Parameters of the action, as the engine's reference page lists them. No secrets: those"
-                + " are for secretRef.")
+            "Parameters of the action, as listed on the engine's reference page. Put"
+                + " secrets in secretRef instead.")
         @Nullable JsonNode parameters,
     @JsonPropertyDescription("Secret in the same namespace with passwords and keys for the action.")
         @Nullable SecretReference secretRef,
     @Min(0)
         @JsonPropertyDescription(
-            "Deletes this object so many seconds after its end; it stays when not given.")
+            "Deletes this object this many seconds after the call has ended. By default"
+                + " it is kept.")
         @Nullable Integer ttlSecondsAfterFinished,
     @Min(1)
         @JsonPropertyDescription(
-            "Deadline in seconds after its creation, waiting included; none when not given. An"
-                + " action that can't be cancelled runs to its end.")
+            "Deadline in seconds after creation, including time spent waiting. There is"
+                + " none by default. An action that can't be cancelled runs to completion.")
         @Nullable Integer deadlineSeconds,
     @Min(0)
         @Max(10)
-        @JsonPropertyDescription(
-            "How many more attempts follow a temporary failure; 0 when not given.")
+        @JsonPropertyDescription("Number of retries after a temporary failure. Defaults to 0.")
         @Nullable Integer retries,
-    @JsonPropertyDescription("true cancels the call, if its action can be cancelled.")
+    @JsonPropertyDescription(
+            "If true, the call is cancelled, provided that its action can be cancelled.")
         @Nullable Boolean cancel,
     @JsonPropertyDescription(
-            "true stops the running database if the action needs that, after all other checks,"
-                + " and starts it again at the end. Without it such a call waits until the"
-                + " database is stopped.")
+            "If true and the action needs a stopped database, UPM stops it after all"
+                + " other checks, and starts it again afterwards. Otherwise such a call waits"
+                + " until the database is stopped.")
         @Nullable Boolean stopEngine) {
 
-  /** One for which no database is stopped. */
+  /** Creates a spec without {@code stopEngine}. */
   public GrpcCallSpec(
       String targetUnit,
       String type,
@@ -91,26 +94,26 @@ public record GrpcCallSpec(
         null);
   }
 
-  /** A Secret. */
+  /** A reference to a Secret. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record SecretReference(
       @Required
           @Size(min = 1, max = 253)
           @JsonPropertyDescription(
-              "Name of the Secret. The action's parameters say which keys it reads.")
+              "Name of the Secret. The action's parameters determine which keys are read.")
           String name) {}
 
-  /** Whether the user wants it to end. */
+  /** Whether the user asked to cancel the call. */
   public boolean cancelled() {
     return Boolean.TRUE.equals(cancel);
   }
 
-  /** Whether a running database may be stopped for it. */
+  /** Whether a running database may be stopped for the call. */
   public boolean stopsEngine() {
     return Boolean.TRUE.equals(stopEngine);
   }
 
-  /** Attempts in all. */
+  /** Returns the maximum number of attempts, including the first. */
   public int attempts() {
     return retries == null ? 1 : retries + 1;
   }
@@ -127,7 +130,7 @@ public record GrpcCallSpec(
     return Optional.ofNullable(secretRef).map(SecretReference::name);
   }
 
-  /** The parameters; without any an empty object. */
+  /** Returns the parameters, or an empty object if there are none. */
   public JsonNode parameterTree() {
     return parameters == null || parameters.isNull()
         ? JsonNodeFactory.instance.objectNode()

@@ -10,38 +10,42 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a call. */
+/** The observed state of a GrpcCall. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record GrpcCallStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription("Pending, Running, Succeeded, Failed or Cancelled.")
         @Nullable Phase phase,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("Success or Failed; missing before the end.")
+        @JsonPropertyDescription("Success or Failed. Absent until the call has ended.")
         @Nullable Result result,
-    @JsonPropertyDescription("What is being done; at the end the result, or why it failed.")
+    @JsonPropertyDescription(
+            "The current step, or the result or cause of failure once the call has ended.")
         @Nullable String message,
-    @JsonPropertyDescription("When it began.") @Nullable String startTime,
-    @JsonPropertyDescription("When it ended.") @Nullable String completionTime,
-    @JsonPropertyDescription("Which attempt this is about, from 1.") @Nullable Integer attempt,
-    @JsonPropertyDescription("Id of this attempt at the agent, which runs no id twice.")
+    @JsonPropertyDescription("When the call started.") @Nullable String startTime,
+    @JsonPropertyDescription("When the call ended.") @Nullable String completionTime,
+    @JsonPropertyDescription("Number of the current attempt, starting at 1.")
+        @Nullable Integer attempt,
+    @JsonPropertyDescription(
+            "Id of this attempt in the agent. The agent never runs the same id twice.")
         @Nullable String operationId,
     @JsonPropertyDescription("Version of the plugin that runs the attempt.")
         @Nullable String plugin,
-    @JsonPropertyDescription("How far it is.") @Nullable ProgressStatus progress,
+    @JsonPropertyDescription("Progress of the action.") @Nullable ProgressStatus progress,
     @JsonPropertyDescription("Results by name.") Map<String, String> values,
-    @JsonPropertyDescription("The last lines of its log.") List<String> log,
-    @JsonPropertyDescription("What it waits for.") @Nullable WaitingFor waitingFor,
+    @JsonPropertyDescription("The last lines of the action's log.") List<String> log,
+    @JsonPropertyDescription("What the call is waiting for.") @Nullable WaitingFor waitingFor,
     @JsonPropertyDescription(
-            "Complete: it succeeded. Failed: it failed or was cancelled, and isn't tried again.")
+            "Complete: the call succeeded. Failed: it failed or was cancelled, and is"
+                + " not retried.")
         List<Condition> conditions) {
 
   /** Reason of the condition Failed if the engine's plugin doesn't have the action. */
   public static final String UNKNOWN_ACTION = "UnknownAction";
 
-  /** Where a call is on its way. */
+  /** The phases of a call. */
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -67,14 +71,16 @@ public record GrpcCallStatus(
     FAILED
   }
 
-  /** How far an action is. */
+  /** The progress of an action. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record ProgressStatus(
-      @JsonPropertyDescription("Bytes or items that are done.") Long done,
-      @JsonPropertyDescription("Total of bytes or items, if known.") @Nullable Long total,
-      @JsonPropertyDescription("Percent of the total.") @Nullable Integer percent,
-      @JsonPropertyDescription("Bytes or items a second, on average.") @Nullable Long perSecond,
-      @JsonPropertyDescription("Seconds that are left if it goes on at that rate.")
+      @JsonPropertyDescription("Number of bytes or items processed.") Long done,
+      @JsonPropertyDescription("Total number of bytes or items, if known.") @Nullable Long total,
+      @JsonPropertyDescription("Percentage of the total that is processed.")
+          @Nullable Integer percent,
+      @JsonPropertyDescription("Average number of bytes or items per second.")
+          @Nullable Long perSecond,
+      @JsonPropertyDescription("Estimated seconds remaining at that rate.")
           @Nullable Long secondsLeft) {}
 
   public GrpcCallStatus {
@@ -83,7 +89,7 @@ public record GrpcCallStatus(
     conditions = Lists.copy(conditions);
   }
 
-  /** Whether nothing comes after it. */
+  /** Whether the call is in a terminal phase. */
   public boolean ended() {
     return phase != null && phase.isLast();
   }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** A Secret that opens an image registry. */
+/** A Secret with credentials for an image registry. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ImagePullSecretSpec(
     @Required

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Copies of what Jackson read: nothing for null, and in a stable order. */
+/**
+ * Makes unmodifiable copies of deserialized collections. Null becomes empty, and maps are sorted.
+ */
 final class Lists {
   private Lists() {}
 

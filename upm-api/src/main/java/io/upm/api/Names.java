@@ -1,6 +1,6 @@
 package io.upm.api;
 
-/** Names of everything that is made for a UnitSet or a Unit, and the labels they carry. */
+/** The names, labels and annotations of the objects that UPM creates for a UnitSet or a Unit. */
 public final class Names {
   public static final String GROUP = "upm.syntropycloud.io";
   public static final String VERSION = "v1alpha2";
@@ -21,22 +21,25 @@ public final class Names {
   /** Version of the kind FailoverRecord. */
   public static final String RECORD_VERSION = "v1alpha1";
 
-  /** Database that a GrpcCall is for. */
+  /** On a GrpcCall: the Database that it provisions. */
   public static final String LABEL_DATABASE = "upm.io/database";
 
-  /** DatabaseUser that a GrpcCall is for. */
+  /** On a GrpcCall: the DatabaseUser that it provisions. */
   public static final String LABEL_DATABASE_USER = "upm.io/database-user";
 
-  /** On a Database or a DatabaseUser with {@code deletionPolicy: Delete}: it is dropped first. */
+  /**
+   * On a Database or DatabaseUser with {@code deletionPolicy: Delete}: keeps the object until it
+   * has been dropped from the engine.
+   */
   public static final String FINALIZER_DROP = "upm.syntropycloud.io/drop";
 
-  /** Time on a Database or a DatabaseUser: another one has the engine looked at again. */
+  /** A timestamp on a Database or DatabaseUser. Changing it makes UPM check the engine again. */
   public static final String ANNOTATION_APPLY = "upm.io/apply-at";
 
-  /** Backup that a GrpcCall makes or removes. */
+  /** On a GrpcCall: the Backup that it takes or deletes. */
   public static final String LABEL_BACKUP = "upm.io/backup";
 
-  /** On what is created for a topology object: that object's kind. */
+  /** On the objects that are created for a topology object: that object's kind. */
   public static final String LABEL_TOPOLOGY_KIND = "upm.syntropycloud.io/topology-kind";
 
   /** On what is created for a topology object: that object's name. */
@@ -51,22 +54,22 @@ public final class Names {
   /** The value of {@link #RUNTIME_LABEL}. */
   public static final String RUNTIME_NAME = "upm-runtime";
 
-  /** On a UnitSet that a Backup is restored into for trial, and on its Units: that Backup. */
+  /** On the temporary UnitSet of a test restore and on its Units: the Backup that is tested. */
   public static final String LABEL_TRIAL = "upm.io/trial-of";
 
-  /** Unit whose empty data volume a GrpcCall fills. */
+  /** On a GrpcCall: the Unit whose empty data volume it restores. */
   public static final String LABEL_RESTORES = "upm.io/restores";
 
-  /** BackupSchedule that a Backup was made by. */
+  /** On a Backup: the BackupSchedule that created it. */
   public static final String LABEL_BACKUP_SCHEDULE = "upm.io/backup-schedule";
 
-  /** Time of the schedule that a Backup was made for. */
+  /** On a Backup: the scheduled time that it was created for. */
   public static final String ANNOTATION_SCHEDULED = "upm.io/scheduled-at";
 
-  /** On a GrpcCall that doesn't begin while its topology says that the unit may lack data. */
+  /** On a GrpcCall that must not start while the topology reports that the unit may lack data. */
   public static final String ANNOTATION_CURRENT_DATA = "upm.io/needs-current-data";
 
-  /** Longest name of a Pod that is also a host name, and of a Service. */
+  /** The maximum length of a Service's name, and of a Pod's name that is also its host name. */
   public static final int LIMIT = 63;
 
   public static final String LABEL_SET = "unit-operator/unitset.name";
@@ -74,26 +77,26 @@ public final class Names {
   public static final String LABEL_ORDINAL = "unit-operator/unit.sn";
   public static final String LABEL_COUNT = "unit-operator/unitset.units.count";
 
-  /** Of UnitSets: the mode of one whose spec names none. */
+  /** On a UnitSet: the mode to use if its spec has none. */
   public static final String LABEL_MODE = "upm.api/service.arch.mode";
 
   /**
-   * On the Units of a set that has had its mode by {@link #LABEL_MODE} from its beginning: that
+   * On the Units of a set that has taken its mode from {@link #LABEL_MODE} since its creation: that
    * mode.
    */
   public static final String ANNOTATION_MODE_BY_LABEL = "upm.io/mode-by-label";
 
-  /** Of nodes: what the scheduler tells them apart by. */
+  /** On a node: the label by which the scheduler distinguishes nodes. */
   public static final String LABEL_HOST = "kubernetes.io/hostname";
 
   /** Name of the engine's container, which is also the engine's name. */
   public static final String ANNOTATION_ENGINE = "kubectl.kubernetes.io/default-container";
 
-  /** Engine version of the template that stands in a Unit. */
+  /** The engine version of a Unit's current template. */
   public static final String ANNOTATION_ENGINE_VERSION =
       "kubectl.kubernetes.io/default-container-version";
 
-  /** JSON object on a UnitSet: unit name to node name, or to {@link #NO_NODE}. */
+  /** A JSON object on a UnitSet that maps unit names to node names, or to {@link #NO_NODE}. */
   public static final String ANNOTATION_NODE_MAP = "upm.io/node-name-map";
 
   /** Value in the node map for a unit that may run anywhere. */
@@ -103,57 +106,62 @@ public final class Names {
       "unit-operator/certificate.volume.certORG";
 
   /**
-   * Time on a UnitSet, and in a Unit's template: another one restarts the Pods as a changed spec
-   * does.
+   * A timestamp on a UnitSet and in a Unit's template. Changing it restarts the Pods as a spec
+   * change does.
    */
   public static final String ANNOTATION_RESTART = "upm.io/restartedAt";
 
-  /** Version of the plugin that serves a Unit; the newest one when it has no such annotation. */
+  /** The plugin version that manages a Unit. Without this annotation, the newest version does. */
   public static final String ANNOTATION_PLUGIN_VERSION = "upm.io/plugin-version";
 
-  /** Hash of the part of a UnitSet that a Unit's template was made from. */
+  /** The hash of the UnitSet fields that a Unit's template was generated from. */
   public static final String ANNOTATION_INPUTS = "unit-operator/unitset.inputs-hash";
 
   /**
-   * On a Unit of a set: the parameters when its template was made, as JSON; none when there were
-   * none. In a template: their hash, where units are restarted for parameters.
+   * On a Unit of a set: the parameters when its template was generated, as JSON; absent if there
+   * were none. In a template: their hash, if parameter changes restart units.
    */
   public static final String ANNOTATION_PARAMETERS = "upm.io/started-with";
 
-  /** Hash of the Unit's template that a Pod was made from. */
+  /** The hash of the Unit template that a Pod was created from. */
   public static final String ANNOTATION_TEMPLATE = "unit-operator/unit.template-hash";
 
-  /** Port of a Pod with the agent's metrics. */
+  /** The name of the Pod's port for the agent's metrics. */
   public static final String PORT_AGENT_HTTP = "upm-http";
 
-  /** Hash of that template without what can be changed in a running Pod. */
+  /** The hash of the Unit template without the fields that can be changed in a running Pod. */
   public static final String ANNOTATION_BASE = "unit-operator/unit.base-hash";
 
-  /** Resources of the engine's container that a Pod was asked to have, as JSON. */
+  /** The resources that were requested for a Pod's engine container, as JSON. */
   public static final String ANNOTATION_RESOURCES = "unit-operator/unit.resources";
 
   /**
-   * On a Unit whose data were lost with their volume: {@code status.dataClaim} of then. It begins
-   * without them.
+   * On a Unit whose data was lost with its volume: the {@code status.dataClaim} whose loss the user
+   * accepted. The unit then starts without that data.
    */
   public static final String ANNOTATION_GIVEN_UP = "upm.io/data-given-up";
 
-  /** Why Kubernetes refused to resize a Pod, which is replaced then. */
+  /** Why Kubernetes rejected an in-place resize. The Pod is replaced instead. */
   public static final String ANNOTATION_RESIZE_REFUSED = "unit-operator/unit.resize-refused";
 
-  /** Time on a Pod that is to be evicted: then it is, though nobody took over from it. */
+  /**
+   * A timestamp on a Pod whose eviction was requested. After that time the eviction is allowed even
+   * without a switchover.
+   */
   public static final String ANNOTATION_EVICTION = "upm.io/evicted-by";
 
-  /** {@code USER:GROUP} on a Unit's ConfigMap and claims, where they aren't the engine's own. */
+  /** {@code USER:GROUP} on a Unit's ConfigMap and PVCs, if it differs from the engine's default. */
   public static final String ANNOTATION_RUN_AS = "upm.io/run-as";
 
-  /** {@code "true"} on a Namespace that is being deleted: no Unit has a Pod in it any more. */
+  /** {@code "true"} on a terminating Namespace once no Unit has a Pod in it. */
   public static final String ANNOTATION_UNITS_GONE = "upm.io/units-gone";
 
-  /** {@code "true"} on a Unit or a UnitSet: what runs is left alone. */
+  /**
+   * {@code "true"} on a Unit or a UnitSet in maintenance mode: UPM doesn't touch what is running.
+   */
   public static final String ANNOTATION_MAINTENANCE = "unit-operator/maintenance";
 
-  /** Keys of the ConfigMap with the instance document, and of the agent's Secret. */
+  /** The keys of the ConfigMap with the instance document, and of the agent's Secret. */
   public static final String KEY_INSTANCE = "instance.json";
 
   public static final String KEY_CERTIFICATE = "tls.crt";
@@ -170,12 +178,15 @@ public final class Names {
     return set + "-headless-svc";
   }
 
-  /** Of a set for its external Service, of a unit for its own. */
+  /** Returns the name of a set's external Service, or of a unit's own Service. */
   public static String service(String setOrUnit) {
     return setOrUnit + "-svc";
   }
 
-  /** Service inside Kubernetes that leads to a unit at the numbers of its node ports. */
+  /**
+   * Returns the name of the internal Service that exposes a unit on the same port numbers as its
+   * node ports.
+   */
   public static String relay(String unit) {
     return unit + "-relay-svc";
   }
@@ -192,32 +203,32 @@ public final class Names {
     return unit + "-agent-tls";
   }
 
-  /** Issuer of the set's certificates, a kind of cert-manager's. */
+  /** Returns the name of a set's cert-manager Issuer. */
   public static String issuer(String set) {
     return set + "-certmanager-issuer";
   }
 
-  /** Certificate of a unit, a kind of cert-manager's. */
+  /** Returns the name of a unit's cert-manager Certificate. */
   public static String certificate(String unit) {
     return unit + "-certmanager-ca";
   }
 
-  /** Secret that cert-manager writes that certificate to. */
+  /** Returns the name of the Secret that cert-manager writes a unit's certificate to. */
   public static String certificateSecret(String unit) {
     return unit + "-certmanager-ca-secret";
   }
 
-  /** PodMonitor of a set, a kind of the Prometheus operator's. */
+  /** Returns the name of a set's PodMonitor for the Prometheus operator. */
   public static String podMonitor(String set) {
     return set + "-exporter-podmon";
   }
 
-  /** PodDisruptionBudget of a set. */
+  /** Returns the name of a set's PodDisruptionBudget. */
   public static String disruptionBudget(String set) {
     return set + "-pdb";
   }
 
-  /** DNS name under which the Pods of the namespace's cluster reach a unit. */
+  /** Returns a unit's DNS name inside the Kubernetes cluster. */
   public static String host(String unit, String subdomain, String namespace) {
     return unit + "." + subdomain + "." + namespace + ".svc";
   }

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 
-/** A label that a node must have, with one of some values. */
+/** A label that a node must have, with its allowed values. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeAffinityPresetSpec(
     @Required @Size(min = 1, max = 317) @JsonPropertyDescription("Key of the node label.")

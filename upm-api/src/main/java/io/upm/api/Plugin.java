@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** A plugin that is installed. Its name is the plugin's id, so there is one for each id. */
+/** An installed plugin. The object's name is the plugin's id, so there is one object per plugin. */
 @Group(Names.GROUP)
 @Version(Names.PLUGIN_VERSION)
 @Singular("plugin")
@@ -34,8 +34,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z][a-z0-9-]{0,62}$')",
     message =
-        "metadata.name must be the plugin's id: a lower-case letter, then lower-case letters, digits"
-            + " and dashes, at most 63 in all")
+        "metadata.name must be the plugin's id: a lower-case letter, then"
+            + " lower-case letters, digits and dashes, at most 63 characters in total")
 public final class Plugin extends CustomResource<PluginPackageSpec, PluginPackageStatus> {
   private static final long serialVersionUID = 1L;
 }

@@ -8,34 +8,34 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the runtime did with a Plugin. {@code version} and {@code digest} are its memory: every
- * replica, and every runtime after a restart, serves exactly that build.
+ * The observed state of a Plugin. {@code version} and {@code digest} are persisted state: every
+ * runtime replica activates exactly that build, also after a restart.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PluginPackageStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("Version that serves; not there before the first one.")
+    @JsonPropertyDescription("The active version. Absent until the first version is active.")
         @Nullable String version,
-    @JsonPropertyDescription("SHA-256 of its zip.") @Nullable String digest,
+    @JsonPropertyDescription("SHA-256 of the active version's zip.") @Nullable String digest,
     @JsonInclude(JsonInclude.Include.ALWAYS)
-        @JsonPropertyDescription("UnitSets that versions of this plugin serve.")
+        @JsonPropertyDescription("Number of UnitSets that use any version of this plugin.")
         int unitSets,
-    @JsonPropertyDescription("What is awaited; not there while nothing is.")
+    @JsonPropertyDescription("What the plugin is waiting for. Absent if it is not waiting.")
         @Nullable Awaited waitingFor,
     @JsonPropertyDescription(
-            "Cached versions: first the one that serves, then those that UnitSets name, or that"
-                + " can be restored without their source.")
+            "Cached versions: first the active one, then those that UnitSets pin or"
+                + " that are available for a rollback without their source.")
         List<VersionStatus> versions,
     @JsonPropertyDescription(
-            "Result of the last rollout; missing for a version that served before.")
+            "Result of the last rollout. Absent for a version that was active before.")
         @Nullable Rollout rollout,
     @JsonPropertyDescription(
-            "Ready: the version that the spec wants serves. Serving: a version of the plugin serves."
-                + " Healthy: its calls succeed.")
+            "Ready: the version in the spec is active. Serving: some version of the"
+                + " plugin is active. Healthy: calls to the plugin succeed.")
         List<Condition> conditions) {
 
-  /** Where a version is between its source and its end. */
+  /** The lifecycle phases of a plugin version. */
   public enum Phase {
     @JsonProperty("Resolved")
     RESOLVED,
@@ -53,41 +53,43 @@ public record PluginPackageStatus(
     LEAKED
   }
 
-  /** One version. */
+  /** The status of one cached version. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record VersionStatus(
       @JsonPropertyDescription("Version of the plugin.") String version,
       @JsonPropertyDescription("SHA-256 of its zip.") String digest,
-      @JsonPropertyDescription("Where it came from.") @Nullable String source,
+      @JsonPropertyDescription("Source that it was downloaded from.") @Nullable String source,
       @JsonPropertyDescription(
-              "Resolved: known, but its zip isn't here. Verified: its zip has passed all checks."
-                  + " Active: takes calls. Draining: takes no new calls. Unloaded: its class"
-                  + " loader is closed. Reclaimed: nothing of it is left in memory. Leaked:"
-                  + " something still refers to it.")
+              "Resolved: known, but its zip is not downloaded. Verified: its zip has"
+                  + " passed all checks. Active: accepts calls. Draining: accepts no new calls."
+                  + " Unloaded: its class loader is closed. Reclaimed: it has been garbage"
+                  + " collected. Leaked: something still refers to it.")
           Phase phase,
-      @JsonPropertyDescription("SPI versions that it works with.") @Nullable String apiRange,
-      @JsonPropertyDescription("Engine that it serves.") @Nullable String engine,
-      @JsonPropertyDescription("Series of the engine that it serves.") List<String> engineVersions,
-      @JsonPropertyDescription("Name of the trusted key that its signature is of.")
-          @Nullable String signedBy,
-      @JsonPropertyDescription("What the TCK proved when it was built, or why that isn't known.")
+      @JsonPropertyDescription("SPI versions that it is compatible with.")
+          @Nullable String apiRange,
+      @JsonPropertyDescription("Engine that it manages.") @Nullable String engine,
+      @JsonPropertyDescription("Release series of the engine that it supports.")
+          List<String> engineVersions,
+      @JsonPropertyDescription("Name of the trusted key that signed it.") @Nullable String signedBy,
+      @JsonPropertyDescription("Result of the TCK when it was built, or why that is unknown.")
           @Nullable String tck,
-      @JsonInclude(JsonInclude.Include.ALWAYS) @JsonPropertyDescription("UnitSets that it serves.")
+      @JsonInclude(JsonInclude.Include.ALWAYS)
+          @JsonPropertyDescription("Number of UnitSets that use it.")
           int unitSets,
-      @JsonPropertyDescription("Calls that are inside it while it drains.")
+      @JsonPropertyDescription("Number of calls still running while it drains.")
           @Nullable Integer inFlight,
       @JsonPropertyDescription("For a Leaked version: how to find out what keeps it in memory.")
           @Nullable String heldBy,
       @JsonPropertyDescription(
-              "Misbehaviour that the runtime contains, such as calls that don't end, or too much"
-                  + " log output.")
+              "Misbehaviour that the runtime has contained, such as calls that hang or"
+                  + " excessive logging.")
           @Nullable String trouble) {
     public VersionStatus {
       engineVersions = Lists.copy(engineVersions);
     }
   }
 
-  /** How far a roll-out came. */
+  /** The phases of a rollout. */
   public enum RolloutPhase {
     @JsonProperty("Canary")
     CANARY,
@@ -97,27 +99,28 @@ public record PluginPackageStatus(
     ROLLED_BACK
   }
 
-  /** What became of the version that was rolled out last. */
+  /** The status of the latest rollout. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Rollout(
       @JsonPropertyDescription("Version that is or was rolled out.") String version,
       @JsonPropertyDescription("SHA-256 of its zip.") String digest,
-      @JsonPropertyDescription("Generation of the spec that wanted it.") long generation,
+      @JsonPropertyDescription("Generation of the spec that requested it.") long generation,
       @JsonPropertyDescription(
-              "Canary: serves some UnitSets first. Promoted: serves all that follow the plugin. RolledBack: failed; the one before it"
-                  + " serves, and it isn't tried again until the spec changes.")
+              "Canary: only some UnitSets use it so far. Promoted: all UnitSets that"
+                  + " don't pin a version use it. RolledBack: it failed, the previous version"
+                  + " is active, and it is not retried until the spec changes.")
           RolloutPhase phase,
       @JsonPropertyDescription("When that phase began.") String since,
-      @JsonPropertyDescription("UnitSets that it serves while it is a Canary.")
+      @JsonPropertyDescription("Number of UnitSets that use it during the Canary phase.")
           @Nullable Integer unitSets,
       @JsonPropertyDescription("Why it was rolled back.") @Nullable String reason) {}
 
-  /** What is awaited. */
+  /** What the plugin is waiting for. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Awaited(
-      @JsonPropertyDescription("What is awaited.") String predicate,
-      @JsonPropertyDescription("Since when it is awaited.") String since,
-      @JsonPropertyDescription("What you can do; missing when there is nothing to do.")
+      @JsonPropertyDescription("The state that UPM is waiting for.") String predicate,
+      @JsonPropertyDescription("When the wait began.") String since,
+      @JsonPropertyDescription("What you can do to end the wait. Absent if no action is needed.")
           @Nullable String unblock) {}
 
   public PluginPackageStatus {

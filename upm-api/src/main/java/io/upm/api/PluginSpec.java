@@ -10,6 +10,6 @@ import org.jspecify.annotations.Nullable;
 public record PluginSpec(
     @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "Version of the plugin that serves this set's units, such as 0.1.0; the newest when"
-                + " not given. Changing it replaces no Pod.")
+            "Pins the plugin version for this set's units, such as 0.1.0. Defaults to"
+                + " the newest. Changing it replaces no Pod.")
         @Nullable String version) {}

@@ -8,15 +8,15 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How Prometheus finds the metrics of the units. */
+/** How Prometheus discovers the metrics of the units. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PodMonitorSpec(
     @Default("false")
         @JsonPropertyDescription(
-            "true creates the PodMonitor <unitset>-exporter-podmon. This needs the Prometheus"
-                + " operator's resource kinds.")
+            "If true, UPM creates the PodMonitor <unitset>-exporter-podmon. This needs"
+                + " the Prometheus operator's CRDs.")
         boolean enable,
-    @Size(max = 8) @JsonPropertyDescription("What is scraped; the agent's metrics when empty.")
+    @Size(max = 8) @JsonPropertyDescription("Endpoints to scrape. Defaults to the agent's metrics.")
         List<Endpoint> endpoints) {
 
   /** One port that is scraped. */
@@ -24,36 +24,38 @@ public record PodMonitorSpec(
   public record Endpoint(
       @Size(max = 63)
           @JsonPropertyDescription(
-              "Name of a port of the Pods: metrics (the default) is the agent's, else one of the"
-                  + " engine's ports.")
+              "Name of the Pods' port: metrics (the default) for the agent's port, or one"
+                  + " of the engine's ports.")
           @Nullable String port,
       @Pattern("^/.*")
           @Size(max = 255)
-          @JsonPropertyDescription("Path of the metrics; /metrics when not given.")
+          @JsonPropertyDescription("Path of the metrics. Defaults to /metrics.")
           @Nullable String path,
       @Size(max = 16)
           @JsonPropertyDescription(
-              "Time between two scrapes, such as 30s; Prometheus' own when not given.")
+              "Scrape interval, such as 30s. Defaults to Prometheus' global interval.")
           @Nullable String interval,
-      @Size(max = 32) @JsonPropertyDescription("Rules that change the target's labels, in order.")
+      @Size(max = 32) @JsonPropertyDescription("Relabeling rules for the target, in order.")
           List<Relabeling> relabelConfigs) {
     public Endpoint {
       relabelConfigs = Lists.copy(relabelConfigs);
     }
   }
 
-  /** A change of labels, as Prometheus defines it. */
+  /** A Prometheus relabeling rule. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record Relabeling(
       @Size(max = 16) @JsonPropertyDescription("Labels whose values are matched.")
           List<String> sourceLabels,
       @Size(max = 1024)
-          @JsonPropertyDescription("Regular expression for their values; all match when not given.")
+          @JsonPropertyDescription(
+              "Regular expression that their values must match. By default all values match.")
           @Nullable String regex,
       @Size(max = 253) @JsonPropertyDescription("Label that gets the result.")
           @Nullable String targetLabel,
       @Size(max = 1024)
-          @JsonPropertyDescription("Its value; the first group of regex when not given.")
+          @JsonPropertyDescription(
+              "Value of the target label. Defaults to the first group of regex.")
           @Nullable String replacement,
       @Size(max = 16)
           @JsonPropertyDescription(

@@ -16,9 +16,7 @@ public record PodTemplate(
         @Nullable TemplateMetadata metadata,
     @Required @JsonPropertyDescription("Spec of the Pod, as Kubernetes defines it.") PodSpec spec) {
 
-  /**
-   * Reads labels and annotations beside the spec, too, as the operator before this one has them.
-   */
+  /** Also accepts labels and annotations at the top level, where unit-operator puts them. */
   @JsonCreator
   static PodTemplate read(
       @JsonProperty("metadata") @Nullable TemplateMetadata metadata,

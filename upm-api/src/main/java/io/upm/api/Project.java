@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** A namespace with what databases of one team share. No UnitSet needs one. */
+/**
+ * A namespace with the resources that one team's databases share. A UnitSet doesn't need a Project.
+ */
 @Group(Names.GROUP)
 @Version(Names.VERSION)
 @Singular("project")
@@ -25,18 +27,22 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
     message =
-        "metadata.name must hold lower-case letters, digits and dashes only: it is the name of a"
-            + " namespace")
+        "metadata.name must contain only lower-case letters, digits and dashes: it"
+            + " is the name of a namespace")
 @ValidationRule(
     value = "size(self.metadata.name) <= 63",
     message = "metadata.name must not be longer than 63 characters: it is the name of a namespace")
 @ValidationRule(
     value = "!self.metadata.name.startsWith('kube-')",
-    message = "metadata.name must not begin with kube-: such namespaces are Kubernetes' own")
+    message =
+        "metadata.name must not begin with kube-: such namespaces are reserved for" + " Kubernetes")
 public final class Project extends CustomResource<ProjectSpec, ProjectStatus> {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable ProjectSpec initSpec() {
     return null;

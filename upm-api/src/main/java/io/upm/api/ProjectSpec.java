@@ -12,21 +12,24 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** What a user wants of a Project. */
+/** The desired state of a Project. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ProjectSpec(
-    @JsonPropertyDescription("Certificate authority of the namespace, which cert-manager makes.")
+    @JsonPropertyDescription(
+            "Certificate authority (CA) of the namespace, which cert-manager creates.")
         @Nullable AuthoritySpec ca) {
 
   /** A certificate authority. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(
       value = "!self.enabled || has(self.commonName)",
-      message = "spec.ca.commonName is missing: the name of the authority",
+      message = "spec.ca.commonName is missing: set the name of the CA",
       fieldPath = ".commonName")
   @ValidationRule(
       value = "!self.enabled || has(self.secretName)",
-      message = "spec.ca.secretName is missing: the Secret that its certificate and key go to",
+      message =
+          "spec.ca.secretName is missing: set the Secret that will store the CA's"
+              + " certificate and key",
       fieldPath = ".secretName")
   @ValidationRule(
       value = "!has(self.secretName) || self.secretName != 'aes-secret-key'",
@@ -34,24 +37,25 @@ public record ProjectSpec(
           "spec.ca.secretName must not be aes-secret-key: that Secret holds the Project's key",
       fieldPath = ".secretName")
   public record AuthoritySpec(
-      @Default("false") @JsonPropertyDescription("Whether there is an authority.") boolean enabled,
-      @Size(min = 1, max = 64) @JsonPropertyDescription("Common name in its certificate.")
+      @Default("false") @JsonPropertyDescription("Whether to create a CA.") boolean enabled,
+      @Size(min = 1, max = 64) @JsonPropertyDescription("Common name in the CA's certificate.")
           @Nullable String commonName,
       @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
           @Size(min = 1, max = 63)
           @JsonPropertyDescription(
-              "Secret in the namespace for its certificate and key, for"
-                  + " spec.certificateProfile.rootSecret of a UnitSet.")
+              "Secret in the namespace that stores the CA's certificate and key. Use it"
+                  + " as spec.certificateProfile.rootSecret of a UnitSet.")
           @Nullable String secretName,
       @Pattern("^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$")
           @Size(max = 32)
-          @JsonPropertyDescription("How long its certificate is valid; 87600h when not given.")
+          @JsonPropertyDescription("How long the CA's certificate is valid. Defaults to 87600h.")
           @Nullable String duration,
       @Pattern("^([0-9]+(\\.[0-9]+)?(ms|s|m|h))+$")
           @Size(max = 32)
-          @JsonPropertyDescription("How long before its end it is renewed; 2160h when not given.")
+          @JsonPropertyDescription(
+              "How long before expiry the certificate is renewed. Defaults to 2160h.")
           @Nullable String renewBefore,
-      @JsonPropertyDescription("Key of the authority.") @Nullable KeySpec privateKey) {}
+      @JsonPropertyDescription("Private key of the CA.") @Nullable KeySpec privateKey) {}
 
   /** A private key. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -61,8 +65,8 @@ public record ProjectSpec(
               + " [256, 384, 521] : has(self.algorithm) && self.algorithm == 'Ed25519' ? false :"
               + " self.size in [2048, 3072, 4096])",
       message =
-          "size must be 2048, 3072 or 4096 for RSA, 256, 384 or 521 for ECDSA, and be left out for"
-              + " Ed25519",
+          "size must be 2048, 3072 or 4096 for RSA, 256, 384 or 521 for ECDSA, and"
+              + " omitted for Ed25519",
       fieldPath = ".size")
   public record KeySpec(
       @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
@@ -70,11 +74,10 @@ public record ProjectSpec(
           @Nullable Algorithm algorithm,
       @Min(1)
           @Max(16384)
-          @JsonPropertyDescription(
-              "Bits of the key; 2048 for RSA and 256 for ECDSA when not given.")
+          @JsonPropertyDescription("Key size in bits. Defaults to 2048 for RSA and 256 for ECDSA.")
           @Nullable Integer size) {}
 
-  /** Algorithms of keys. */
+  /** The supported key algorithms. */
   public enum Algorithm {
     @JsonProperty("RSA")
     RSA("RSA"),
@@ -89,13 +92,13 @@ public record ProjectSpec(
       this.text = text;
     }
 
-    /** As cert-manager writes it. */
+    /** Returns the name that cert-manager uses. */
     public String text() {
       return text;
     }
   }
 
-  /** The authority that is wanted; null when none is. */
+  /** Returns the CA's spec if it is enabled, or else null. */
   public @Nullable AuthoritySpec authority() {
     return ca != null && ca.enabled() ? ca : null;
   }

@@ -2,18 +2,18 @@ package io.upm.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** What all kinds have in common that declare something inside an engine. */
+/** The fields that are common to the kinds that declare something inside an engine. */
 public sealed interface ProvisionSpec permits DatabaseSpec, DatabaseUserSpec {
   /** Name of the UnitSet, in the same namespace. */
   String unitSet();
 
-  /** Name in the engine; that of the object when not given. */
+  /** The name in the engine; null to use the object's name. */
   @Nullable String name();
 
-  /** {@link DeletionPolicy#RETAIN} when not given. */
+  /** The deletion policy; null means {@link DeletionPolicy#RETAIN}. */
   @Nullable DeletionPolicy deletionPolicy();
 
-  /** Whether it is to be dropped with its object. */
+  /** Whether it is dropped from the engine when its object is deleted. */
   default boolean dropped() {
     return deletionPolicy() == DeletionPolicy.DELETE;
   }

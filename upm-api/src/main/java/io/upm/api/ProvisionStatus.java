@@ -8,57 +8,59 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What became of what an object declares inside an engine. */
+/** The observed state of a Database or DatabaseUser. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ProvisionStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("Its name in the engine.") @Nullable String name,
-    @JsonPropertyDescription("GrpcCall that is under way for it, or failed.") @Nullable String call,
-    @JsonPropertyDescription("What was applied to the engine last.")
+    @JsonPropertyDescription("Name in the engine.") @Nullable String name,
+    @JsonPropertyDescription("GrpcCall that is in progress or has failed.") @Nullable String call,
+    @JsonPropertyDescription("What was last applied to the engine.")
         @Nullable AppliedStatus applied,
-    @JsonPropertyDescription("Until when the former password is valid too; missing when it isn't.")
+    @JsonPropertyDescription(
+            "Until when the previous password also remains valid. Absent if it is no"
+                + " longer valid.")
         @Nullable String formerPasswordUntil,
     @JsonPropertyDescription(
-            "What each unit was given, where each has its own; not there where the others get it by"
-                + " replication.")
+            "State on each unit, for engines that are provisioned unit by unit. Absent"
+                + " if replication distributes the change.")
         List<UnitProvision> units,
-    @JsonPropertyDescription("What it waits for.") @Nullable WaitingFor waitingFor,
-    @JsonPropertyDescription("Ready: the engine has it as declared.") List<Condition> conditions) {
+    @JsonPropertyDescription("What the object is waiting for.") @Nullable WaitingFor waitingFor,
+    @JsonPropertyDescription("Ready: the engine matches the spec.") List<Condition> conditions) {
 
-  /** What an engine was given. */
+  /** What was last applied to an engine. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record AppliedStatus(
-      @JsonPropertyDescription("Hash of what was declared.") String hash,
+      @JsonPropertyDescription("Hash of the applied spec.") String hash,
       @JsonPropertyDescription("Unit that it was applied to.") String unit,
-      @JsonPropertyDescription("When.") String time,
-      @JsonPropertyDescription("Version of the plugin that did it.") @Nullable String plugin,
+      @JsonPropertyDescription("When it was applied.") String time,
+      @JsonPropertyDescription("Version of the plugin that applied it.") @Nullable String plugin,
       @JsonPropertyDescription("Version of the Secret that the password is from.")
           @Nullable String secretVersion,
-      @JsonPropertyDescription("One sentence about what was done.") String message,
-      @JsonPropertyDescription("State in the engine by name.") Map<String, String> values) {
+      @JsonPropertyDescription("Summary of what was done.") String message,
+      @JsonPropertyDescription("State in the engine, by name.") Map<String, String> values) {
     public AppliedStatus {
       values = Lists.copy(values);
     }
 
-    /** The same of another unit. */
+    /** Returns a copy for another unit. */
     public AppliedStatus at(String other) {
       return new AppliedStatus(hash, other, time, plugin, secretVersion, message, values);
     }
   }
 
-  /** What became of it in one of the units, each of which has its own. */
+  /** The state on one unit, for engines that are provisioned unit by unit. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record UnitProvision(
       @JsonPropertyDescription("Name of the unit.") String unit,
       @JsonPropertyDescription(
-              "Since when its engine ran when it was given this: it is looked at again after each"
-                  + " start.")
+              "Start time of the engine when this was applied. The unit is checked again"
+                  + " after each start.")
           @Nullable String engineSince,
-      @JsonPropertyDescription("GrpcCall that is under way for it, or failed.")
-          @Nullable String call,
-      @JsonPropertyDescription("What it was given last.") @Nullable AppliedStatus applied,
-      @JsonPropertyDescription("Until when it takes the password before the present one, too.")
+      @JsonPropertyDescription("GrpcCall that is in progress or has failed.") @Nullable String call,
+      @JsonPropertyDescription("What was last applied to this unit.")
+          @Nullable AppliedStatus applied,
+      @JsonPropertyDescription("Until when this unit also accepts the previous password.")
           @Nullable String formerPasswordUntil) {}
 
   public ProvisionStatus {

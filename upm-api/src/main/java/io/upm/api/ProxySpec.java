@@ -22,17 +22,18 @@ public record ProxySpec(
         @JsonPropertyDescription(
             "The proxy's version, in quotes. Without it, a new proxy gets its plugin's default and keeps that.")
         @Nullable String version,
-    @Min(1) @Max(99) @JsonPropertyDescription("Number of proxy units; 2 when not given.")
+    @Min(1) @Max(99) @JsonPropertyDescription("Number of proxy units. Defaults to 2.")
         @Nullable Integer units,
     @JsonPropertyDescription("CPU and memory of each proxy unit.") @Nullable ResourceSpec resources,
     @JsonPropertyDescription("The proxy's parameters by name.") Map<String, JsonNode> parameters,
     @JsonPropertyDescription("The Service <unitset>-proxy-svc, which applications connect to.")
         @Nullable ServiceSpec service,
     @JsonPropertyDescription(
-            "Secret with the certificate that the proxy shows to clients; the database's when not given.")
+            "Secret with the certificate that the proxy presents to clients. Defaults"
+                + " to the database's.")
         @Nullable CertificateSecretSpec certificateSecret) {
 
-  /** Follows a database's name in the name of its proxy's UnitSet. */
+  /** The suffix that is added to a database's name to name its proxy's UnitSet. */
   public static final String SUFFIX = "-proxy";
 
   public ProxySpec {

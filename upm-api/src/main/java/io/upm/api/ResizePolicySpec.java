@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/** What a change of one resource means for the engine's container. */
+/** Whether a change to one resource restarts the engine's container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ResizePolicySpec(
     @Required
@@ -17,8 +17,8 @@ public record ResizePolicySpec(
     @Required
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "NotRequired: changed while the container runs. RestartContainer: the container is"
-                + " restarted.")
+            "NotRequired: the resource is changed while the container runs."
+                + " RestartContainer: the container is restarted.")
         @Nullable Restart restartPolicy) {
 
   /** Resources that can be changed in place. */
@@ -34,7 +34,7 @@ public record ResizePolicySpec(
       this.text = text;
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the name that Kubernetes uses. */
     public String text() {
       return text;
     }
@@ -53,7 +53,7 @@ public record ResizePolicySpec(
       this.text = text;
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the name that Kubernetes uses. */
     public String text() {
       return text;
     }

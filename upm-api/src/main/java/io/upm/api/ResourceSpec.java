@@ -17,7 +17,7 @@ public record ResourceSpec(
     @JsonPropertyDescription("Upper limits, such as cpu: \"2\" and memory: 4Gi.")
         @JsonDeserialize(contentUsing = AnyQuantity.class)
         Map<String, Quantity> limits,
-    @JsonPropertyDescription("What is reserved on the node.")
+    @JsonPropertyDescription("Resources that are reserved on the node.")
         @JsonDeserialize(contentUsing = AnyQuantity.class)
         Map<String, Quantity> requests) {
   public ResourceSpec {
@@ -26,9 +26,9 @@ public record ResourceSpec(
   }
 
   /**
-   * Reads a quantity from any JSON value. The schema has no type for it, because a CRD has none for
-   * both strings and fractions such as 0.1. Reading never fails, as one unreadable object would
-   * stop the informer; validation refuses what is no quantity.
+   * Reads a quantity from any JSON value. The schema has no type for it, because no CRD type allows
+   * both strings and fractions such as 0.1. Reading never fails, because one unreadable object
+   * would stop the informer. Validation rejects invalid quantities instead.
    */
   static final class AnyQuantity extends StdDeserializer<Quantity> {
     private static final long serialVersionUID = 1L;

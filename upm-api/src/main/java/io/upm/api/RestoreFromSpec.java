@@ -9,35 +9,36 @@ import io.fabric8.generator.annotation.Size;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What fills an empty data volume before the engine starts for the first time. */
+/** The backup that is restored to an empty data volume before the engine's first start. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RestoreFromSpec(
     @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "Backup in the same namespace, which gives place, parameters and Secret. It is read"
-                + " when the action begins.")
+            "Backup in the same namespace, which provides the location, parameters and"
+                + " Secret. It is read when the action starts.")
         @Nullable String backup,
     @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "Action that restores, as the engine's reference page names it; restore when not"
-                + " given, or with backup the engine's only one.")
+            "Restore action, as listed on the engine's reference page. Defaults to"
+                + " restore or, with backup, to the engine's only restore action.")
         @Nullable String action,
     @PreserveUnknownFields
         @JsonPropertyDescription(
-            "Parameters of the action, such as the place of the backup. With backup, they are"
-                + " added to those of the Backup, or replace them. No secrets: those are for"
-                + " secretRef.")
+            "Parameters of the action, such as the backup's location. With backup, they"
+                + " extend or override the Backup's parameters. Put secrets in secretRef"
+                + " instead.")
         @Nullable JsonNode parameters,
     @JsonPropertyDescription(
-            "Secret in the same namespace that opens the store; that of backup when not given.")
+            "Secret in the same namespace with the credentials of the object store."
+                + " Defaults to the Backup's Secret.")
         GrpcCallSpec.@Nullable SecretReference secretRef) {
   private static final String RESTORE = "restore";
   private static final int RETRIES = 3;
 
   /**
-   * Name of the action.
+   * Returns the name of the action.
    *
-   * @param restorers those of the engine that restore
+   * @param restoreActions the engine's restore actions
    */
   public String actionName(Set<String> restorers) {
     if (action != null) {
@@ -46,20 +47,20 @@ public record RestoreFromSpec(
     return backup == null || restorers.size() != 1 ? RESTORE : restorers.iterator().next();
   }
 
-  /** The parameters; without any an empty object. */
+  /** Returns the parameters, or an empty object if there are none. */
   public JsonNode parameterTree() {
     return parameters == null || parameters.isNull()
         ? JsonNodeFactory.instance.objectNode()
         : parameters;
   }
 
-  /** What does it where it doesn't depend on a Backup. */
+  /** Returns the call for a restore that doesn't refer to a Backup. */
   public GrpcCallSpec call(String unit, String type) {
     return new GrpcCallSpec(
         unit, type, actionName(Set.of()), parameterTree(), secretRef, null, null, RETRIES, null);
   }
 
-  /** What does it with what a Backup says. */
+  /** Returns the call for a restore from a Backup. */
   public GrpcCallSpec call(String unit, BackupSpec made, String name, JsonNode values) {
     return new GrpcCallSpec(
         unit,

@@ -11,19 +11,19 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How a version of a plugin comes to serve, and what becomes of one that fails. */
+/** How a new plugin version is rolled out, and what happens if it fails. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "!(has(self.percent) && has(self.selector))",
     message =
-        "spec.rollout.percent and spec.rollout.selector both say which UnitSets are first: give one"
-            + " of them")
+        "spec.rollout.percent and spec.rollout.selector both select the canary"
+            + " UnitSets: set only one of them")
 @ValidationRule(
     value =
         "has(self.percent) || has(self.selector) || !(has(self.pause) || has(self.errorBudget))",
     message =
-        "spec.rollout.pause and spec.rollout.errorBudget are about UnitSets that are first: say with"
-            + " percent or selector which are")
+        "spec.rollout.pause and spec.rollout.errorBudget apply to canary UnitSets:"
+            + " select those with percent or selector")
 @ValidationRule(
     value = "!has(self.pause) || self.pause.matches('^[1-9][0-9]{0,5}[smh]$')",
     message =
@@ -32,28 +32,29 @@ import org.jspecify.annotations.Nullable;
     fieldPath = ".pause")
 public record RolloutSpec(
     @JsonPropertyDescription(
-            "Whether the former version returns by itself if calls of a new one fail within an"
-                + " hour; true when not given.")
+            "Whether to roll back automatically if calls to a new version fail within"
+                + " an hour. Defaults to true.")
         @Nullable Boolean automaticRollback,
     @Min(1)
         @Max(99)
         @JsonPropertyDescription(
-            "Share of UnitSets that a new version serves first, chosen by their names.")
+            "Percentage of UnitSets that get a new version first, as canaries. They are"
+                + " chosen by their names.")
         @Nullable Integer percent,
-    @JsonPropertyDescription("Labels of the UnitSets that a new version serves first.")
+    @JsonPropertyDescription("Labels of the UnitSets that get a new version first, as canaries.")
         Map<String, String> selector,
     @Size(min = 2, max = 7)
         @JsonPropertyDescription(
-            "How long a new version serves only those, such as 30m; 10m when not given. Then it"
-                + " serves all.")
+            "How long only the canaries use a new version before all UnitSets get it,"
+                + " such as 30m. Defaults to 10m.")
         @Nullable String pause,
     @Min(0)
         @Max(100)
         @JsonPropertyDescription(
-            "Percentage of its calls that may fail meanwhile; 1 when not given. With more it is"
-                + " rolled back.")
+            "Percentage of the new version's calls that may fail during that time."
+                + " Above it, the version is rolled back. Defaults to 1.")
         @Nullable Integer errorBudget) {
-  /** All as it usually is. */
+  /** The default rollout. */
   public static final RolloutSpec NONE = new RolloutSpec(null, null, Map.of(), null, null);
 
   private static final Duration USUAL_PAUSE = Duration.ofMinutes(10);
@@ -63,22 +64,22 @@ public record RolloutSpec(
     selector = Lists.copy(selector);
   }
 
-  /** Whether what fails is taken back. */
+  /** Whether a failing version is rolled back automatically. */
   public boolean rollsBack() {
     return !Boolean.FALSE.equals(automaticRollback);
   }
 
-  /** Whether some UnitSets are first. */
+  /** Whether canary UnitSets get a new version first. */
   public boolean inSteps() {
     return percent != null || !selector.isEmpty();
   }
 
-  /** How long they are alone. */
+  /** Returns the duration of the canary phase. */
   public Duration pauseOrUsual() {
     return pause == null ? USUAL_PAUSE : Duration.parse("PT" + pause.toUpperCase(Locale.ROOT));
   }
 
-  /** Percent of calls that may fail. */
+  /** Returns the percentage of calls that may fail. */
   public int budgetOrUsual() {
     return errorBudget == null ? USUAL_BUDGET : errorBudget;
   }

@@ -13,7 +13,8 @@ public record SecretSpec(
     @Required
         @Size(min = 1, max = 253)
         @JsonPropertyDescription(
-            "Name of a Secret in the same namespace. A key is a user name, its value the password.")
+            "Name of a Secret in the same namespace. Each key is a user name, and its"
+                + " value is the password.")
         String name,
     @Required
         @Pattern("^/.*")
@@ -21,11 +22,12 @@ public record SecretSpec(
         @JsonPropertyDescription("Absolute path in the engine's container where it is mounted.")
         String mountPath,
     @JsonPropertyDescription(
-            "Key of encrypted passwords. Leave it out if the values are the passwords themselves,"
-                + " or raw bytes that are encrypted with the key of the namespace's Project.")
+            "Encryption key for encrypted passwords. Omit it if the values are plain"
+                + " passwords, or raw bytes that are encrypted with the key of the"
+                + " namespace's Project.")
         @Nullable CipherSpec cipher) {
 
-  /** Where the AES key of encrypted passwords is. */
+  /** A reference to the AES key for encrypted passwords. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record CipherSpec(
       @Required
@@ -34,9 +36,10 @@ public record SecretSpec(
           String name,
       @Required
           @Size(min = 1, max = 253)
-          @JsonPropertyDescription("Key in it that holds the 32 characters of the AES-256 key.")
+          @JsonPropertyDescription(
+              "Key in the Secret that holds the 32 characters of the AES-256 key.")
           String key) {
-    /** The key that a Project makes in its namespace. */
+    /** The key that a Project creates in its namespace. */
     public static final CipherSpec OF_PROJECT = new CipherSpec("aes-secret-key", "AES_SECRET_KEY");
   }
 }

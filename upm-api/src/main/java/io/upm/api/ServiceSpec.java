@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A Service. */
+/** The settings of a Service. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
@@ -22,23 +22,23 @@ import org.jspecify.annotations.Nullable;
             + " add it with another class")
 public record ServiceSpec(
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("Type of the Service; ClusterIP when not given.")
+        @JsonPropertyDescription("Type of the Service. Defaults to ClusterIP.")
         @Nullable Type type,
-    @JsonPropertyDescription("Annotations of the Service, as load balancers want them.")
+    @JsonPropertyDescription("Annotations of the Service, for example for a load balancer.")
         Map<String, String> annotations,
     @Size(min = 1, max = 317)
         @JsonPropertyDescription(
-            "Which of the cluster's load balancers serves it; only with type LoadBalancer. Can't be"
-                + " changed while the Service has that type.")
+            "Load balancer implementation to use. Only with type LoadBalancer, and"
+                + " can't be changed while the Service has that type.")
         @Nullable String loadBalancerClass,
     @Size(max = 64)
         @JsonPropertyDescription(
-            "Networks, such as 10.0.0.0/8, whose clients the load balancer lets in; only with type"
-                + " LoadBalancer.")
+            "Client networks that the load balancer allows, such as 10.0.0.0/8. Only"
+                + " with type LoadBalancer.")
         List<String> loadBalancerSourceRanges,
     @JsonPropertyDescription(
-            "Whether a load balancer gets node ports, too; true when not given. Only with type"
-                + " LoadBalancer.")
+            "Whether node ports are allocated for the load balancer. Defaults to true."
+                + " Only with type LoadBalancer.")
         @Nullable Boolean allocateLoadBalancerNodePorts,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
@@ -47,7 +47,7 @@ public record ServiceSpec(
                 + " LoadBalancer.")
         @Nullable TrafficPolicy externalTrafficPolicy) {
 
-  /** Types of a Service that can lead to Pods. */
+  /** The Service types that can select Pods. */
   public enum Type {
     @JsonProperty("ClusterIP")
     CLUSTER_IP("ClusterIP"),
@@ -62,13 +62,13 @@ public record ServiceSpec(
       this.text = text;
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the name that Kubernetes uses. */
     public String text() {
       return text;
     }
   }
 
-  /** To which Pods traffic from outside goes. */
+  /** Which Pods receive external traffic. */
   public enum TrafficPolicy {
     @JsonProperty("Cluster")
     CLUSTER("Cluster"),
@@ -81,7 +81,7 @@ public record ServiceSpec(
       this.text = text;
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the name that Kubernetes uses. */
     public String text() {
       return text;
     }

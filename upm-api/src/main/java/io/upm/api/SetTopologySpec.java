@@ -7,19 +7,21 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** How the units of a set belong together. */
+/** The replication or cluster that the units of a set form. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SetTopologySpec(
     @Required
         @Size(min = 1, max = 63)
         @JsonPropertyDescription(
-            "Mode of the engine, such as rpl_semi_sync. The runtime makes and owns the object that"
-                + " manages it; it has the UnitSet's name.")
+            "Replication or cluster mode of the engine, such as rpl_semi_sync. The"
+                + " runtime creates and owns a topology object for it, with the UnitSet's"
+                + " name.")
         String mode,
     @JsonPropertyDescription("Services <unitset>-readwrite and <unitset>-readonly.")
         @Nullable TopologyServiceSpec service,
     @JsonPropertyDescription(
-            "For a UnitSet of proxies: the database that they are in front of. The database's spec.proxy fills it in.")
+            "For a UnitSet of proxies: the database behind them. UPM sets this field"
+                + " from the database's spec.proxy.")
         @Nullable BackendSpec backend) {
 
   /** The database behind a proxy. */
@@ -38,17 +40,17 @@ public record SetTopologySpec(
           @JsonPropertyDescription(
               "The administrator's user name, which is the key in that Secret.")
           String user,
-      @JsonPropertyDescription("Key of that password, if it is encrypted.")
+      @JsonPropertyDescription("Encryption key of that password, if it is encrypted.")
           SecretSpec.@Nullable CipherSpec cipher) {}
 
-  /** Services to the observed roles. */
+  /** The Services that route to the observed roles. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record TopologyServiceSpec(
       @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-          @JsonPropertyDescription("Type of both Services; ClusterIP when not given.")
+          @JsonPropertyDescription("Type of both Services. Defaults to ClusterIP.")
           ServiceSpec.@Nullable Type type) {}
 
-  /** Type of the Services as Kubernetes writes it. */
+  /** Returns the Kubernetes name of the Services' type. */
   public String serviceType() {
     return service == null || service.type() == null
         ? ServiceSpec.Type.CLUSTER_IP.text()

@@ -23,10 +23,11 @@ public record StorageSpec(
     @Required
         @Size(min = 1, max = 32)
         @JsonPropertyDescription(
-            "Size, such as 10Gi. It can grow where the storage class allows it, and never shrinks.")
+            "Size, such as 10Gi. It can be increased if the storage class allows that,"
+                + " but never decreased.")
         String size,
     @Size(min = 1, max = 253)
         @JsonPropertyDescription(
-            "Storage class; the cluster's default class when not given. Can't be changed once there"
-                + " is a volume.")
+            "Storage class. Defaults to the cluster's default class. It can't be"
+                + " changed once a volume exists.")
         @Nullable String storageClassName) {}

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Whether something on all units is as the spec wants it. */
+/** Whether one aspect of all units matches the spec. */
 public enum SyncState {
   @JsonProperty("Synced")
   SYNCED("Synced"),
@@ -24,8 +24,8 @@ public enum SyncState {
   }
 
   /**
-   * Reads what the former operator wrote, which is an object, as unknown: one object that can't be
-   * read would stop the informer of them all.
+   * Reads the JSON object that unit-operator wrote here as unknown, because one unreadable object
+   * would stop the informer for all objects.
    */
   static final class Lenient extends StdDeserializer<SyncState> {
     private static final long serialVersionUID = 1L;

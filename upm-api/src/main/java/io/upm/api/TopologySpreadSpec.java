@@ -18,7 +18,8 @@ public record TopologySpreadSpec(
         @Min(1)
         @Max(999)
         @JsonPropertyDescription(
-            "By how many units two domains may differ; 1 spreads them as evenly as possible.")
+            "Maximum difference in the number of units between two domains. 1 spreads"
+                + " them as evenly as possible.")
         int maxSkew,
     @Required
         @Size(min = 1, max = 317)
@@ -28,20 +29,18 @@ public record TopologySpreadSpec(
     @Required
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "DoNotSchedule: a unit that can't be placed accordingly stays pending."
-                + " ScheduleAnyway: it is placed where it skews least.")
+            "DoNotSchedule: a unit that would violate the constraint stays pending."
+                + " ScheduleAnyway: it is placed where the skew is smallest.")
         @Nullable Unsatisfiable whenUnsatisfiable,
     @Min(1)
         @Max(999)
-        @JsonPropertyDescription(
-            "How many domains there must be at least; only with DoNotSchedule.")
+        @JsonPropertyDescription("Minimum number of domains. Only with DoNotSchedule.")
         @Nullable Integer minDomains,
     @JsonPropertyDescription(
-            "Pods that are counted, as a Kubernetes label selector; those of this set when not"
-                + " given.")
+            "Label selector for the Pods that are counted. Defaults to the Pods of this set.")
         @Nullable LabelSelector labelSelector) {
 
-  /** What to do when there is no such node. */
+  /** What happens if no node satisfies the constraint. */
   public enum Unsatisfiable {
     @JsonProperty("DoNotSchedule")
     DO_NOT_SCHEDULE("DoNotSchedule"),
@@ -54,7 +53,7 @@ public record TopologySpreadSpec(
       this.text = text;
     }
 
-    /** As Kubernetes writes it. */
+    /** Returns the name that Kubernetes uses. */
     public String text() {
       return text;
     }

@@ -7,29 +7,29 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How a backup was restored for trial. */
+/** The status of a backup's test restore. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TrialStatus(
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "Pending, Starting, Restoring, Checking, Removing, Succeeded or Failed.")
         @Nullable Phase phase,
-    @JsonPropertyDescription("What is being done; at the end the result, or why it failed.")
-        @Nullable String message,
-    @JsonPropertyDescription("When it began.") @Nullable String startTime,
-    @JsonPropertyDescription("When it ended and everything temporary was removed.")
-        @Nullable String completionTime,
-    @JsonPropertyDescription("Temporary UnitSet that it is restored into.")
-        @Nullable String unitSet,
-    @JsonPropertyDescription("How long restoring it took, in seconds.")
-        @Nullable Long restoreSeconds,
     @JsonPropertyDescription(
-            "Whether the data were restored and are sound; missing until that is known.")
+            "The current step, or the result or cause of failure once the test restore"
+                + " has ended.")
+        @Nullable String message,
+    @JsonPropertyDescription("When the test restore started.") @Nullable String startTime,
+    @JsonPropertyDescription("When it ended and all temporary objects were removed.")
+        @Nullable String completionTime,
+    @JsonPropertyDescription("Temporary UnitSet that the backup is restored into.")
+        @Nullable String unitSet,
+    @JsonPropertyDescription("Duration of the restore in seconds.") @Nullable Long restoreSeconds,
+    @JsonPropertyDescription(
+            "Whether the data was restored and passed its check. Absent until that is known.")
         @Nullable Boolean passed,
-    @JsonPropertyDescription("What the check of the data found, by name.")
-        Map<String, String> checked) {
+    @JsonPropertyDescription("Results of the data check, by name.") Map<String, String> checked) {
 
-  /** Where a trial is on its way. */
+  /** The phases of a test restore. */
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -51,49 +51,49 @@ public record TrialStatus(
     checked = Lists.copy(checked);
   }
 
-  /** One that has not begun. */
+  /** Returns the status of a test restore that has not started. */
   public static TrialStatus pending(String message) {
     return new TrialStatus(Phase.PENDING, message, null, null, null, null, null, Map.of());
   }
 
-  /** One that begins. */
+  /** Returns the status of a test restore that is starting. */
   public static TrialStatus starting(String message, String startTime, String unitSet) {
     return new TrialStatus(Phase.STARTING, message, startTime, null, unitSet, null, null, Map.of());
   }
 
-  /** Whether nothing comes after it. */
+  /** Whether the test restore is in a terminal phase. */
   public boolean ended() {
     return phase == Phase.SUCCEEDED || phase == Phase.FAILED;
   }
 
-  /** Whether something may have been made for it that isn't gone. */
+  /** Whether it has started and not ended, so that temporary objects may exist. */
   public boolean begun() {
     return phase != Phase.PENDING && !ended();
   }
 
-  /** The same in another phase. */
+  /** Returns a copy with another phase and message. */
   public TrialStatus now(Phase next, String said) {
     return new TrialStatus(
         next, said, startTime, completionTime, unitSet, restoreSeconds, passed, checked);
   }
 
-  /** The same once the data are there. */
+  /** Returns a copy with the duration of the restore. */
   public TrialStatus restored(@Nullable Long seconds) {
     return new TrialStatus(
         phase, message, startTime, completionTime, unitSet, seconds, passed, checked);
   }
 
   /**
-   * The same once it is known what comes of it.
+   * Returns a copy with the result of the check.
    *
-   * @param sound whether the backup is good; null when that was not found out
+   * @param valid whether the backup is good; null if that couldn't be determined
    */
   public TrialStatus judged(@Nullable Boolean sound, Map<String, String> values) {
     return new TrialStatus(
         phase, message, startTime, completionTime, unitSet, restoreSeconds, sound, values);
   }
 
-  /** The same at its end. */
+  /** Returns a copy in its terminal phase. */
   public TrialStatus over(String time) {
     return new TrialStatus(
         Boolean.TRUE.equals(passed) ? Phase.SUCCEEDED : Phase.FAILED,

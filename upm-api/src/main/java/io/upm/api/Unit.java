@@ -30,14 +30,18 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
     message =
-        "metadata.name must hold lower-case letters, digits and dashes only: it is a host name")
+        "metadata.name must contain only lower-case letters, digits and dashes: it"
+            + " is a host name")
 @ValidationRule(
     value = "size(self.metadata.name) <= 63",
     message = "metadata.name must not be longer than 63 characters: it is a host name")
 public final class Unit extends CustomResource<UnitSpec, UnitStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable UnitSpec initSpec() {
     return null;

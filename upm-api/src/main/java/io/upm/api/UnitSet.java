@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** A set of database instances that are configured alike and, if wanted, replicate. */
+/** A set of identically configured database instances, which can optionally replicate. */
 @Group(Names.GROUP)
 @Version(Names.VERSION)
 @Singular("unitset")
@@ -38,13 +38,13 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",
     message =
-        "metadata.name must start with a letter and hold lower-case letters, digits and dashes:"
-            + " names of Services are made from it")
+        "metadata.name must start with a letter and contain only lower-case"
+            + " letters, digits and dashes: Service names are derived from it")
 @ValidationRule(
     value = "size(self.metadata.name) <= 50",
     message =
-        "metadata.name must not be longer than 50 characters: names of at most 63 characters are"
-            + " made from it")
+        "metadata.name must not be longer than 50 characters: names of at most 63"
+            + " characters are derived from it")
 @ValidationRule(
     value =
         "!has(oldSelf.status) || !has(oldSelf.status.readyUnits) || oldSelf.status.readyUnits == 0"
@@ -57,7 +57,10 @@ public final class UnitSet extends CustomResource<UnitSetSpec, UnitSetStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 
-  /** Said here, as the library would look for a way to make one, at each object that is read. */
+  /**
+   * Overridden because fabric8 would otherwise search for a constructor each time it reads an
+   * object.
+   */
   @Override
   protected @Nullable UnitSetSpec initSpec() {
     return null;

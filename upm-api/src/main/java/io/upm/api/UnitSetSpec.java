@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a user wants of a UnitSet. Field names as documented; lists and maps are never null. */
+/** The desired state of a UnitSet. Lists and maps are never null. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self.type == oldSelf.type",
@@ -31,32 +31,34 @@ import org.jspecify.annotations.Nullable;
     fieldPath = ".type")
 @ValidationRule(
     value = "!has(self.certificateSecret) || !has(self.certificateProfile)",
-    message = "either certificateSecret or certificateProfile: both are mounted at /CERT_MOUNT",
+    message =
+        "set either certificateSecret or certificateProfile: both are mounted at" + " /CERT_MOUNT",
     fieldPath = ".certificateProfile")
 @ValidationRule(
     value = "!has(self.restoreFrom) || has(oldSelf.restoreFrom)",
     message =
-        "spec.restoreFrom can only be given when the UnitSet is made: what its units hold is not"
-            + " replaced",
+        "spec.restoreFrom can only be set when the UnitSet is created: existing"
+            + " data is never overwritten",
     fieldPath = ".restoreFrom")
 public record UnitSetSpec(
     @Required
         @Size(min = 1, max = 31)
         @JsonPropertyDescription(
-            "Database engine, by the name that its plugin gives it. Also the name of the engine's"
-                + " container. Can't be changed.")
+            "Database engine, as its plugin names it. It is also the name of the"
+                + " engine's container, and can't be changed.")
         String type,
     @Required
         @Size(min = 1, max = 63)
         @JsonDeserialize(using = VersionText.class)
         @JsonPropertyDescription(
-            "Engine version, as a string in quotes, such as \"8.0.41\". Another version is rolled out"
-                + " unit by unit.")
+            "Engine version, as a string in quotes, such as \"8.0.41\". A change is"
+                + " rolled out unit by unit.")
         String version,
     @Size(max = 40)
         @JsonPropertyDescription(
-            "Edition of the engine. Empty and \"community\" stand for the plain image of the version;"
-                + " any other is added to the image's version, as in 8.0.41-enterprise.")
+            "Edition of the engine. Empty and \"community\" select the version's"
+                + " standard image. Any other value is appended to the image tag, as in"
+                + " 8.0.41-enterprise.")
         @Nullable String edition,
     @Required
         @Min(1)
@@ -72,9 +74,10 @@ public record UnitSetSpec(
                 + " highest numbers are removed first.")
         int units,
     @JsonPropertyDescription(
-            "ConfigMap in the same namespace with settings shared by several sets. Key <type>_ports:"
-                + " JSON list of {name, containerPort} that replaces the engine's port numbers. When"
-                + " there is no such ConfigMap the engine's own ports are used.")
+            "ConfigMap in the same namespace with settings shared by several sets. Its"
+                + " key <type>_ports is a JSON list of {name, containerPort} that overrides"
+                + " the engine's port numbers. If the ConfigMap doesn't exist, the engine's"
+                + " default ports are used.")
         @Nullable String sharedConfigName,
     @JsonPropertyDescription(
             "CPU and memory of the engine's container. Its configuration is sized from the limits."
@@ -87,21 +90,23 @@ public record UnitSetSpec(
     @JsonAlias("storage")
         @Size(max = 16)
         @JsonPropertyDescription(
-            "Persistent volumes, one claim for each unit, named <unit>-<name>.")
+            "Persistent volumes. Each unit gets one PVC per entry, named <unit>-<name>.")
         List<StorageSpec> storages,
     @Size(max = 16) @JsonPropertyDescription("Volumes that are empty in each new Pod.")
         List<EmptyDirSpec> emptyDir,
     @JsonPropertyDescription("Secret with the passwords of the database accounts.")
         @Nullable SecretSpec secret,
-    @JsonPropertyDescription("Secret with the certificate that the engine shows to its clients.")
+    @JsonPropertyDescription("Secret with the certificate that the engine presents to its clients.")
         @Nullable CertificateSecretSpec certificateSecret,
     @JsonPropertyDescription(
-            "Service <unitset>-svc to all ready units. Removing this field removes the Service.")
+            "Service <unitset>-svc, which selects all ready units. Removing this field"
+                + " removes the Service.")
         @Nullable ServiceSpec externalService,
     @JsonPropertyDescription(
-            "One Service <unit>-svc to each unit, ready or not. Removing this field removes them.")
+            "One Service <unit>-svc for each unit, whether it is ready or not. Removing"
+                + " this field removes them.")
         @Nullable ServiceSpec unitService,
-    @JsonPropertyDescription("How changes reach running units.")
+    @JsonPropertyDescription("How changes are rolled out to running units.")
         @Nullable UpdateStrategySpec updateStrategy,
     @JsonPropertyDescription("Labels that a node must have; a node has to satisfy all entries.")
         List<NodeAffinityPresetSpec> nodeAffinityPreset,
@@ -110,42 +115,45 @@ public record UnitSetSpec(
             "Whether units of this set should (soft) or must (hard) run on different nodes.")
         @Nullable AntiAffinity podAntiAffinityPreset,
     @Size(max = 16)
-        @JsonPropertyDescription("Further volumes, mounted into the engine's container.")
+        @JsonPropertyDescription("Additional volumes, mounted into the engine's container.")
         List<ExtraVolumeSpec> extraVolume,
     @JsonPropertyDescription(
-            "A certificate for each unit, issued by cert-manager and mounted at /CERT_MOUNT."
-                + " Either this or certificateSecret.")
+            "A certificate for each unit, issued by cert-manager and mounted at"
+                + " /CERT_MOUNT. It can't be combined with certificateSecret.")
         @Nullable CertificateProfileSpec certificateProfile,
-    @JsonPropertyDescription("How Prometheus finds the metrics of the units.")
+    @JsonPropertyDescription("How Prometheus discovers the metrics of the units.")
         @Nullable PodMonitorSpec podMonitor,
     @Size(max = 2)
         @JsonPropertyDescription(
-            "Whether a change of CPU or memory restarts the engine's container; Kubernetes'"
-                + " default when not given.")
+            "Whether a change of CPU or memory restarts the engine's container."
+                + " Kubernetes' default applies if this is omitted.")
         List<ResizePolicySpec> resizePolicy,
-    @JsonPropertyDescription("The engine's plugin; the newest when not given.")
+    @JsonPropertyDescription("The engine's plugin. Defaults to the newest version.")
         @Nullable PluginSpec plugin,
     @Size(max = 8) @JsonPropertyDescription("How the units are spread over zones, racks or nodes.")
         List<TopologySpreadSpec> topologySpreadConstraints,
     @Size(max = 253)
-        @JsonPropertyDescription("Priority class of the Pods; the cluster's default when empty.")
+        @JsonPropertyDescription(
+            "Priority class of the Pods. Defaults to the cluster's default class.")
         @Nullable String priorityClassName,
-    @Size(max = 16) @JsonPropertyDescription("Secrets with passwords of the images' registries.")
+    @Size(max = 16) @JsonPropertyDescription("Secrets with credentials for the image registries.")
         List<ImagePullSecretSpec> imagePullSecrets,
     @Size(max = 253)
         @JsonPropertyDescription(
-            "Service account of the Pods, such as one with a role for the store of the backups;"
-                + " the namespace's default one when empty. A change is rolled out unit by unit.")
+            "Service account of the Pods, for example one with a role for the backups'"
+                + " object store. Defaults to the namespace's default account. A change is"
+                + " rolled out unit by unit.")
         @Nullable String serviceAccountName,
     @Min(0)
         @Max(86400)
         @JsonPropertyDescription(
-            "Seconds that a changed unit must have been ready before the next one is changed; 0"
-                + " when not given.")
+            "Seconds that an updated unit must be ready before the next one is updated."
+                + " Defaults to 0.")
         @Nullable Integer minReadySeconds,
     @JsonPropertyDescription(
-            "Engine parameters by name, such as max_connections: 500. They are applied to the"
-                + " running engine if it allows that; others wait for a restart.")
+            "Engine parameters by name, such as max_connections: 500. Dynamic"
+                + " parameters are applied to the running engine. The others take effect at"
+                + " the next restart.")
         Map<String, JsonNode> parameters,
     @JsonPropertyDescription("Replication or cluster that the units form.")
         @Nullable SetTopologySpec topology,
@@ -153,15 +161,15 @@ public record UnitSetSpec(
             "Puts a proxy in front of the database, as the UnitSet <unitset>-proxy. Write {} for the defaults. Removing this field removes the proxy.")
         @Nullable ProxySpec proxy,
     @JsonPropertyDescription(
-            "Backup that each unit restores to its empty data volume. A unit with data is never"
-                + " restored to.")
+            "Backup that each unit restores to its empty data volume. A unit that has"
+                + " data is never overwritten.")
         @Nullable RestoreFromSpec restoreFrom,
-    @JsonPropertyDescription("What happens to the volume claims.")
+    @JsonPropertyDescription("What happens to the PVCs when units are deleted.")
         @Nullable ClaimRetentionSpec persistentVolumeClaimRetentionPolicy,
     @Default("false")
         @JsonPropertyDescription(
-            "Stops all changes to this set's Units and Services; Pods are still kept alive and status"
-                + " is still written.")
+            "Pauses all changes to this set's Units and Services. Terminated Pods are"
+                + " still replaced, and status is still updated.")
         boolean pause) {
 
   /** Whether Pods of one set may share a node. */
@@ -184,7 +192,7 @@ public record UnitSetSpec(
     parameters = Lists.copy(parameters);
   }
 
-  /** The same with other variables and another Secret. */
+  /** Returns a copy with other environment variables and another Secret. */
   public UnitSetSpec with(List<EnvVar> variables, @Nullable SecretSpec passwords) {
     return new UnitSetSpec(
         type,
@@ -221,17 +229,17 @@ public record UnitSetSpec(
         pause);
   }
 
-  /** Version of the plugin that is asked for; empty for the one that serves. */
+  /** Returns the pinned plugin version; empty to use the active one. */
   public String pluginVersion() {
     return plugin == null || plugin.version() == null ? "" : plugin.version();
   }
 
-  /** How long a changed unit must have been ready before the next one is changed. */
+  /** Returns how long an updated unit must be ready before the next one is updated. */
   public Duration minReady() {
     return Duration.ofSeconds(minReadySeconds == null ? 0 : minReadySeconds);
   }
 
-  /** Whether Prometheus is to find the units. */
+  /** Whether a PodMonitor is requested. */
   public boolean monitored() {
     return podMonitor != null && podMonitor.enable();
   }

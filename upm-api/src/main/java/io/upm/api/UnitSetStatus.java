@@ -11,24 +11,25 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the runtime observed of a UnitSet. */
+/** The observed state of a UnitSet. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record UnitSetStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
     @StatusReplicas @JsonPropertyDescription("Number of existing units.") int units,
-    @JsonPropertyDescription("Units whose engine serves clients.") int readyUnits,
+    @JsonPropertyDescription("Number of units whose engine serves clients.") int readyUnits,
     @JsonPropertyDescription(
-            "Units that are being changed, separated by commas; \"false\" when there are none.")
+            "Units that are being updated, separated by commas, or \"false\" if there"
+                + " are none.")
         @Nullable String inUpdate,
     @JsonDeserialize(using = SyncState.Lenient.class)
-        @JsonPropertyDescription("Whether the volume claims are bound and as large as wanted.")
+        @JsonPropertyDescription("Whether the PVCs are bound and have the desired size.")
         @Nullable SyncState unitPVCSynced,
     @JsonDeserialize(using = SyncState.Lenient.class)
-        @JsonPropertyDescription("Whether all units run the wanted version.")
+        @JsonPropertyDescription("Whether all units run the desired version.")
         @Nullable SyncState unitImageSynced,
     @JsonDeserialize(using = SyncState.Lenient.class)
-        @JsonPropertyDescription("Whether all units have the wanted CPU and memory.")
+        @JsonPropertyDescription("Whether all units have the desired CPU and memory.")
         @Nullable SyncState unitResourceSynced,
     @LabelSelector
         @JsonPropertyDescription("Label selector of the Pods, for the scale subresource.")
@@ -37,9 +38,10 @@ public record UnitSetStatus(
     @JsonPropertyDescription("The Services of the units.") @Nullable UnitServices unitService,
     @JsonPropertyDescription("Id of the plugin that manages the set.") @Nullable String pluginId,
     @JsonPropertyDescription(
-            "Ready: all units and their topology. Progressing: changes are under way. Degraded: help"
-                + " is needed. Valid: the spec can be carried out. IndependentUnits: only present"
-                + " while several units run without a topology.")
+            "Ready: all units and their topology are ready. Progressing: changes are"
+                + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
+                + " can be applied. IndependentUnits: only present while several units run"
+                + " without a topology.")
         List<Condition> conditions) {
 
   /** The external Service by name. */

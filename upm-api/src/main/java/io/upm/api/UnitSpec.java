@@ -14,78 +14,82 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What is wanted of one instance: written by a UnitSet, or by hand. */
+/** The desired state of one instance. A UnitSet or a user writes it. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value =
         "!has(self.volumeClaimTemplates) || self.volumeClaimTemplates.all(s, !has(s.metadata) ||"
             + " self.volumeClaimTemplates.exists_one(o, has(o.metadata) && o.metadata.name =="
             + " s.metadata.name))",
-    message = "spec.volumeClaimTemplates.metadata.name: each name of a volume claim once",
+    message = "spec.volumeClaimTemplates.metadata.name: each name must be unique",
     fieldPath = ".volumeClaimTemplates")
 public record UnitSpec(
     @Default("false")
         @JsonPropertyDescription(
-            "false: a new Pod runs on the node that the last one ran on. true: on any node.")
+            "If false, a new Pod runs on the same node as the previous one. If true, it"
+                + " may run on any node.")
         @Nullable Boolean unbindNode,
     @Default("true")
         @JsonPropertyDescription(
-            "Whether the engine runs. false stops it and keeps the Pod, its agent and its volumes.")
+            "Whether the engine runs. If false, the engine is stopped, and the Pod, its"
+                + " agent and its volumes are kept.")
         @Nullable Boolean startup,
     @JsonPropertyDescription(
-            "ConfigMap with settings shared by several sets. Key <type>_ports: JSON list of {name,"
-                + " containerPort} that replaces the engine's port numbers.")
+            "ConfigMap with settings shared by several sets. Its key <type>_ports is a"
+                + " JSON list of {name, containerPort} that overrides the engine's port"
+                + " numbers.")
         @Nullable String sharedConfigName,
     @JsonPropertyDescription(
-            "ConfigMap with engine parameters for several units: key is the parameter's name, or the"
-                + " engine's type with YAML of names and values. Ignored while it does not exist.")
+            "ConfigMap with engine parameters for several units. Each key is a"
+                + " parameter's name, or the engine's type with a YAML map of parameters. It"
+                + " is ignored while it doesn't exist.")
         @Nullable String configTemplateName,
     @JsonPropertyDescription(
-            "ConfigMap with engine parameters for this unit, in the same form; they win over those of"
-                + " configTemplateName.")
+            "ConfigMap with engine parameters for this unit, in the same format. They"
+                + " override those of configTemplateName.")
         @Nullable String configValueName,
     @Size(max = 63)
         @JsonPropertyDescription(
-            "Replication or cluster mode that the engine is configured for; when empty, the"
-                + " environment variable ARCH_MODE of its container.")
+            "Replication or cluster mode that the engine is configured for. Defaults to"
+                + " the environment variable ARCH_MODE of its container.")
         @Nullable String mode,
-    @JsonPropertyDescription("Engine parameters by name; they win over those of configValueName.")
+    @JsonPropertyDescription("Engine parameters by name. They override those of configValueName.")
         Map<String, JsonNode> parameters,
     @Required
         @JsonPropertyDescription(
-            "The Pod. The engine's container is the one that the annotation"
-                + " kubectl.kubernetes.io/default-container names, else the first. The agent is"
-                + " added to it.")
+            "Pod template. The annotation kubectl.kubernetes.io/default-container names"
+                + " the engine's container, which defaults to the first one. UPM adds the"
+                + " agent to it.")
         PodTemplate template,
-    @Size(max = 16) @JsonPropertyDescription("Volume claims that are made, named <unit>-<name>.")
+    @Size(max = 16) @JsonPropertyDescription("PVCs to create, named <unit>-<name>.")
         List<VolumeClaimTemplate> volumeClaimTemplates,
     @Default("Automatic")
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "Automatic: the Pod is replaced when the template changes. OnDelete: when somebody"
-                + " deletes it.")
+            "Automatic: the Pod is replaced when the template changes. OnDelete: it is"
+                + " replaced only when you delete it.")
         @Nullable PodUpdate podUpdatePolicy,
     @Default("Retain")
         @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "When the volume claims are deleted: Retain: never. Unit: with this Unit. UnitSet:"
+            "When the PVCs are deleted. Retain: never. Unit: with this Unit. UnitSet:"
                 + " with the UnitSet that owns it.")
         @Nullable ClaimOwner volumeClaimRetention,
     @Default("false")
         @JsonPropertyDescription(
-            "true makes UPM create, change and replace no Pod, and hand over no configuration or"
-                + " plugin. The annotation unit-operator/maintenance: \"true\" does the same, also"
-                + " on a UnitSet.")
+            "If true, UPM doesn't create, change or replace the Pod, and sends it no"
+                + " configuration or plugin. The annotation unit-operator/maintenance:"
+                + " \"true\" does the same, also on a UnitSet.")
         @Nullable Boolean maintenance,
     @JsonPropertyDescription(
-            "What happens to a Pod that ended; it is replaced after 10 s by default.")
+            "What happens to a terminated Pod. By default it is replaced after 10 s.")
         @Nullable FailedPodRecoverySpec failedPodRecoveryPolicy,
     @JsonPropertyDescription(
-            "What fills an empty data volume before the engine starts for the first time. A volume"
-                + " that holds an instance is never restored to.")
+            "Backup that is restored to an empty data volume before the engine's first"
+                + " start. A volume that has data is never overwritten.")
         @Nullable RestoreFromSpec restoreFrom) {
 
-  /** What volume claims are deleted with. */
+  /** The object whose deletion also deletes the PVCs. */
   public enum ClaimOwner {
     @JsonProperty("Retain")
     RETAIN,
@@ -95,7 +99,7 @@ public record UnitSpec(
     UNIT_SET
   }
 
-  /** When a Pod is replaced by one of the changed template. */
+  /** When a Pod is replaced after its template has changed. */
   public enum PodUpdate {
     @JsonProperty("Automatic")
     AUTOMATIC,
@@ -103,16 +107,18 @@ public record UnitSpec(
     ON_DELETE
   }
 
-  /** What becomes of a Pod that ended. */
+  /** What happens to a terminated Pod. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record FailedPodRecoverySpec(
       @Default("true")
           @JsonPropertyDescription(
-              "false keeps a Pod that ended until you delete it, so that it can be examined.")
+              "If false, a terminated Pod is kept until you delete it, so that you can"
+                  + " examine it.")
           @Nullable Boolean enabled,
       @Min(1)
           @JsonPropertyDescription(
-              "How many times 10 s a Pod that ended is kept before it is replaced; 1 when not given.")
+              "How long a terminated Pod is kept before it is replaced, in multiples of"
+                  + " 10 s. Defaults to 1.")
           @Nullable Integer reconcileThreshold) {}
 
   public UnitSpec {
@@ -132,14 +138,14 @@ public record UnitSpec(
     return podUpdatePolicy != PodUpdate.ON_DELETE;
   }
 
-  /** Whether a Pod that ended is replaced. */
+  /** Whether a terminated Pod is replaced. */
   public boolean replacesEndedPod() {
     return failedPodRecoveryPolicy == null
         || failedPodRecoveryPolicy.enabled() == null
         || failedPodRecoveryPolicy.enabled();
   }
 
-  /** How long a Pod that ended is kept, in steps of 10 s; at least 1. */
+  /** Returns how long a terminated Pod is kept, in multiples of 10 s. The minimum is 1. */
   public int endedPodSteps() {
     return failedPodRecoveryPolicy == null || failedPodRecoveryPolicy.reconcileThreshold() == null
         ? 1

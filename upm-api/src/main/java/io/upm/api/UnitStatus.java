@@ -9,61 +9,64 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the runtime observed of a Unit. */
+/** The observed state of a Unit. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record UnitStatus(
-    @JsonPropertyDescription("Generation of the spec that this status is about.")
+    @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "Pending: no running Pod yet. Running: the Pod runs. Ready: the engine serves clients."
-                + " Succeeded, Failed: the Pod ended. Unknown: its node or agent is silent.")
+            "Pending: the Pod is not running yet. Running: the Pod is running. Ready:"
+                + " the engine serves clients. Succeeded, Failed: the Pod has terminated."
+                + " Unknown: its node or agent is unreachable.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
-            "State of the engine's process as its agent says: waiting, initializing, starting,"
-                + " running, stopping, stopped, crashed, blocked; unknown while the agent is silent.")
+            "State of the engine's process as reported by its agent: waiting,"
+                + " initializing, starting, running, stopping, stopped, crashed or blocked."
+                + " It is unknown while the agent is unreachable.")
         @Nullable String processState,
     @JsonPropertyDescription(
-            "Why the engine doesn't run, for programs. EngineKilled: it got SIGKILL, usually for"
-                + " lack of memory. VolumeAccessDenied: its user may not write to the data volume."
-                + " LimitRangeTooLow: the namespace's default limits are below the engine's"
-                + " minimum. Missing for other causes.")
+            "Machine-readable cause why the engine isn't running. EngineKilled: it got"
+                + " SIGKILL, usually for lack of memory. VolumeAccessDenied: its user can't"
+                + " write to the data volume. LimitRangeTooLow: the namespace's default"
+                + " limits are below the engine's minimum. Absent for other causes.")
         @Nullable String failureCause,
-    @JsonPropertyDescription("Role as the engine itself sees it.") @Nullable String role,
-    @JsonPropertyDescription("Starts of the engine since its container started.")
+    @JsonPropertyDescription("Role as reported by the engine.") @Nullable String role,
+    @JsonPropertyDescription("Number of engine starts since its container started.")
         @Nullable Integer engineStarts,
-    @JsonPropertyDescription("Node that the Pod runs on, or ran on last.")
+    @JsonPropertyDescription("Node that the Pod runs on, or last ran on.")
         @Nullable String nodeName,
-    @JsonPropertyDescription(
-            "Whether that node is ready as Kubernetes says: True, False or Unknown.")
+    @JsonPropertyDescription("Ready condition of that node: True, False or Unknown.")
         @Nullable String nodeReady,
     @JsonPropertyDescription("Address of that node.") @Nullable String hostIP,
     @JsonPropertyDescription("Zone of that node, by its label topology.kubernetes.io/zone.")
         @Nullable String zone,
     @JsonPropertyDescription("Addresses of the Pod.") List<PodAddress> podIPs,
-    @JsonPropertyDescription("Whether the engine has the configuration that the spec wants.")
+    @JsonPropertyDescription("Whether the engine's configuration matches the spec.")
         @Nullable ConfigSyncStatus configSyncStatus,
-    @JsonPropertyDescription("The volume claims.") List<ClaimStatus> persistentVolumeClaim,
+    @JsonPropertyDescription("The unit's PVCs.") List<ClaimStatus> persistentVolumeClaim,
     @JsonPropertyDescription(
-            "Identifies the unit's data: the UID of their claim, with a number if data were"
-                + " given up there before; missing if other units have the same data. The unit"
-                + " doesn't begin on an empty volume until you say so.")
+            "Identifies the unit's data: the UID of its PVC, plus a counter if data"
+                + " loss was accepted on that PVC before. Absent if other units have the same"
+                + " data. While it is set, the unit doesn't start on an empty volume until"
+                + " you accept the data loss.")
         @Nullable String dataClaim,
     @JsonPropertyDescription(
-            "Version that the unit's data were made ready for, where the engine needs that before"
-                + " an upgrade.")
+            "Version that the unit's data was prepared for, for engines that need this"
+                + " step before an upgrade.")
         @Nullable String preparedFor,
     @JsonPropertyDescription("The agent in the Pod.") @Nullable AgentStatus agent,
-    @JsonPropertyDescription("What the unit waits for; missing while it waits for nothing.")
+    @JsonPropertyDescription("What the unit is waiting for. Absent if it is not waiting.")
         @Nullable WaitingFor waitingFor,
     @JsonPropertyDescription(
-            "Ready: the engine serves clients. EngineRunning: its process runs. AgentConnected: its"
-                + " agent reports. PluginAvailable: the runtime has a plugin for it. ConfigApplied:"
-                + " its configuration is in force. CredentialsApplied: the"
-                + " engine takes the passwords of a changed Secret. Updated: the Pod is as the template says.")
+            "Ready: the engine serves clients. EngineRunning: its process is running."
+                + " AgentConnected: its agent is connected. PluginAvailable: the runtime has"
+                + " a plugin for it. ConfigApplied: its configuration is in effect."
+                + " CredentialsApplied: the engine accepts the passwords of a changed Secret."
+                + " Updated: the Pod matches the template.")
         List<Condition> conditions) {
 
-  /** Life cycle of a Unit. */
+  /** The lifecycle phases of a Unit. */
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -83,25 +86,26 @@ public record UnitStatus(
   public record PodAddress(
       @JsonProperty("ip") @JsonPropertyDescription("IPv4 or IPv6 address.") String ip) {}
 
-  /** Whether the configuration is in force. */
+  /** Whether the configuration is in effect. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record ConfigSyncStatus(
       @JsonPropertyDescription("True, False or Unknown.") @Nullable String status,
-      @JsonPropertyDescription("When that changed last.") @Nullable String lastTransitionTime) {}
+      @JsonPropertyDescription("When the status last changed.")
+          @Nullable String lastTransitionTime) {}
 
-  /** A volume claim. */
+  /** The status of a PVC. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record ClaimStatus(
-      @JsonPropertyDescription("Name of the claim.") String name,
+      @JsonPropertyDescription("Name of the PVC.") String name,
       @JsonPropertyDescription("Name of the volume that it is bound to.")
           @Nullable String volumeName,
       @JsonPropertyDescription("Access modes.") List<String> accessModes,
-      @JsonPropertyDescription("What it holds.") @Nullable ClaimCapacity capacity,
+      @JsonPropertyDescription("Capacity of the volume.") @Nullable ClaimCapacity capacity,
       @JsonPropertyDescription(
-              "Pending, Bound or Lost; Terminating while the claim is being deleted.")
+              "Pending, Bound or Lost, or Terminating while the PVC is being deleted.")
           @Nullable String phase) {
 
-    /** The phase of a claim that is being deleted. */
+    /** The phase of a PVC that is being deleted. */
     public static final String TERMINATING = "Terminating";
 
     public ClaimStatus {
@@ -109,23 +113,23 @@ public record UnitStatus(
     }
   }
 
-  /** Capacity of a volume claim. */
+  /** The capacity of a PVC. */
   public record ClaimCapacity(
       @JsonProperty("storage") @JsonPropertyDescription("Size of the volume.") Quantity storage) {}
 
-  /** What the agent is made of. */
+  /** The version, image and plugin of the agent. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record AgentStatus(
       @JsonPropertyDescription("Version of the agent.") @Nullable String version,
       @JsonPropertyDescription("Image of the agent.") @Nullable String image,
       @JsonPropertyDescription("Version of the plugin in use.") @Nullable String plugin) {}
 
-  /** What is awaited. */
+  /** What an object is waiting for. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record WaitingFor(
-      @JsonPropertyDescription("What is awaited.") String predicate,
-      @JsonPropertyDescription("Since when it is awaited.") String since,
-      @JsonPropertyDescription("What you can do; missing when there is nothing to do.")
+      @JsonPropertyDescription("The state that UPM is waiting for.") String predicate,
+      @JsonPropertyDescription("When the wait began.") String since,
+      @JsonPropertyDescription("What you can do to end the wait. Absent if no action is needed.")
           @Nullable String unblock) {}
 
   public UnitStatus {

@@ -7,25 +7,25 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** How a changed Pod template reaches running units. */
+/** How a changed Pod template is rolled out to running units. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UpdateStrategySpec(
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "RollingUpdate (the default): unit by unit, the one that takes writes last, halting at"
-                + " the first that does not become ready. OnDelete: a unit changes when its Pod is"
-                + " deleted.")
+            "RollingUpdate (the default): units are updated one by one, with the"
+                + " primary last, and the rollout halts at the first unit that doesn't become"
+                + " ready. OnDelete: a unit is updated when its Pod is deleted.")
         @Nullable Type type,
     @JsonPropertyDescription("Settings of RollingUpdate.")
         @Nullable RollingUpdateSpec rollingUpdate,
     @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
-            "What happens with changed parameters that need a restart. OnRequest (the default):"
-                + " they wait for one, and the condition ConfigApplied of the Unit names them."
-                + " Automatic: units are restarted one after the other.")
+            "What happens when changed parameters need a restart. OnRequest (the"
+                + " default): they wait for the next restart, and the Unit's condition"
+                + " ConfigApplied lists them. Automatic: UPM does a rolling restart.")
         @Nullable ParameterRestart parameterRestart) {
 
-  /** Kinds of strategy. */
+  /** The update strategies. */
   public enum Type {
     @JsonProperty("RollingUpdate")
     ROLLING_UPDATE,
@@ -33,7 +33,7 @@ public record UpdateStrategySpec(
     ON_DELETE
   }
 
-  /** When units are restarted for parameters that take it. */
+  /** When units are restarted for parameters that need a restart. */
   public enum ParameterRestart {
     @JsonProperty("OnRequest")
     ON_REQUEST,
@@ -46,35 +46,37 @@ public record UpdateStrategySpec(
   public record RollingUpdateSpec(
       @Min(0)
           @JsonPropertyDescription(
-              "Units with a lower number aren't changed. 0 (the default) changes all.")
+              "Units with a lower ordinal are not updated. 0 (the default) updates all.")
           @Nullable Integer partition,
-      @Min(1) @JsonPropertyDescription("How many units may be away at a time; 1 when not given.")
+      @Min(1)
+          @JsonPropertyDescription(
+              "Maximum number of units that may be unavailable at a time. Defaults to 1.")
           @Nullable Integer maxUnavailable) {}
 
   public boolean onDelete() {
     return type == Type.ON_DELETE;
   }
 
-  /** Whether units are restarted for parameters that take it, and nobody has to ask. */
+  /** Whether units are restarted automatically for parameters that need a restart. */
   public boolean restartsForParameters() {
     return parameterRestart == ParameterRestart.AUTOMATIC;
   }
 
-  /** Lowest ordinal that is changed. */
+  /** Returns the lowest ordinal that is updated. */
   public int partition() {
     return rollingUpdate == null || rollingUpdate.partition() == null
         ? 0
         : rollingUpdate.partition();
   }
 
-  /** How many units may be away at a time; at least 1. */
+  /** Returns how many units may be unavailable at a time. The minimum is 1. */
   public int maxUnavailable() {
     return rollingUpdate == null || rollingUpdate.maxUnavailable() == null
         ? 1
         : Math.max(1, rollingUpdate.maxUnavailable());
   }
 
-  /** What holds when the user says nothing. */
+  /** Returns the spec, or the default strategy. */
   public static UpdateStrategySpec orDefault(@Nullable UpdateStrategySpec spec) {
     return spec == null ? new UpdateStrategySpec(null, null, null) : spec;
   }

@@ -9,18 +9,18 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a backup is restored for trial. */
+/** The settings of a backup's test restore. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VerifySpec(
     @Size(max = 16)
-        @JsonPropertyDescription("Volumes with another size than those of the original UnitSet.")
+        @JsonPropertyDescription("Volumes whose size differs from the original UnitSet.")
         List<StorageSize> storages,
     @JsonPropertyDescription(
-            "CPU and memory for the trial; those of the original UnitSet when not given.")
+            "CPU and memory for the test restore. Defaults to those of the original UnitSet.")
         @Nullable ResourceSpec resources,
     @Min(60)
         @JsonPropertyDescription(
-            "Time limit of the trial in seconds; 21600, six hours, when not given.")
+            "Timeout of the test restore in seconds. Defaults to 21600, which is six hours.")
         @Nullable Integer timeoutSeconds) {
   private static final Duration LIMIT = Duration.ofHours(6);
 
@@ -38,7 +38,7 @@ public record VerifySpec(
     storages = Lists.copy(storages);
   }
 
-  /** How long the trial may take. */
+  /** Returns the timeout of the test restore. */
   public Duration limit() {
     return timeoutSeconds == null ? LIMIT : Duration.ofSeconds(timeoutSeconds);
   }

@@ -9,10 +9,10 @@ import java.util.Optional;
 
 /**
  * Reads {@code spec.version}, which may be any JSON value. The schema has no type for it, because
- * the API server's own refusal of a number can't say that quotes are missing.
+ * the API server's own error for a number can't say that quotes are missing.
  *
- * <p>YAML reads an unquoted 17.10 as 17.1, so a number must never be used as a version. Everything
- * but a string is therefore read as a text that is no version, and validation refuses it.
+ * <p>YAML reads an unquoted 17.10 as 17.1, so a number must never be used as a version. Anything
+ * other than a string is therefore read as an invalid version, which validation rejects.
  */
 public final class VersionText extends StdDeserializer<String> {
   private static final long serialVersionUID = 1L;

@@ -10,14 +10,14 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A volume claim of a Unit. */
+/** The template for a PVC of a Unit. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VolumeClaimTemplate(
     @Required @JsonPropertyDescription("Name, labels and annotations.") ClaimMetadata metadata,
-    @Required @JsonPropertyDescription("Spec of the claim, as Kubernetes defines it.")
+    @Required @JsonPropertyDescription("Spec of the PVC, as Kubernetes defines it.")
         PersistentVolumeClaimSpec spec) {
 
-  /** Reads one with its name beside its spec, too, as the operator before this one has it. */
+  /** Also accepts name, labels and annotations at the top level, where unit-operator puts them. */
   @JsonCreator
   static VolumeClaimTemplate read(
       @JsonProperty("metadata") @Nullable ClaimMetadata metadata,
@@ -33,15 +33,15 @@ public record VolumeClaimTemplate(
         spec);
   }
 
-  /** Name, labels and annotations of a volume claim. */
+  /** The name, labels and annotations of a PVC. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record ClaimMetadata(
       @Required
           @Size(min = 1, max = 63)
-          @JsonPropertyDescription("Name of the volume; the claim is named <unit>-<name>.")
+          @JsonPropertyDescription("Name of the volume. The PVC is named <unit>-<name>.")
           String name,
-      @JsonPropertyDescription("Labels of the claim.") Map<String, String> labels,
-      @JsonPropertyDescription("Annotations of the claim.") Map<String, String> annotations) {
+      @JsonPropertyDescription("Labels of the PVC.") Map<String, String> labels,
+      @JsonPropertyDescription("Annotations of the PVC.") Map<String, String> annotations) {
     public ClaimMetadata {
       labels = Lists.copy(labels);
       annotations = Lists.copy(annotations);

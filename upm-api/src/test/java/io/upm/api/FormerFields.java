@@ -43,7 +43,7 @@ final class FormerFields {
       claim.putArray("required").add("spec");
       ObjectNode rule = claim.putArray("x-kubernetes-validations").addObject();
       rule.put("fieldPath", ".metadata");
-      rule.put("message", "metadata.name has to be given");
+      rule.put("message", "metadata.name is required");
       rule.put("rule", "has(self.metadata) || has(self.name)");
       open(properties.path("status"));
     }

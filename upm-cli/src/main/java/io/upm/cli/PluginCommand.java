@@ -19,8 +19,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "plugin",
     description = {
-      "Installs, upgrades, rolls back and removes plugins while databases serve. No Pod is"
-          + " replaced. For authors: creates, builds, tries, signs and pushes plugins."
+      "Installs, upgrades, rolls back and removes plugins while databases keep"
+          + " running. No Pod is replaced. For plugin authors: creates, builds, tries,"
+          + " signs and pushes plugins."
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
@@ -41,7 +42,7 @@ import picocli.CommandLine.Command;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:refused, or not done",
+      "1:rejected, or not finished",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED

@@ -28,7 +28,7 @@ import io.upm.view.ViewException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Entry point of the command line tool. */
+/** The entry point of the command line tool. */
 @Command(
     name = "upm",
     description = "Manages the databases that UPM runs.",
@@ -63,18 +63,20 @@ import picocli.CommandLine.Command;
     footerHeading = "%nExample:%n",
     footer = {"  upm get --all-namespaces", "  upm status demo", "  upm plan -f demo.yaml"})
 public final class UpmCli {
-  /** How the tool is called, such as {@code kubectl upm}: its help and advice say so, too. */
+  /**
+   * The name under which the tool was called, such as {@code kubectl upm}. The help uses this name.
+   */
   private static final String NAME = System.getProperty("upm.command", "upm");
 
   private UpmCli() {}
 
-  /** Runs one command and ends the process with its exit code. */
+  /** Runs one command and exits with its exit code. */
   public static void main(String[] arguments) {
     System.setProperty("logback.configurationFile", "logback-cli.xml");
     System.exit(commandLine().execute(arguments));
   }
 
-  /** The tool, for who calls it from Java. */
+  /** Returns the tool for callers in Java. */
   public static CommandLine commandLine() {
     var commandLine = new CommandLine(new UpmCli());
     version(commandLine);
@@ -117,17 +119,20 @@ public final class UpmCli {
     return code;
   }
 
-  /** The API server's own words where it answered, else why it couldn't be asked. */
+  /**
+   * Returns the API server's message if it answered, or else the cause of the connection failure.
+   */
   private static String sentence(KubernetesClientException e) {
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {
-      return "the cluster refuses: " + e.getStatus().getMessage();
+      return "the cluster rejected the request: " + e.getStatus().getMessage();
     }
     Throwable cause = e;
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
     String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-    return "the cluster can't be reached (%s); is KUBECONFIG right? --kubeconfig and --context name another"
+    return ("the cluster is unreachable (%s). Check KUBECONFIG, or select another"
+            + " cluster with --kubeconfig and --context.")
         .formatted(why);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The command line tool {@code upm}. What it shows it reads from the API server: status written by
- * the controllers, never the databases themselves.
+ * The command line tool {@code upm}. It reads the status that the controllers wrote to the API
+ * server, and never connects to a database.
  *
  * <pre>ClusterReader (I/O) → Snapshot → StatusAssembly (pure) → StatusView → StatusText (pure)
  * </pre>

@@ -23,19 +23,19 @@ class UpmCliTest {
       quoteCharacter = '"',
       value = {
         "status            | Missing required parameter: 'NAME'",
-        "status x --wait 7 | '7' is no time such as 90s, 5m or 1h",
+        "status x --wait 7 | '7' is not a duration such as 90s, 5m or 1h",
         "status x -o xml   | expected one of [TEXT, WIDE, JSON, YAML]",
         "stauts x          | Did you mean: upm start or upm status",
         "restart           | Missing required parameter: 'NAME'",
         "stop x --wait=no  | 'no' is not a boolean",
-        "logs x --of A/b   | --of: 'A/b' is neither engine, agent, all nor a log file's name",
-        "fence x --wait=false --kubeconfig /nowhere | --kubeconfig: there is no file",
-        "unfence x --wait=false --timeout 1m --kubeconfig /nowhere | --kubeconfig: there is no file",
-        "logs x -f -p      | --follow and --previous exclude each other",
-        "logs x --tail -1  | --tail: -1 is no number of lines: 0 or more",
-        "get -w -o json    | --watch goes with text, wide and name",
+        "logs x --of A/b   | --of: 'A/b' is not engine, agent, all or the name of a log file",
+        "fence x --wait=false --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist",
+        "unfence x --wait=false --timeout 1m --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist",
+        "logs x -f -p      | --follow and --previous can't be used together",
+        "logs x --tail -1  | --tail: must be 0 or more, but is -1",
+        "get -w -o json    | --watch works only with the output formats text, wide and name",
         "completion fish   | expected one of [BASH, ZSH]",
-        "pause x --kubeconfig /nowhere | --kubeconfig: there is no file /nowhere to read",
+        "pause x --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist or is not readable",
       })
   void wrongUseIsToldInASentence(String arguments, String expected) {
     int code = execute(arguments.split(" "));
@@ -50,7 +50,7 @@ class UpmCliTest {
     System.setProperty("kubernetes.master", "http://127.0.0.1:1");
     try {
       assertThat(execute("status", "x")).isEqualTo(4);
-      assertThat(err.toString()).startsWith("upm: the cluster can't be reached (");
+      assertThat(err.toString()).startsWith("upm: the cluster is unreachable (");
     } finally {
       System.clearProperty("kubernetes.auth.tryKubeConfig");
       System.clearProperty("kubernetes.master");
@@ -73,7 +73,7 @@ class UpmCliTest {
 
     assertThat(execute("get", "--kubeconfig", file.toString(), "--context", "two")).isEqualTo(2);
     assertThat(err.toString())
-        .contains("--context: the kubeconfig has no context \"two\"; it has: one");
+        .contains("--context: the kubeconfig has no context \"two\". Available contexts: one");
     assertThat(execute("get", "--kubeconfig", file.toString(), "--context", "one")).isEqualTo(4);
   }
 
@@ -139,7 +139,7 @@ class UpmCliTest {
   @Test
   void exitCodesAreDocumented() {
     assertThat(execute("status", "--help")).isZero();
-    assertThat(out.toString()).contains("3   there is no such UnitSet or topology");
+    assertThat(out.toString()).contains("3   the UnitSet or topology was not found");
   }
 
   private int execute(String... arguments) {

@@ -42,7 +42,7 @@ import picocli.CommandLine;
 @Timeout(180)
 @Tag("side-by-side")
 class NoPluginIT {
-  private static final Pattern PORT = Pattern.compile("serves on ports (\\d+) and");
+  private static final Pattern PORT = Pattern.compile("is listening on ports (\\d+) and");
 
   @TempDir private Path root;
 
@@ -75,7 +75,7 @@ class NoPluginIT {
           .untilAsserted(() -> {
             assertThat(run("plugin", "list")).isZero();
             assertThat(err.toString())
-                .contains("there is no engine until one is installed: upm plugin install");
+                .contains("no engine is available. To install one, run: upm plugin install");
           });
 
       cluster.apply("db", "spec/type=toy", "spec/version=1.2.3", "spec/units=1");
@@ -84,13 +84,12 @@ class NoPluginIT {
       assertThat(valid().getReason()).isEqualTo("PluginMissing");
       assertThat(valid().getMessage())
           .isEqualTo(
-              "spec.type: \"toy\" is not allowed: no plugin serves at the moment, so there is no"
-                  + " type; \"upm plugin list\" says what is awaited, and \"upm plugin install\""
-                  + " brings one");
+              "spec.type: \"toy\" is not allowed: no plugin is active, so no type is available;"
+                  + " \"upm plugin list\" shows why, and \"upm plugin install\" installs one");
       await().during(QUIET).atMost(SOON).untilAsserted(this::assertNothingMade);
       assertThat(run("status", "db", "--namespace", cluster.namespace())).isEqualTo(1);
       assertThat(out.toString())
-          .contains("no plugin serves", "upm plugin install")
+          .contains("no plugin is active", "upm plugin install")
           .doesNotContain("kubectl");
     } finally {
       runtime.destroy();

@@ -61,13 +61,13 @@ class PluginCommandsIT extends TwoVersions {
     assertThat(run("install", scene.id(), "1.1.0", "--source", scene.source())).isEqualTo(2);
     assertThat(err.toString()).contains("upm plugin upgrade %s 1.1.0".formatted(scene.id()));
     assertThat(run("rollback", scene.id())).isEqualTo(3);
-    assertThat(err.toString()).contains("there is no other version of plugin " + scene.id());
+    assertThat(err.toString()).contains("no other version of plugin " + scene.id());
 
     Files.writeString(scene.file("2.0.0"), "not a zip");
     assertThat(run("upgrade", scene.id(), "2.0.0")).isEqualTo(1);
     assertThat(err.toString()).contains("can't be read as a zip");
     assertThat(run("upgrade", scene.id(), "3.0.0", "--timeout", "10s")).isEqualTo(1);
-    assertThat(err.toString()).contains("can't be fetched", "given up after 10 s");
+    assertThat(err.toString()).contains("can't be fetched", "Timed out after 10 s");
     assertThat(scene.status().version()).isEqualTo("1.0.0");
     assertThat(run("list")).isZero();
     assertThat(row("3.0.0")).contains("can't be");

@@ -30,13 +30,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controllers of the runtime's own kinds. A standby has its caches filled and does nothing; the
- * leader reconciles.
+ * The controllers of the runtime's built-in kinds. A standby replica only keeps its caches filled,
+ * and the leader reconciles.
  */
 final class Controllers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Controllers.class);
 
-  /** How many objects are worked on at a time; each mostly waits for the API server. */
+  /** The number of concurrent reconciliations. Each mostly waits for the API server. */
   private static final int THREADS = 16;
 
   private static final String PROJECTS = "projects";
@@ -53,7 +53,10 @@ final class Controllers implements AutoCloseable {
   private volatile String trouble = "";
   private volatile boolean closing;
 
-  /** Controllers that watch from {@link #watch}, and reconcile from {@link #lead}. */
+  /**
+   * Registers the controllers. They watch after {@link #startInformers}, and reconcile after {@link
+   * #startReconciling}.
+   */
   Controllers(KubernetesClient client, Scope scope, Reconcilers reconcilers) {
     this.reconcilers = reconcilers;
     operator =
@@ -68,7 +71,7 @@ final class Controllers implements AutoCloseable {
     operator.register(reconcilers.unitSets(), settings(scope));
     operator.register(reconcilers.units(), settings(scope));
     if (knows(client, Names.VERSION, PROJECTS)) {
-      // Projects are in no namespace, so there is none to choose.
+      // Projects are cluster-scoped, so the namespace settings don't apply.
       operator.register(reconcilers.projects(), config -> events(config));
     }
     if (knows(client, Names.CALL_VERSION, CALLS)) {
@@ -98,20 +101,20 @@ final class Controllers implements AutoCloseable {
   }
 
   /**
-   * Where the controllers work.
+   * Where the controllers run.
    *
-   * @param namespace where the lease is
-   * @param instance name of this process among its replicas
-   * @param watched namespaces that are served; empty for all
+   * @param namespace the namespace of the Lease
+   * @param instance the name of this replica
+   * @param watched the managed namespaces; empty for all
    */
   record Scope(String namespace, String instance, Set<String> watched) {
-    /** In all namespaces. */
+    /** Creates a scope that covers all namespaces. */
     Scope(String namespace, String instance) {
       this(namespace, instance, Set.of());
     }
   }
 
-  /** One reconciler for each kind; none for Plugins where nobody installs any. */
+  /** One reconciler for each kind. The Plugin reconciler is optional. */
   record Reconcilers(
       UnitSetReconciler unitSets,
       UnitReconciler units,
@@ -123,16 +126,24 @@ final class Controllers implements AutoCloseable {
       DatabaseUserReconciler users,
       Optional<PluginReconciler> plugins) {}
 
-  /** Helm upgrades no CRDs, and databases must not wait for a kind that they don't need. */
+  /**
+   * Helm doesn't upgrade CRDs, and a missing optional CRD must not keep the runtime from managing
+   * databases.
+   */
   private static boolean knows(KubernetesClient client, String version, String plural) {
     boolean known = ServedKinds.has(client, version, plural);
     if (!known) {
-      LOG.warn("there are no {}: install their CRD and restart the runtime to have them", plural);
+      LOG.warn(
+          "The CRD for {} is not installed. To use them, install it and restart the" + " runtime.",
+          plural);
     }
     return known;
   }
 
-  /** Fills the caches. The operator's own start would reconcile, or hold an election of its own. */
+  /**
+   * Fills the caches. {@code Operator.start} is not used, because it would reconcile or run its own
+   * leader election.
+   */
   void watch() {
     withEach(controller -> controller.start(false));
   }
@@ -157,7 +168,7 @@ final class Controllers implements AutoCloseable {
             controller -> "controller " + controller.getConfiguration().getName());
   }
 
-  /** Why this process should be restarted; empty when it should not. */
+  /** Returns why this process should be restarted; empty if it is healthy. */
   Optional<String> trouble() {
     String cause = trouble;
     return cause.isEmpty() ? Optional.empty() : Optional.of(cause);
@@ -204,12 +215,15 @@ final class Controllers implements AutoCloseable {
         .withOnUpdateFilter(Changes::ofIntent);
   }
 
-  /** Not the end of the process at once: the liveness probe tells, others take over meanwhile. */
+  /**
+   * Fails the liveness probe instead of exiting at once. Another replica takes over during the
+   * restart.
+   */
   private void stopped(@Nullable Throwable cause) {
     if (closing) {
       return;
     }
-    LOG.error("an informer stopped and doesn't come back by itself", cause);
+    LOG.error("An informer stopped permanently, so the liveness probe will fail", cause);
     trouble = "an informer stopped: " + cause;
   }
 }

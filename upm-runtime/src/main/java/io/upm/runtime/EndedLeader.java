@@ -22,18 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets go of the lease of a leader whose process has ended, so that the next one need not wait for
- * the lease to do so. That it has ended is what the kubelet beside it says; a Pod that is merely
- * gone may have a process that runs on.
+ * Releases the Lease of a leader whose process has terminated, so that the next leader doesn't have
+ * to wait for it to expire. Only the kubelet's container status counts as proof: the process of a
+ * deleted Pod may still be running.
  */
 final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
-  /** Name of the runtime's container, beside which others may have been put. */
+  /** The name of the runtime's container. The Pod may also have injected sidecars. */
   static final String CONTAINER = "runtime";
 
   private static final Logger LOG = LoggerFactory.getLogger(EndedLeader.class);
   private static final int CONFLICT = 409;
 
-  /** A kubelet tells the time in whole seconds. */
+  /** The kubelet reports times in whole seconds. */
   private static final Duration PRECISION = Duration.ofSeconds(1);
 
   private final KubernetesClient client;
@@ -46,7 +46,7 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
     this.scope = scope;
   }
 
-  /** Looks at the Pod of a new leader from here on. Returns at once. */
+  /** Starts watching the Pod of a new leader. It doesn't block. */
   void follow(String leader) {
     close();
     if (!leader.isEmpty() && !leader.equals(scope.instance())) {
@@ -82,20 +82,26 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
       Lease lease = leases.withName(Election.LEASE).get();
       if (lease != null && isLeftOver(lease, pod)) {
         lease.getSpec().setHolderIdentity("");
-        // Only as it was seen: a new process of the same Pod may hold it by now.
+        // The update fails if the Lease has changed, because a new process in the same Pod may hold
+        // it by now.
         leases.resource(lease).update();
-        LOG.info("the process of {}, which led, has ended", pod.getMetadata().getName());
+        LOG.info(
+            "Released the Lease, because the process of leader {} has terminated",
+            pod.getMetadata().getName());
       }
     } catch (KubernetesClientException e) {
-      // Another one leads already, or this process ends.
+      // A conflict means that there is a new leader. Errors during shutdown are expected too.
       boolean over = watched.get() == null;
       if (e.getCode() != CONFLICT && !over) {
-        LOG.warn("the lease of a leader that ended stays until its time is over", e);
+        LOG.warn(
+            "The Lease of a terminated leader couldn't be released, so the election"
+                + " waits until it expires",
+            e);
       }
     }
   }
 
-  /** Whether the process that renewed a lease last has ended since. */
+  /** Whether the process that last renewed the Lease has terminated since. */
   static boolean isLeftOver(Lease lease, Pod pod) {
     boolean its = pod.getMetadata().getName().equals(lease.getSpec().getHolderIdentity());
     return its
@@ -105,7 +111,7 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
             .isPresent();
   }
 
-  /** When the Pod's latest process that is over ended. */
+  /** Returns when the runtime's container last terminated. */
   private static Optional<Instant> ended(Pod pod) {
     if (pod.getStatus() == null) {
       return Optional.empty();
@@ -119,7 +125,10 @@ final class EndedLeader implements ResourceEventHandler<Pod>, AutoCloseable {
         .max(Comparator.naturalOrder());
   }
 
-  /** A kubelet also reports a container that it has lost as terminated, usually without times. */
+  /**
+   * The kubelet also reports a container that it has lost track of as terminated, usually without
+   * timestamps.
+   */
   private static boolean wasSeenToEnd(@Nullable ContainerStateTerminated end) {
     return end != null
         && end.getFinishedAt() != null

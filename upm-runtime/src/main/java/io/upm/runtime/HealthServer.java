@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** Plain HTTP: {@code /healthz}, {@code /readyz} and {@code /metrics}. */
+/** The plain HTTP server for {@code /healthz}, {@code /readyz} and {@code /metrics}. */
 final class HealthServer implements AutoCloseable {
   private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -19,11 +19,11 @@ final class HealthServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * Binds the port and serves.
+   * Binds the port and starts the server.
    *
-   * @param alive why the process should be restarted; empty when it should not
-   * @param ready why it is not ready; empty when it is
-   * @param metrics metrics in the format of Prometheus
+   * @param livenessFailure why the process should be restarted; empty if it is healthy
+   * @param readinessFailure why it is not ready; empty if it is
+   * @param metrics the metrics in Prometheus' text format
    */
   HealthServer(
       int port,

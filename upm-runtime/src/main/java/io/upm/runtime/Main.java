@@ -53,7 +53,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts the runtime: everything is put together here, by constructors. */
+/** The runtime's entry point. It wires all components together through their constructors. */
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final String NAME = "upm-runtime";
@@ -80,8 +80,8 @@ public final class Main {
     Guard.endProcessWithoutMemory();
     if (!PluginHost.separatesProcessors()) {
       LOG.warn(
-          "plugins share the processors of all other work: start Java with"
-              + " --add-opens=java.base/java.lang=ALL-UNNAMED");
+          "Plugins share carrier threads with all other work. To isolate them, start"
+              + " Java with --add-opens=java.base/java.lang=ALL-UNNAMED");
     }
     new Main(RuntimeConfig.from(System.getenv())).run();
   }
@@ -96,10 +96,10 @@ public final class Main {
                 ImageOverrides.read(config.imageOverrides()));
         var installed = installed(client, plugins)) {
       measure(plugins);
-      // Before anything else asks for engines: what served before this process serves again.
+      // Reactivate the previously active plugins before anything else asks for engines.
       installed.start();
       CertificateAuthority authority = AuthoritySecret.open(client, config.namespace(), clock);
-      // The lease is renewed until all that works has ended.
+      // The election is closed last, so that the Lease is renewed until all work has stopped.
       try (var election = new Election(client, config.namespace(), config.instance(), term);
           var agents = new GrpcAgents(authority, clock, term);
           var topologies =
@@ -148,13 +148,14 @@ public final class Main {
           election.start(leader -> follow(leader, ended, topologies, controllers));
           webhook.server().start();
           started = true;
-          LOG.info("{} serves on ports {} and {}", NAME, health.port(), webhook.server().port());
+          LOG.info(
+              "{} is listening on ports {} and {}", NAME, health.port(), webhook.server().port());
           awaitEnd();
           upkeep.shutdownNow();
         }
       }
     }
-    LOG.info("{} ended", NAME);
+    LOG.info("{} has stopped", NAME);
   }
 
   private ReconcilerEnvironment environment(KubernetesClient client, String controller) {
@@ -187,7 +188,7 @@ public final class Main {
       return;
     }
     if (leader.equals(config.instance())) {
-      LOG.info("{} leads", leader);
+      LOG.info("This replica, {}, is now the leader", leader);
       topologies.start();
       controllers.lead();
     } else {
@@ -228,7 +229,7 @@ public final class Main {
     return new Webhook(server, certificate);
   }
 
-  /** What has to be looked at now and then, by every replica. */
+  /** Every replica periodically checks the webhook's CA bundle and renews its certificate. */
   private void keepUp(
       ScheduledExecutorService upkeep,
       KubernetesClient client,
@@ -241,7 +242,7 @@ public final class Main {
             registration.ensure();
             webhook.certificate().renewWhenDue();
           } catch (RuntimeException e) {
-            LOG.warn("the webhook's registration could not be brought up to date", e);
+            LOG.warn("The webhook's CA bundle or certificate couldn't be updated", e);
           }
         },
         0,
@@ -303,7 +304,7 @@ public final class Main {
     return started && !stopping ? Optional.empty() : Optional.of("starting or stopping");
   }
 
-  /** Until the process is asked to end; what is under way may finish. */
+  /** Blocks until the process is asked to stop. The shutdown hook lets work in progress finish. */
   private void awaitEnd() throws InterruptedException {
     Thread main = Thread.currentThread();
     Runtime.getRuntime()

@@ -7,19 +7,19 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Settings of the runtime's process, from its environment.
+ * The runtime's settings, read from its environment.
  *
- * @param namespace its own namespace
- * @param instance name of this process, unique among its replicas
- * @param agentImage where agents come from
- * @param pluginDirectory holds the plugins' zips
- * @param workDirectory may be written
- * @param pluginCache may be written; zips of installed plugins are kept there
- * @param pluginSettings JSON file about installed plugins; need not exist
- * @param imageOverrides JSON file with images in place of the plugins' own; need not exist
- * @param metricsPort plain HTTP with metrics and health
- * @param webhookPort HTTPS with the admission webhook
- * @param lease how long after its last renewal another runtime may lead
+ * @param namespace the runtime's own namespace
+ * @param instance the name of this process, unique among the replicas
+ * @param agentImage the image that provides the agent
+ * @param pluginDirectory the directory with the bundled plugins' zips
+ * @param workDirectory a writable directory
+ * @param pluginCache a writable directory for the zips of installed plugins
+ * @param pluginSettings an optional JSON file with settings for installed plugins
+ * @param imageOverrides an optional JSON file with images that replace the plugins' defaults
+ * @param metricsPort the HTTP port for metrics and health checks
+ * @param webhookPort the HTTPS port of the admission webhook
+ * @param lease how long after the last renewal another replica may become the leader
  */
 public record RuntimeConfig(
     String namespace,
@@ -39,7 +39,7 @@ public record RuntimeConfig(
   /**
    * Reads the settings.
    *
-   * @throws IllegalArgumentException naming the variable that is missing or wrong
+   * @throws IllegalArgumentException with the name of a missing or invalid variable
    */
   public static RuntimeConfig from(Map<String, String> environment) {
     return new RuntimeConfig(
@@ -65,7 +65,7 @@ public record RuntimeConfig(
     int seconds = value.strip().matches("\\d{1,3}") ? Integer.parseInt(value.strip()) : 0;
     if (seconds < SHORTEST_LEASE || seconds > LONGEST_LEASE) {
       throw new IllegalArgumentException(
-          "the environment variable UPM_LEASE_SECONDS holds \"%s\"; allowed are %d to %d"
+          "the environment variable UPM_LEASE_SECONDS is \"%s\", but must be from %d to %d"
               .formatted(value, SHORTEST_LEASE, LONGEST_LEASE));
     }
     return Duration.ofSeconds(seconds);
@@ -78,7 +78,7 @@ public record RuntimeConfig(
       case "WithPod" -> false;
       default ->
           throw new IllegalArgumentException(
-              "the environment variable UPM_AGENT_CHANGES holds \"%s\", which is neither InPlace nor"
+              "the environment variable UPM_AGENT_CHANGES is \"%s\", but must be InPlace or"
                       .formatted(value)
                   + " WithPod");
     };
@@ -96,7 +96,8 @@ public record RuntimeConfig(
     String value = environment.getOrDefault(name, Integer.toString(otherwise));
     if (!value.matches("\\d{1,5}") || Integer.parseInt(value) > 65535) {
       throw new IllegalArgumentException(
-          "the environment variable %s holds \"%s\", which is no port".formatted(name, value));
+          "the environment variable %s is \"%s\", which is not a port number"
+              .formatted(name, value));
     }
     return Integer.parseInt(value);
   }

@@ -1,3 +1,3 @@
-/** The runtime's process: how its parts are put together. */
+/** The runtime's entry point, and the wiring of its components. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime;

@@ -43,7 +43,7 @@ final class Admission implements AutoCloseable {
         .atMost(ControllerScene.SOON)
         .until(() ->
             refusal("unitsets", true, TestManifests.tree(TestManifests.SET, "spec/version='9'"))
-                .contains("a version of ACME"));
+                .contains("a supported version of ACME"));
   }
 
   /**

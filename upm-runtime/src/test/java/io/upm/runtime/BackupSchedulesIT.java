@@ -121,7 +121,7 @@ class BackupSchedulesIT {
 
     assertThatThrownBy(() -> schedule("empty", "'0 2 * * *'", "retention: {}, "))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("keepLast or keepFor must be given");
+        .hasMessageContaining("keepLast or keepFor must be set");
     assertThatThrownBy(() -> schedule("long", "'0 2 * * *'", "retention: {keepFor: 2y}, "))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("keepFor");

@@ -114,7 +114,7 @@ class BackupsIT {
     assertThat(awaitPhase("again", Phase.DISCARDING).location()).isEqualTo("s3://shelf/copy/");
     assertThatThrownBy(() -> patch("again", "{\"spec\":{\"discard\":false}}"))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("can't be taken back");
+        .hasMessageContaining("can't be unset");
     awaitOperation(removal).succeed("it is shredded");
 
     await().atMost(SOON).until(() -> backup("again").get() == null);
@@ -132,10 +132,10 @@ class BackupsIT {
 
     assertThatThrownBy(() -> make("both", "unit: solo-0, unitSet: orders"))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("exactly one of unitSet and unit must be given");
+        .hasMessageContaining("exactly one of unitSet and unit must be set");
     assertThatThrownBy(() -> patch("polished", "{\"spec\":{\"action\":\"copy\"}}"))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("can't be changed: make another Backup");
+        .hasMessageContaining("can't be changed: create another Backup");
   }
 
   @Test

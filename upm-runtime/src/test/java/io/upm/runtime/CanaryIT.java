@@ -227,12 +227,12 @@ class CanaryIT {
     String before = scene.live().getMetadata().getResourceVersion();
     assertRefused(new RolloutSpec(null, 0, Map.of(), null, null), "spec.rollout.percent", "1");
     assertRefused(new RolloutSpec(null, 100, Map.of(), null, null), "spec.rollout.percent", "99");
-    assertRefused(new RolloutSpec(null, 10, TEST, null, null), "give one of them");
+    assertRefused(new RolloutSpec(null, 10, TEST, null, null), "set only one of them");
     assertRefused(share("soon", null), "spec.rollout.pause must be a whole number of seconds");
     assertRefused(share("0s", null), "spec.rollout.pause must be a whole number of seconds");
     assertRefused(share(null, 101), "spec.rollout.errorBudget", "100");
     assertRefused(
-        new RolloutSpec(null, null, Map.of(), "1h", null), "say with percent or selector which");
+        new RolloutSpec(null, null, Map.of(), "1h", null), "select those with percent or selector");
     assertThat(scene.live().getMetadata().getResourceVersion()).isEqualTo(before);
   }
 

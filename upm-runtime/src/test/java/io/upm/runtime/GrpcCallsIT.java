@@ -204,7 +204,7 @@ class GrpcCallsIT {
 
     assertThatThrownBy(() -> patch("bad", "{\"spec\":{\"action\":\"polish\"}}"))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("can't be changed: make another GrpcCall");
+        .hasMessageContaining("can't be changed: create another GrpcCall");
   }
 
   /** Its agent has lost its volume, say: nobody knows how far it came, so it isn't begun again. */

@@ -130,7 +130,7 @@ class PluginRefusalsIT extends TwoVersions {
       scene.install("1.2.0");
       scene.awaitServing("1.2.0");
 
-      refused("1.3.0", "NarrowsKind", "Toy" + suffix + ": spec.misbehave is gone");
+      refused("1.3.0", "NarrowsKind", "Toy" + suffix + ": spec.misbehave was removed");
       // And one that knows nothing of the kind at all.
       refused("1.1.0", "NarrowsKind", "kind Toy" + suffix + " is removed");
       assertThat(scene.serving()).contains("1.2.0");

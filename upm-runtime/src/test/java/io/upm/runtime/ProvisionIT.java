@@ -178,10 +178,10 @@ class ProvisionIT {
         .endsWith("DatabaseUser guest already declares it");
     assertThatThrownBy(() -> patch(Database.class, "first", "{\"spec\":{\"name\":\"other\"}}"))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("can't be changed: make another Database");
+        .hasMessageContaining("can't be changed: create another Database");
     assertThatThrownBy(() -> patch(Database.class, "first", "{\"spec\":{\"name\":null}}"))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("can't be changed: make another Database");
+        .hasMessageContaining("can't be changed: create another Database");
     // Nobody would end their periodic calls, which would hold up those of other tests.
     object(Database.class, "second").delete();
     object(Database.class, "first").delete();

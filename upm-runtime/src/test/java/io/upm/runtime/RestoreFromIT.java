@@ -64,7 +64,7 @@ class RestoreFromIT extends WithControllers {
     assertThat(scene.uids()).isEqualTo(pods);
     assertThatThrownBy(() -> apply(2, SHELF))
         .isInstanceOf(KubernetesClientException.class)
-        .hasMessageContaining("spec.restoreFrom can only be given when the UnitSet is made");
+        .hasMessageContaining("spec.restoreFrom can only be set when the UnitSet is created");
   }
 
   @Test

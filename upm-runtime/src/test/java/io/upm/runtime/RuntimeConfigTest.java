@@ -33,7 +33,8 @@ class RuntimeConfigTest {
   void takesTheLeaseInSecondsWithinLimits() {
     assertThat(RuntimeConfig.from(Map.of("UPM_AGENT_IMAGE", "agent:1")).lease()).hasSeconds(5);
     assertThat(withLease(" 15 ").lease()).hasSeconds(15);
-    assertThatThrownBy(() -> withLease("2")).hasMessageContaining("\"2\"; allowed are 3 to 120");
+    assertThatThrownBy(() -> withLease("2"))
+        .hasMessageContaining("\"2\", but must be from 3 to 120");
     assertThatThrownBy(() -> withLease("soon")).hasMessageContaining("UPM_LEASE_SECONDS");
   }
 
@@ -50,6 +51,6 @@ class RuntimeConfigTest {
         .hasMessageContaining("\"https\"");
     assertThatThrownBy(() ->
             RuntimeConfig.from(Map.of("UPM_AGENT_IMAGE", "agent:1", "UPM_AGENT_CHANGES", "Never")))
-        .hasMessageContaining("\"Never\", which is neither InPlace nor WithPod");
+        .hasMessageContaining("\"Never\", but must be InPlace or WithPod");
   }
 }

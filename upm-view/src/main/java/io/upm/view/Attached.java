@@ -7,7 +7,7 @@ import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
 import java.util.List;
 
-/** What users made for a UnitSet beside it: objects that name it or one of its units. */
+/** The objects that refer to a UnitSet or to one of its units. */
 public record Attached(
     List<Backup> backups,
     List<BackupSchedule> schedules,

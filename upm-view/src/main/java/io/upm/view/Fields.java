@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Fields of objects whose kind is known by its plugin only. What is missing is empty. */
+/**
+ * Reads fields of untyped objects, whose schema only their plugin knows. Missing fields are
+ * returned as empty.
+ */
 public final class Fields {
   private Fields() {}
 
-  /** A value below the top level; null when there is none. */
+  /** Returns the value at a path, or null. */
   public static @Nullable Object at(GenericKubernetesResource object, String... path) {
     Object value = object.getAdditionalProperties();
     for (String key : path) {
@@ -32,7 +35,7 @@ public final class Fields {
     return value instanceof Number number ? Long.valueOf(number.longValue()) : null;
   }
 
-  /** An object's entries by name, in order. */
+  /** Returns the entries of a JSON object, sorted by name. */
   public static Map<String, Map<?, ?>> entries(@Nullable Object value) {
     var entries = new TreeMap<String, Map<?, ?>>();
     if (value instanceof Map<?, ?> map) {
@@ -67,7 +70,7 @@ public final class Fields {
         .build();
   }
 
-  /** Time as Kubernetes writes it; null when it is none. */
+  /** Parses a Kubernetes timestamp. Returns null if it is missing or invalid. */
   public static @Nullable Instant time(@Nullable Object value) {
     try {
       return value == null ? null : Instant.parse(value.toString());

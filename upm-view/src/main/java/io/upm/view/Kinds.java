@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which kinds of UPM's group the cluster serves. */
+/** Discovers which kinds of UPM's API group the cluster serves. */
 public final class Kinds {
-  /** Kinds of the group that are no topologies. */
+  /** The kinds of the group that are not topologies. */
   private static final Set<String> STATIC_KINDS =
       Set.of(
           "UnitSet",
@@ -32,19 +32,19 @@ public final class Kinds {
     this.client = client;
   }
 
-  /** Whether UnitSets and Units are served. */
+  /** Whether the CRDs of UnitSet and Unit are installed. */
   public boolean installed() {
     return versions().contains(Names.VERSION);
   }
 
-  /** Every kind that is none of the runtime's own, in its first served version. */
+  /** Returns the kinds that plugins installed, each in its first served version. */
   public Map<String, ResourceDefinitionContext> topologies() {
     Map<String, ResourceDefinitionContext> kinds = all();
     kinds.keySet().removeAll(STATIC_KINDS);
     return kinds;
   }
 
-  /** Every kind of the group in its first served version, in the server's order. */
+  /** Returns all kinds of the group in the API server's order, each in its first served version. */
   public Map<String, ResourceDefinitionContext> all() {
     var kinds = new LinkedHashMap<String, ResourceDefinitionContext>();
     for (String version : versions()) {

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the API server said, as it said it.
+ * The unprocessed objects that were read from the API server for one status.
  *
- * @param set the UnitSet of that name, if there is one
+ * @param set the UnitSet with the requested name, if it exists
  * @param units its Units
  * @param pods their Pods
- * @param topologies objects of kinds that plugins declared: those of that name, those that the
- *     UnitSet owns, and those that name one of its units
- * @param services all of the namespace
- * @param slices all of the namespace
- * @param warnings what the last warning about a Pod of theirs says that hasn't started, by its name
- * @param attached what there is for it
+ * @param topologies the topology objects that have that name, are owned by the UnitSet, or list one
+ *     of its units
+ * @param services all Services of the namespace
+ * @param slices all EndpointSlices of the namespace
+ * @param warnings the latest warning event of each Pod that hasn't started, by Pod name
+ * @param related the other objects that refer to the set
  */
 public record Snapshot(
     Optional<UnitSet> set,
@@ -41,7 +41,7 @@ public record Snapshot(
     warnings = Map.copyOf(warnings);
   }
 
-  /** Whether there is anything of that name. */
+  /** Whether a UnitSet or a topology with the name exists. */
   public boolean found() {
     return set.isPresent() || !topologies.isEmpty();
   }

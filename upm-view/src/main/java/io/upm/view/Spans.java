@@ -2,7 +2,7 @@ package io.upm.view;
 
 import java.time.Duration;
 
-/** Spans of time as people say them, in their largest unit that fits. */
+/** Formats a duration in the largest unit of which it has at least two. */
 public final class Spans {
   private Spans() {}
 

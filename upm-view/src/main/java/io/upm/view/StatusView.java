@@ -8,19 +8,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One screen of {@code upm status}, before it is drawn; with {@code -o json} and {@code -o yaml} it
- * is the output.
+ * The content of {@code upm status} before it is rendered. It is also the output of {@code -o json}
+ * and {@code -o yaml}.
  *
- * @param subject what was asked for
- * @param units one for each unit, or for each node where there are no units
- * @param topologies replication or clusters between the units
- * @param services what clients connect to
- * @param declared databases and users that are declared for it
- * @param calls what is being done beside the units, oldest first
- * @param backups the last ones, newest first
- * @param concerns what is not as it should be; empty when all is well
+ * @param subject the requested object
+ * @param units one row for each unit, and for each topology node that is not a unit
+ * @param topologies the replication or cluster objects of the units
+ * @param services the Services that clients connect to
+ * @param declared its Databases and DatabaseUsers
+ * @param calls pending and running GrpcCalls, oldest first
+ * @param backups the latest backups, newest first
+ * @param concerns the problems; empty if there are none
  * @param warnings what is valid but may be unintended; it doesn't affect the exit code
- * @param proxy the proxy that {@code spec.proxy} puts in front of it; null for none
+ * @param proxy the status of the proxy from {@code spec.proxy}; null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record StatusView(
@@ -36,10 +36,10 @@ public record StatusView(
     @Nullable StatusView proxy) {
 
   /**
-   * @param engine value of {@code spec.type}; empty for a topology by itself
-   * @param version engine version
-   * @param mode replication or cluster mode; empty for none
-   * @param paused whether changes of its spec wait
+   * @param engine the value of {@code spec.type}; empty for a topology without a UnitSet
+   * @param version the engine version
+   * @param mode the replication or cluster mode; empty for none
+   * @param paused whether spec changes are paused
    */
   public record Subject(
       String kind,
@@ -54,15 +54,14 @@ public record StatusView(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused) {}
 
   /**
-   * @param role as observed; empty when it has none
-   * @param state why it is not ready; empty when it is
-   * @param lagSeconds how far it is behind; null when not known or without meaning
-   * @param position GTID set, LSN or offset; empty when not known
-   * @param node Kubernetes node, or the address of a node outside Kubernetes
-   * @param plugin id and version of the plugin that its agent uses; empty when not known
-   * @param restarts how often its containers were started again
-   * @param engineStarts how often the engine was started since its container was; null when not
-   *     known
+   * @param role the observed role; empty if it has none
+   * @param state why it is not ready; empty if it is
+   * @param lagSeconds the replication lag; null if unknown or not applicable
+   * @param position the GTID set, LSN or offset; empty if unknown
+   * @param node the Kubernetes node, or the address of a server outside Kubernetes
+   * @param plugin id and version of the plugin that its agent uses; empty if unknown
+   * @param restarts the restart count of its containers
+   * @param engineStarts how often the engine has started since its container did; null if unknown
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record UnitRow(
@@ -85,23 +84,23 @@ public record StatusView(
   }
 
   /**
-   * @param size as Kubernetes writes it, such as {@code 2Gi}
-   * @param phase of the claim, such as {@code Bound}
+   * @param size a Kubernetes quantity, such as {@code 2Gi}
+   * @param phase the PVC's phase, such as {@code Bound}
    */
   public record VolumeRow(String name, String size, String phase) {}
 
   /**
-   * @param source node that takes writes; empty for none
-   * @param message one sentence
+   * @param source the primary; empty for none
+   * @param message the topology's status message
    */
   public record TopologyRow(
       String kind, String name, boolean ready, String source, String message) {}
 
   /**
-   * @param address where clients inside the cluster connect, such as {@code 10.0.0.1:3306}; with
-   *     the node port or outer address behind it where there is one
-   * @param unit the one unit that it is for; empty when it is for several
-   * @param endpoints units that it leads to now, by name
+   * @param address the address inside the cluster, such as {@code 10.0.0.1:3306}, followed by the
+   *     node port and external address if there are any
+   * @param unit the unit of a per-unit Service; otherwise empty
+   * @param endpoints the names of its current ready endpoints
    */
   public record ServiceRow(
       String name, String type, String address, String unit, List<String> endpoints) {
@@ -112,15 +111,15 @@ public record StatusView(
 
   /**
    * @param inEngine its name in the engine
-   * @param ready whether the engine has it as it is declared
+   * @param ready whether the engine matches the declaration
    */
   public record DeclaredRow(String kind, String name, String inEngine, boolean ready) {}
 
   /**
-   * @param running false while it waits for its turn
-   * @param percent how far it is; null when not known
-   * @param secondsLeft how long it will take still; null when not known
-   * @param message what is being done
+   * @param running false while the call is pending
+   * @param percent its progress; null if unknown
+   * @param secondsLeft the estimated remaining time; null if unknown
+   * @param message the current step
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record CallRow(
@@ -133,11 +132,11 @@ public record StatusView(
       String message) {}
 
   /**
-   * @param unit unit that it was made beside; empty when not known yet
-   * @param ended when it ended; null when it hasn't
-   * @param storedBytes what is stored; null when not known
-   * @param verified whether it was restored for trial and is sound; empty when not known
-   * @param location where it is; empty when it is nowhere
+   * @param unit the unit that took the backup; empty if not chosen yet
+   * @param ended when it ended; null if it hasn't
+   * @param storedBytes the stored size; null if unknown
+   * @param verified whether a test restore succeeded; empty if unknown
+   * @param location where it is stored; empty if it isn't
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record BackupRow(
@@ -150,17 +149,17 @@ public record StatusView(
       String location) {}
 
   /**
-   * Something that is not as it should be.
+   * A problem, with a hint on how to fix it.
    *
    * @param about kind and name of the object
-   * @param condition type and status of the condition, {@link #WAITING} when something is awaited;
-   *     empty when it is neither
-   * @param reason the condition's reason, or what is awaited; empty when it is neither
-   * @param message one sentence
-   * @param since since when; null when not known
-   * @param deadline when waiting ends; null when it doesn't
-   * @param advice what to do
-   * @param node the node of a topology that it is about; null if it is about a whole object
+   * @param condition type and status of the condition; {@link #WAITING} if the object is waiting;
+   *     otherwise empty
+   * @param reason the condition's reason, or the awaited state; otherwise empty
+   * @param message the description
+   * @param since when it began; null if unknown
+   * @param deadline when the wait times out; null if it doesn't
+   * @param advice the hint
+   * @param node the affected topology node; null if the problem concerns the whole object
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Concern(
@@ -175,7 +174,7 @@ public record StatusView(
 
     public static final String WAITING = "waiting";
 
-    /** A concern about a whole object. */
+    /** Creates a problem of a whole object. */
     public Concern(
         String about,
         String condition,
@@ -226,7 +225,8 @@ public record StatusView(
   }
 
   /**
-   * Advice to edit the proxy's UnitSet is redirected to the database, which would revert that edit.
+   * Adds the proxy's status. Hints to edit the proxy's UnitSet are redirected to the database's
+   * UnitSet, which would revert such an edit.
    */
   public StatusView withProxy(StatusView given) {
     String edit = "edit unitset " + subject.name();
@@ -247,14 +247,14 @@ public record StatusView(
         subject, units, topologies, services, declared, calls, backups, concerns, warnings, view);
   }
 
-  /** Whether all is as it should be. */
+  /** Whether the object and its proxy are ready and have no problems. */
   public boolean healthy() {
     return subject.ready() && concerns.isEmpty() && (proxy == null || proxy.healthy());
   }
 
   /**
-   * Whether it is ready, with nothing but its engine's warnings. Those may be about settings that
-   * the user chose on purpose, so waiting doesn't end them.
+   * Whether it is ready and has no problems except its engine's warnings. Those may concern
+   * settings that the user chose on purpose, so waiting doesn't clear them.
    */
   public boolean readyDespiteWarnings() {
     return subject.ready()

@@ -29,7 +29,8 @@ public final class ViewException extends RuntimeException {
   public static ViewException notFound(String what, String name, String namespace) {
     return new ViewException(
         Kind.NOT_FOUND,
-        "there is no %s \"%s\" in namespace \"%s\"; what there is: upm get --all-namespaces"
+        ("%s \"%s\" was not found in namespace \"%s\". To list all objects, run:"
+                + " upm get --all-namespaces")
             .formatted(what, name, namespace));
   }
 

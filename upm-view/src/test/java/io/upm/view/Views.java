@@ -26,7 +26,7 @@ public final class Views {
         subject(true, 3),
         List.of(unit(0, "Source", null), unit(1, "Replica", 0L), unit(2, "Replica", 12L)),
         List.of(
-            new TopologyRow("Replication", "orders", true, "orders-0", "all 3 nodes as wanted")),
+            new TopologyRow("Replication", "orders", true, "orders-0", "all 3 nodes are healthy")),
         List.of(
             service("orders-readwrite", "10.80.12.7:3306", "orders-0"),
             service("orders-readonly", "10.80.33.101:3306", "orders-1", "orders-2"),
@@ -49,7 +49,7 @@ public final class Views {
                 true,
                 42,
                 75L,
-                "dumps"),
+                "dumping tables"),
             new CallRow("purge", "orders-2", "gtid-purge", false, null, null, "")),
         List.of(
             new BackupRow("orders-nightly-202611220200", "orders-2", "Running", null, null, "", ""),
@@ -71,8 +71,7 @@ public final class Views {
         subject(false, 2),
         List.of(unit(0, "Source", null), unit(1, "Replica", 0L), starting()),
         List.of(
-            new TopologyRow(
-                "Replication", "orders", false, "orders-0", "orders-2 can't be reached")),
+            new TopologyRow("Replication", "orders", false, "orders-0", "orders-2 is unreachable")),
         List.of(
             service("orders-readwrite", "10.80.12.7:3306", "orders-0"),
             service("orders-readonly", "10.80.33.101:3306")),
@@ -88,7 +87,7 @@ public final class Views {
                     + " 1 No preemption victims found for incoming pod.",
                 NOW.minusSeconds(200),
                 null,
-                "Give the node room, or ask for less in spec.resources.requests of the UnitSet."),
+                "Add a node, or request less in spec.resources: kubectl -n shop edit unitset orders"),
             new Concern(
                 "Replication orders",
                 Concern.WAITING,
@@ -96,15 +95,15 @@ public final class Views {
                 "",
                 NOW.minusSeconds(30),
                 NOW.plusSeconds(270),
-                "Bring orders-2 back, or take it out of the set."),
+                "Start orders-2, or remove it from the set."),
             new Concern(
                 "Replication orders, node orders-2",
                 "",
                 "",
-                "the connection is refused",
+                "the connection was refused",
                 null,
                 null,
-                "See that orders-2 runs and is reached at orders-2.orders-headless-svc:3306.")),
+                "Check that orders-2 is running and reachable at orders-2.orders-headless-svc:3306.")),
         List.of(),
         /* proxy= */ null);
   }

@@ -98,7 +98,7 @@ class CliIT {
 
     assertThat(plan.fates()).containsOnly(Map.entry("tool-0", "KEPT"), Map.entry("tool-1", "KEPT"));
     assertThat(plan.toString()).contains("+ max_connections = 77", "upm restart tool");
-    assertThat(alone.toString()).contains("is in force at once");
+    assertThat(alone.toString()).contains("takes effect immediately");
     for (String unit : pods.keySet()) {
       cluster.await(
           unit + " says what it has to be restarted for",

@@ -144,7 +144,7 @@ class ElasticsearchAdviceIT {
 
     assertThat(set.status())
         .contains("kubectl -n " + set.cluster().namespace + " patch")
-        .doesNotContain("All is as it should be");
+        .doesNotContain("No problems found");
     awaitAllowedEvictions(set, 0);
     String holder = set.send("GET /_cat/shards/ledger?format=json&s=prirep").at("/0/node").asText();
     assertThat(new Tool(set.cluster().namespace).run("restart", "unit/" + holder).expect(1).err())

@@ -146,7 +146,7 @@ class RunningAdviceIT {
 
     set.run("echo 'written by hand' >>" + MANIFEST);
     set.ask("SHUTDOWN");
-    Advised.Line logs = upm.await(set.name(), remedy("LOGS", "exit code 1; it said: "));
+    Advised.Line logs = upm.await(set.name(), remedy("LOGS", "exit code 1. Engine log: "));
     assertThat(logs.type()).contains("written by hand");
     set.run("sed -i '/written by hand/d' " + MANIFEST);
     upm.awaitWell(set.name());
@@ -181,7 +181,7 @@ class RunningAdviceIT {
     Advised.shell("upm unfence pair-0 -n " + cluster.namespace, "");
     // The set hands the writes over by itself now, and the command is not to race with it.
     cluster.await("pair-1 is removed", () -> cluster.find("Unit", "pair-1").isEmpty());
-    assertThat(advice.type("upm switchover")).contains("pair-0 takes the writes");
+    assertThat(advice.type("upm switchover")).contains("pair-0 is the primary");
     upm.awaitWell(set.name());
     DataSafety.verify(
         "the acknowledged key is there",

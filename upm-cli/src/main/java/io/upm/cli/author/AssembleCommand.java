@@ -23,16 +23,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "assemble",
     description = {
-      "Fetches the plugins that a file names into a folder: upm.lock with their digests,"
-          + " plugins/ with their zips, and oci/, which registry tools can copy to a registry. The"
-          + " same plugins always give the same bytes. With the lock, the chart installs exactly"
-          + " these plugins."
+      "Downloads the plugins that a file lists into a directory: upm.lock with"
+          + " their digests, plugins/ with their zips, and oci/, which registry tools"
+          + " can copy to a registry. The output is reproducible. With the lock file,"
+          + " the chart installs exactly these plugins."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:a plugin can't be had, or isn't the one that was asked for",
+      "1:a plugin can't be downloaded, or doesn't match the request",
       ExitCodes.WRONG_USE
     },
     footerHeading = "%nExample:%n",
@@ -57,15 +57,14 @@ public final class AssembleCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "FOLDER",
       defaultValue = "assembly",
-      description =
-          "Folder for the result; an earlier assembly there is replaced. Default: assembly.")
+      description = "Output directory. A previous assembly there is replaced. Default: assembly.")
   @SuppressWarnings("NullAway.Init") // has a default
   private Path out;
 
   @Option(
       names = "--locked",
       paramLabel = "LOCK",
-      description = "An earlier lock. Plugins whose digest isn't in it are refused.")
+      description = "An existing lock file. Plugins whose digest isn't in it are rejected.")
   private @Nullable Path locked;
 
   @Mixin private final DockerConfig dockerConfig = new DockerConfig();
@@ -89,7 +88,8 @@ public final class AssembleCommand implements Callable<Integer> {
       print.printf("%s %s %s%n", one.id(), one.version(), one.digest());
     }
     print.printf(
-        "%d plugins in %s; to install with them: --set-file lock=%s%n",
+        "Assembled %d plugins in %s. To install them, add this to the Helm command:"
+            + " --set-file lock=%s%n",
         assembled.size(), out, out.resolve(Assembler.LOCK));
     print.flush();
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option that says where passwords of registries and web servers are. */
+/** The option that names the file with credentials for registries and web servers. */
 final class DockerConfig {
   private static final String NOTHING = "{}";
 
@@ -19,15 +19,15 @@ final class DockerConfig {
       names = "--docker-config",
       paramLabel = "FILE",
       description =
-          "Docker configuration file with passwords of registries and web servers. Default:"
-              + " $$DOCKER_CONFIG/config.json, else ~/.docker/config.json. Credential helpers are"
-              + " not used.")
+          "Docker configuration file with credentials for registries and web servers."
+              + " Default: $$DOCKER_CONFIG/config.json, or else ~/.docker/config.json."
+              + " Credential helpers are not used.")
   private @Nullable Path file;
 
   /**
-   * The text of the file.
+   * Returns the content of the file.
    *
-   * @throws CliException when it can't be read or is no JSON
+   * @throws CliException if it can't be read or is not JSON
    */
   String read() {
     if (file != null) {
@@ -47,8 +47,8 @@ final class DockerConfig {
       new JsonMapper().readTree(text);
       return text;
     } catch (JsonProcessingException e) {
-      // Without the parser's own words: they quote the text.
-      throw wrong(from, "is no Docker configuration file: it is no JSON");
+      // The parser's message is omitted because it quotes the file, which holds passwords.
+      throw wrong(from, "is not a Docker configuration file: it is not valid JSON");
     } catch (IOException e) {
       throw wrong(from, "can't be read: " + e.getClass().getSimpleName());
     }

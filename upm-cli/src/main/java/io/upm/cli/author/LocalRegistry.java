@@ -8,8 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * A registry beside the node that {@code ./upm up} made, for plugins that are being written. A
- * checkout of UPM names the program that starts and stops it; it goes with the node as well.
+ * A local OCI registry for plugin development, on the node that {@code ./upm up} created. The
+ * script {@code upm} of a checkout names the program that starts and stops it. It is also removed
+ * with the node.
  */
 final class LocalRegistry {
   private static final String VARIABLE = "UPM_LOCAL_REGISTRY";
@@ -22,7 +23,7 @@ final class LocalRegistry {
     this.host = host;
   }
 
-  /** That of the node whose API server the client asks. */
+  /** Returns the registry on the host of the client's API server. */
   static LocalRegistry beside(KubernetesClient client) {
     return new LocalRegistry(
         Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isEmpty()),
@@ -30,10 +31,10 @@ final class LocalRegistry {
   }
 
   /**
-   * Starts it, unless it runs.
+   * Starts the registry unless it is running.
    *
-   * @return host and port
-   * @throws CliException when this machine has none
+   * @return its host and port
+   * @throws CliException if no local registry is available
    */
   String start() throws IOException, InterruptedException {
     return run(
@@ -41,12 +42,12 @@ final class LocalRegistry {
         program.orElseThrow(() ->
             new CliException(
                 ExitCodes.TROUBLE,
-                "a plugin comes from a registry, and only the script upm of a checkout can start"
-                    + " one, for a node that ./upm up made; name yours: --registry"
-                    + " registry.example.com/upm")));
+                "the plugin needs a registry. Only the script upm of a checkout can start"
+                    + " one, and only for a node that ./upm up created. Specify your own:"
+                    + " --registry registry.example.com/upm")));
   }
 
-  /** Stops it if it is there. */
+  /** Stops the registry if there is one. */
   void stop() throws IOException, InterruptedException {
     if (program.isPresent()) {
       run("stop", program.get());
@@ -62,8 +63,9 @@ final class LocalRegistry {
     if (process.waitFor() != 0) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "there is no registry for that cluster; name one that it and this machine reach:"
-              + " --registry registry.example.com/upm, with --plain-http if it has no TLS");
+          "no local registry is available for this cluster. Specify one that the"
+              + " cluster and this machine can reach: --registry registry.example.com/upm,"
+              + " with --plain-http if it has no TLS");
     }
     return said.strip();
   }

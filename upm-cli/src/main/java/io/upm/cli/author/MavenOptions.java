@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options of the commands that build a plugin's project. */
+/** The options of the commands that build a plugin project. */
 final class MavenOptions {
   @Option(names = "--offline", description = "Uses only Maven's local repository.")
   private boolean offline;
@@ -15,11 +15,11 @@ final class MavenOptions {
       names = "--repository",
       paramLabel = "REPOSITORY",
       description =
-          "Maven repository with UPM's artifacts: a directory or a URL. When not given, the one"
-              + " that a release of this tool brings along.")
+          "Maven repository with UPM's artifacts: a directory or a URL. Default: the"
+              + " repository that is bundled with a release of this tool.")
   private @Nullable String repository = System.getProperty("upm.repository");
 
-  /** What Maven is told by them. */
+  /** Returns the Maven arguments for these options. */
   List<String> arguments() {
     var arguments = new ArrayList<String>();
     if (offline) {
@@ -29,7 +29,10 @@ final class MavenOptions {
     return arguments;
   }
 
-  /** The project's profile "upm-repository" takes it; a file is there without a network, too. */
+  /**
+   * The project's profile "upm-repository" reads the property. A file repository also works
+   * offline.
+   */
   static List<String> repositoryArguments(@Nullable String repository) {
     if (repository == null) {
       return List.of();

@@ -17,11 +17,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "build",
     description = {
-      "Builds a plugin's project with Maven, runs the TCK, and checks the zip as a runtime would."
+      "Builds a plugin project with Maven, runs the TCK, and checks the zip as"
+          + " the runtime would."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {"0:there is a zip, and it is in order", "1:there isn't", ExitCodes.WRONG_USE},
+    exitCodeList = {
+      "0:the zip was built and is valid",
+      "1:the build failed, or the zip is invalid",
+      ExitCodes.WRONG_USE
+    },
     footerHeading = "%nExample:%n",
     footer = {"  upm plugin build", "  upm plugin build my-engine --offline"})
 public final class PluginBuildCommand implements Callable<Integer> {
@@ -33,7 +38,7 @@ public final class PluginBuildCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIRECTORY",
       defaultValue = ".",
-      description = "The project. Default: the current directory.")
+      description = "The project directory. Default: the current directory.")
   @SuppressWarnings("NullAway.Init") // has a default
   private Path directory;
 

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The manifest of a plugin's project that a trial makes a database of.
+ * The example manifest of a plugin project, which {@code upm plugin try} applies.
  *
- * @param file where it is
- * @param objects what it holds, in its order
+ * @param file the manifest file
+ * @param objects its objects, in order
  */
 record PluginExample(Path file, List<GenericKubernetesResource> objects) {
   private static final String FOLDER = "examples";
@@ -30,11 +30,12 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
   }
 
   /**
-   * Reads it.
+   * Reads the example.
    *
-   * @param namespace of objects that name none
-   * @param given null for {@code examples/unitset.yaml}, or the only one in {@code examples}
-   * @throws CliException when there is none, or it makes no database
+   * @param namespace the namespace for objects that specify none
+   * @param given null for {@code examples/unitset.yaml}, or for the only manifest in {@code
+   *     examples}
+   * @throws CliException if there is no example, or it contains no UnitSet
    */
   static PluginExample read(
       KubernetesClient client, String namespace, Path project, @Nullable Path given)
@@ -42,12 +43,12 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
     Path file = given == null ? find(project.resolve(FOLDER)) : given;
     if (!Files.isReadable(file)) {
       throw new CliException(
-          ExitCodes.USAGE, "--example: there is no file %s to read".formatted(file));
+          ExitCodes.USAGE, "--example: file %s doesn't exist or is not readable".formatted(file));
     }
     var example = new PluginExample(file, objects(client, namespace, file));
     if (example.sets().isEmpty()) {
       throw new CliException(
-          ExitCodes.TROUBLE, "%s holds no UnitSet, so there is nothing to try".formatted(file));
+          ExitCodes.TROUBLE, "%s contains no UnitSet, so there is nothing to try".formatted(file));
     }
     return example;
   }
@@ -56,7 +57,6 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
     return objects.stream().filter(one -> one.getKind().equals("UnitSet")).toList();
   }
 
-  /** Whether it names that object. */
   boolean makes(HasMetadata object) {
     return objects.stream()
         .anyMatch(one ->
@@ -65,7 +65,6 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
                 && one.getMetadata().getNamespace().equals(object.getMetadata().getNamespace()));
   }
 
-  /** Whether it asks for that engine. */
   boolean wants(String engine) {
     return sets().stream().anyMatch(set -> engine.equals(Fields.at(set, "spec", "type")));
   }
@@ -86,9 +85,10 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
     throw new CliException(
         ExitCodes.TROUBLE,
         manifests.isEmpty()
-            ? "there is no manifest to try it with: write a UnitSet into %s, or name a file with --example"
+            ? ("no example manifest was found. Write a UnitSet to %s, or specify a file"
+                    + " with --example.")
                 .formatted(folder.resolve(USUAL))
-            : "which one is to be tried? --example FILE, one of %s"
+            : "there are several examples. Select one with --example FILE: %s"
                 .formatted(
                     manifests.stream().map(Path::toString).collect(Collectors.joining(", "))));
   }
@@ -99,7 +99,7 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
       return client.load(in).items().stream().map(one -> generic(one, namespace)).toList();
     } catch (IllegalArgumentException e) {
       throw new CliException(
-          ExitCodes.TROUBLE, "%s holds no manifests: %s".formatted(file, e.getMessage()));
+          ExitCodes.TROUBLE, "%s contains no valid manifests: %s".formatted(file, e.getMessage()));
     }
   }
 

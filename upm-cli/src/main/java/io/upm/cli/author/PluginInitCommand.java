@@ -20,14 +20,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Creates the project of a new plugin with a small example engine, which builds, passes the"
-          + " TCK and runs as it is. The same as Maven's archetype io.upm:upm-archetype."
+      "Creates a new plugin project with a small example engine that builds,"
+          + " passes the TCK and runs unchanged. This is the same as the Maven"
+          + " archetype io.upm:upm-archetype."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:the directory can't be written to, or isn't empty",
+      "1:the directory is not writable or not empty",
       ExitCodes.WRONG_USE
     },
     footerHeading = "%nExample:%n",
@@ -55,7 +56,7 @@ public final class PluginInitCommand implements Callable<Integer> {
       names = "--group",
       paramLabel = "GROUP",
       defaultValue = "com.example",
-      description = "Maven's group. Default: ${DEFAULT-VALUE}.")
+      description = "Maven group id. Default: ${DEFAULT-VALUE}.")
   @SuppressWarnings("NullAway.Init") // has a default
   private String group;
 
@@ -83,7 +84,7 @@ public final class PluginInitCommand implements Callable<Integer> {
       throw new CliException(ExitCodes.TROUBLE, "%s can't be written to: %s".formatted(project, e));
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.printf("plugin %s is in %s; next: upm plugin build %s%n", id, project, project);
+    out.printf("Created plugin %s in %s. Next, run: upm plugin build %s%n", id, project, project);
     out.flush();
     return ExitCodes.OK;
   }
@@ -92,17 +93,20 @@ public final class PluginInitCommand implements Callable<Integer> {
     if (!id.matches(NAME)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "PLUGIN: \"%s\" is not a lower-case letter and up to 30 letters, digits and dashes"
+          ("PLUGIN: \"%s\" must be a lower-case letter followed by up to 30 letters,"
+                  + " digits and dashes")
               .formatted(id));
     }
     if (!SourceVersion.isName(group)) {
       throw new CliException(
-          ExitCodes.USAGE, "--group: \"%s\" is not a name such as org.example".formatted(group));
+          ExitCodes.USAGE,
+          "--group: \"%s\" is not a valid group id, such as org.example".formatted(group));
     }
     if (!SourceVersion.isName(packageName)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--package: \"%s\" is not a name such as org.example.engine".formatted(packageName));
+          "--package: \"%s\" is not a valid package name, such as org.example.engine"
+              .formatted(packageName));
     }
   }
 }

@@ -14,45 +14,46 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A plugin's project on this machine, which Maven builds. */
+/** A plugin's Maven project on this machine. */
 final class PluginProject {
   private static final String TARGET = "target";
   private static final String SUFFIX = ".zip";
 
-  /** The test kit writes each to a file of its name. */
+  /** The test kit writes each CRD to a file with the CRD's name and this suffix. */
   private static final String DEFINITION = ".yaml";
 
   private final Path directory;
 
   /**
-   * @throws CliException when there is no project
+   * @throws CliException if the directory has no Maven project
    */
   PluginProject(Path directory) {
     if (!Files.isRegularFile(directory.resolve("pom.xml"))) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "%s holds no pom.xml; to make a project: upm plugin init my-engine".formatted(directory));
+          "%s has no pom.xml. To create a project, run: upm plugin init my-engine"
+              .formatted(directory));
     }
     this.directory = directory;
   }
 
   /**
-   * Builds it, the TCK included.
+   * Builds the project and runs the TCK.
    *
-   * @param arguments for Maven, beside the usual ones
-   * @return the zip
-   * @throws CliException when there is none afterwards
+   * @param arguments additional Maven arguments
+   * @return the plugin's zip
+   * @throws CliException if the build fails or produces no zip
    */
   Path build(List<String> arguments) throws IOException, InterruptedException {
     Map<Path, FileTime> before = zips();
     int code = maven(arguments, "verify").start().waitFor();
     if (code != 0) {
-      throw new CliException(ExitCodes.TROUBLE, "Maven ended with exit code %d".formatted(code));
+      throw new CliException(ExitCodes.TROUBLE, "Maven failed with exit code %d".formatted(code));
     }
     return written(before);
   }
 
-  /** Names of the definitions that it has for its topologies. */
+  /** Returns the names of the project's topology CRDs. */
   Set<String> definitions() throws IOException {
     Path folder = directory.resolve("crds");
     if (!Files.isDirectory(folder)) {
@@ -67,9 +68,7 @@ final class PluginProject {
     }
   }
 
-  /**
-   * What Maven says goes where this tool's output goes; it uses this tool's Java if that is a JDK.
-   */
+  /** Maven inherits this tool's output streams, and uses this tool's Java if that is a JDK. */
   ProcessBuilder maven(List<String> arguments, String phase) {
     Path wrapper = directory.resolve("mvnw").toAbsolutePath();
     var command = new ArrayList<String>();
@@ -85,7 +84,10 @@ final class PluginProject {
     return builder;
   }
 
-  /** The one that this build wrote: those of earlier versions stay beside it. */
+  /**
+   * Returns the zip that this build wrote. The directory may also contain zips of previous
+   * versions.
+   */
   private Path written(Map<Path, FileTime> before) throws IOException {
     Map<Path, FileTime> zips = zips();
     List<Path> written =
@@ -97,13 +99,14 @@ final class PluginProject {
     if (candidates.isEmpty()) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "Maven left no %s in %s: the project's pom.xml has to make the plugin's zip, as that of upm plugin init does"
+          ("Maven produced no %s in %s. The project's pom.xml must build the plugin's"
+                  + " zip, like the one that upm plugin init creates.")
               .formatted(SUFFIX, directory.resolve(TARGET)));
     }
     if (candidates.size() > 1) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "which one is the plugin's zip? Remove the others, then build again: %s"
+          "there are several zips. Remove all but the plugin's zip, then build again: %s"
               .formatted(
                   candidates.stream().map(Path::toString).collect(Collectors.joining(", "))));
     }

@@ -23,14 +23,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "push",
     description = {
-      "Pushes a plugin's zip to a registry as an OCI artifact, with its signature if there is"
-          + " one beside it. The same as oras push."
+      "Pushes a plugin's zip to a registry as an OCI artifact, with its .sig file"
+          + " if there is one. This is the same as oras push."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:the zip isn't in order, or the registry can't be reached, or refuses",
+      "1:the zip is invalid, or the registry is unreachable or rejected it",
       ExitCodes.WRONG_USE
     },
     footerHeading = "%nExample:%n",
@@ -41,14 +41,15 @@ public final class PluginPushCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "The zip.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "The plugin's zip.")
   @SuppressWarnings("NullAway.Init") // required
   private Path file;
 
   @Parameters(
       index = "1",
       paramLabel = "TARGET",
-      description = "oci://registry/repository, with a :tag if it isn't the version.")
+      description =
+          "oci://registry/repository, optionally with a :tag. The default tag is the" + " version.")
   @SuppressWarnings("NullAway.Init") // required
   private String target;
 
@@ -75,7 +76,8 @@ public final class PluginPushCommand implements Callable<Integer> {
       return ExitCodes.OK;
     } catch (IllegalArgumentException e) {
       throw new CliException(
-          ExitCodes.USAGE, "\"%s\": what can be given is %s".formatted(target, e.getMessage()));
+          ExitCodes.USAGE,
+          "\"%s\" is not a valid target. Expected: %s".formatted(target, e.getMessage()));
     } catch (IOException e) {
       throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
     }

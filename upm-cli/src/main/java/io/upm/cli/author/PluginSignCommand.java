@@ -18,30 +18,26 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "sign",
     description = {
-      "Signs a plugin's zip. The signature is a file beside it with .sig appended; upm plugin"
-          + " push includes it."
+      "Signs a plugin's zip. The signature is written to the zip's path with .sig"
+          + " appended, and upm plugin push includes it."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {
-      ExitCodes.DONE,
-      "1:the zip isn't in order, or the key isn't one",
-      ExitCodes.WRONG_USE
-    },
+    exitCodeList = {ExitCodes.DONE, "1:the zip or the key is invalid", ExitCodes.WRONG_USE},
     footerHeading = "%nExample:%n",
     footer = {
       "  openssl genpkey -algorithm ed25519 -out plugins.key",
       "  upm plugin sign my-engine-1.0.0-plugin.zip --key plugins.key"
     })
 public final class PluginSignCommand implements Callable<Integer> {
-  /** What a signature's name ends with. */
+  /** The suffix of signature files. */
   static final String SUFFIX = ".sig";
 
   @Spec
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "The zip.")
+  @Parameters(paramLabel = "FILE", description = "The plugin's zip.")
   @SuppressWarnings("NullAway.Init") // required
   private Path file;
 

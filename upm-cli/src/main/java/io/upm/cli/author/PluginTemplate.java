@@ -16,8 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The project that a plugin begins as: the archetype's, so that Maven's own way makes the same. Its
- * files hold properties such as {@code ${artifactId}}, and nothing more of a language.
+ * The template for a new plugin project. It uses the files of the Maven archetype, so both produce
+ * the same project. The files may only contain simple properties such as {@code ${artifactId}}, and
+ * no other template syntax.
  */
 final class PluginTemplate {
   private static final String ROOT = "archetype-resources/";
@@ -25,16 +26,16 @@ final class PluginTemplate {
   private static final Pattern UPM_VERSION =
       Pattern.compile("key=\"upmVersion\"><defaultValue>([^<]+)<");
 
-  /** Where the files lie in the package's own folder. */
+  /** Files under these directories are moved into the package's directory. */
   private static final List<String> PACKAGED = List.of("src/main/java/", "src/test/java/");
 
   private final String javaPackage;
   private final Map<String, String> properties;
 
   /**
-   * @param id the plugin's id, and its engine's name
-   * @param group Maven's group
-   * @param javaPackage package of its classes
+   * @param id the plugin's id, which is also its engine's name
+   * @param group the Maven group id
+   * @param javaPackage the package of its classes
    */
   PluginTemplate(String id, String group, String javaPackage) {
     this.javaPackage = javaPackage;
@@ -87,13 +88,13 @@ final class PluginTemplate {
     return filled;
   }
 
-  /** Of the artifacts that the project is to use: those that were released with this template. */
+  /** Returns the UPM version that the project depends on, which is the version of this template. */
   private static String upmVersion() {
     try (InputStream metadata = resource(METADATA).openStream()) {
       Matcher version =
           UPM_VERSION.matcher(new String(metadata.readAllBytes(), StandardCharsets.UTF_8));
       if (!version.find()) {
-        throw new IllegalStateException(METADATA + " doesn't say the version of UPM");
+        throw new IllegalStateException(METADATA + " doesn't contain the UPM version");
       }
       return version.group(1);
     } catch (IOException e) {

@@ -33,15 +33,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "try",
     description = {
-      "Takes a plugin's project to a database that runs: builds it, pushes it to a registry, has"
-          + " the runtime serve it, makes the project's example and waits until that serves. Called"
-          + " again it brings what has changed, under the databases that run."
+      "Runs a database from a plugin project: builds the plugin, pushes it to a"
+          + " registry, installs it, applies the project's example and waits until it"
+          + " is ready. Run it again to apply your changes while the databases keep"
+          + " running."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      "0:the example serves, or all is taken away",
-      "1:it doesn't serve within --timeout, or a scenario failed",
+      "0:the example is ready, or the cleanup is done",
+      "1:the example is not ready within --timeout, or a scenario failed",
       ExitCodes.WRONG_USE,
       ExitCodes.REFUSED
     },
@@ -61,7 +62,7 @@ public final class PluginTryCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIRECTORY",
       defaultValue = ".",
-      description = "The project; where one is when not given.")
+      description = "The project directory. Default: the current directory.")
   @SuppressWarnings("NullAway.Init") // has a default
   private Path directory;
 
@@ -75,31 +76,31 @@ public final class PluginTryCommand implements Callable<Integer> {
       names = "--registry",
       paramLabel = "REGISTRY",
       description =
-          "Host and folder that the plugin is pushed to, such as registry.example.com/upm; one that"
-              + " is started beside the node of ./upm up when not given.")
+          "Host and path to push the plugin to, such as registry.example.com/upm."
+              + " Default: a local registry that is started for the node of ./upm up.")
   private @Nullable String registry;
 
   @Option(
       names = "--example",
       paramLabel = "FILE",
       description =
-          "Manifest with a UnitSet; examples/unitset.yaml of the project, or the only one in"
-              + " examples, when not given.")
+          "Manifest with a UnitSet. Default: the project's examples/unitset.yaml, or"
+              + " the only manifest in examples.")
   private @Nullable Path example;
 
   @Option(
       names = "--image",
       paramLabel = "VERSION=IMAGE",
       description =
-          "Image of an engine's version or series, instead of the plugin's; may be given several"
-              + " times, and holds for later calls.")
+          "Image for an engine version or release series, instead of the plugin's"
+              + " default. Can be repeated, and is remembered for later runs.")
   private Map<String, String> images = Map.of();
 
   @Option(
       names = "--clean",
       description =
-          "Takes away what was tried: the example's databases with their volumes, the plugin, and"
-              + " the registry that was started.")
+          "Removes what this command created: the example's databases with their"
+              + " volumes, the plugin, and the local registry.")
   private boolean clean;
 
   @Option(
@@ -140,7 +141,7 @@ public final class PluginTryCommand implements Callable<Integer> {
       if (code != ExitCodes.OK) {
         throw new CliException(code, refused());
       }
-      say("making what %s says".formatted(tried.file()));
+      say("applying %s".formatted(tried.file()));
       new Trial(client).apply(tried);
       if (waiting.waits()) {
         await(client, tried);
@@ -154,7 +155,7 @@ public final class PluginTryCommand implements Callable<Integer> {
     }
   }
 
-  /** Before anything is built: who has no cluster shouldn't wait for Maven first. */
+  /** Runs before the build, so that a user without a cluster doesn't wait for Maven first. */
   private static void requireRuntime(KubernetesClient client) {
     boolean installed;
     try {
@@ -165,19 +166,24 @@ public final class PluginTryCommand implements Callable<Integer> {
       }
       throw new CliException(
           ExitCodes.NO_CLUSTER,
-          "there is no cluster at %s: ./upm up of a checkout makes one on this machine, --kubeconfig names"
+          ("the cluster at %s is unreachable. Create a local one with ./upm up in a"
+                      + " checkout, or select")
                   .formatted(client.getMasterUrl())
-              + " another");
+              + " another one with --kubeconfig.");
     }
     if (!installed) {
       throw new CliException(
           ExitCodes.NO_CLUSTER,
-          "the cluster at %s has no UPM: install it first, with its chart or ./upm up"
+          ("UPM is not installed in the cluster at %s. Install it first, with its Helm"
+                  + " chart or ./upm up")
               .formatted(client.getMasterUrl()));
     }
   }
 
-  /** Not while a plugin is from there: a new Pod of the runtime reads it again. */
+  /**
+   * Keeps the registry running while any plugin comes from it, because a new runtime Pod downloads
+   * that plugin again.
+   */
   private static void stopRegistry(KubernetesClient client)
       throws IOException, InterruptedException {
     String there = "oci://%s:".formatted(client.getMasterUrl().getHost());
@@ -187,7 +193,7 @@ public final class PluginTryCommand implements Callable<Integer> {
     }
   }
 
-  /** Gives the source that the runtime is to read. */
+  /** Pushes the plugin, and returns the source for its Plugin object. */
   private String push(KubernetesClient client, PluginArchive archive)
       throws IOException, InterruptedException {
     String host = registry == null ? LocalRegistry.beside(client).start() + "/upm" : registry;
@@ -205,7 +211,7 @@ public final class PluginTryCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--registry: \"%s\" is not a host and a folder, such as registry.example.com/upm"
+          "--registry: \"%s\" is not a host and a path, such as registry.example.com/upm"
               .formatted(host));
     } catch (IOException e) {
       throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
@@ -214,9 +220,9 @@ public final class PluginTryCommand implements Callable<Integer> {
 
   private String refused() {
     return trust.plainHttp()
-        ? "the plugin doesn't serve; a registry without TLS has to be among the chart's"
-            + " plugins.unencryptedRegistries"
-        : "the plugin doesn't serve; correct what is said above, and call this again";
+        ? "the plugin is not active. A registry without TLS must be listed in the"
+            + " chart's plugins.unencryptedRegistries."
+        : "the plugin is not active. Fix the error above, and run this command again.";
   }
 
   private void await(KubernetesClient client, PluginExample tried) throws InterruptedException {
@@ -224,7 +230,7 @@ public final class PluginTryCommand implements Callable<Integer> {
       String name = set.getMetadata().getName();
       String namespace = set.getMetadata().getNamespace();
       StatusView view = new TrialWait(client, err()).await(namespace, name, waiting.timeout());
-      out().printf("%s serves: %d units%n", name, view.subject().readyUnits());
+      out().printf("%s is ready with %d units%n", name, view.subject().readyUnits());
       view.services().stream()
           .filter(service -> service.unit().isEmpty() && !service.address().isEmpty())
           .forEach(service -> out().printf("  %s at %s%n", service.name(), service.address()));
@@ -239,10 +245,9 @@ public final class PluginTryCommand implements Callable<Integer> {
     out()
         .printf(
             """
-
-            To look closer:      upm status %s -n %s
-            After a change:      %s
-            To take it all away: %3$s --clean
+            To see details: upm status %s -n %s
+            After a change: %s
+            To clean up:    %3$s --clean
             """,
             name, namespace, again);
     out().flush();

@@ -13,10 +13,12 @@ import picocli.CommandLine.Spec;
 /** {@code upm plugin verify}. */
 @Command(
     name = "verify",
-    description = {"Checks a plugin's zip as a runtime would before loading it, and describes it."},
+    description = {
+      "Checks a plugin's zip as the runtime would before loading it, and describes it."
+    },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {"0:it is in order", "1:it would be refused", ExitCodes.WRONG_USE},
+    exitCodeList = {"0:the zip is valid", "1:the zip would be rejected", ExitCodes.WRONG_USE},
     footerHeading = "%nExample:%n",
     footer = "  upm plugin verify my-engine-1.1.0.zip")
 public final class PluginVerifyCommand implements Callable<Integer> {
@@ -24,7 +26,7 @@ public final class PluginVerifyCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "The zip.")
+  @Parameters(paramLabel = "FILE", description = "The plugin's zip.")
   @SuppressWarnings("NullAway.Init") // required
   private Path file;
 

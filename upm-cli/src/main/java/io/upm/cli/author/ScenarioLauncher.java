@@ -72,8 +72,8 @@ final class ScenarioLauncher {
   }
 
   /**
-   * The suite pastes advice that begins with "upm", whatever name and folder this tool has. Returns
-   * the script's folder.
+   * Writes a script named "upm" that runs this tool, because the suite runs the commands from hints
+   * under that name. Returns the script's directory.
    */
   private Path writeToolScript() throws IOException {
     Path folder =

@@ -21,8 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a trial of a plugin makes in the cluster. All of it is applied under a name of its own, by
- * which it is known again: what somebody else made is neither changed nor deleted.
+ * Manages the objects that {@code upm plugin try} creates. They are applied with their own field
+ * manager, which identifies them later. Objects that someone else created are never changed or
+ * deleted.
  */
 final class Trial {
   static final String FIELD_MANAGER = "upm-plugin-try";
@@ -34,10 +35,10 @@ final class Trial {
   }
 
   /**
-   * Has exactly that build serve, in place of the one that was tried before.
+   * Activates exactly this build, replacing the one from the previous run.
    *
-   * @param images the plugin's images by version or series, where others are to be used
-   * @throws CliException when the plugin is there already, and from somewhere else
+   * @param images image overrides by engine version or release series
+   * @throws CliException if the plugin was installed in another way, or is bundled with the runtime
    */
   Plugin install(PluginArchive archive, String source, Map<String, String> images) {
     String id = archive.key().id();
@@ -58,11 +59,11 @@ final class Trial {
   }
 
   /**
-   * Sees to it, before anything is built or deleted, that what there is belongs to this project:
-   * all projects begin with the same name for their example.
+   * Checks that existing objects belong to this project before anything is built or deleted. All
+   * new projects use the same name for their example.
    *
-   * @param clean whether it is to be taken away
-   * @throws CliException when it doesn't
+   * @param clean whether the objects are about to be deleted
+   * @throws CliException if they don't belong to it
    */
   void check(PluginExample example, boolean clean) {
     for (GenericKubernetesResource set : example.sets()) {
@@ -70,12 +71,12 @@ final class Trial {
       GenericKubernetesResource present = client.resource(set).get();
       if (present != null
           && !Objects.equals(Fields.at(present, "spec", "type"), Fields.at(set, "spec", "type"))) {
-        throw refusal("UnitSet %s is of another engine:", name);
+        throw refusal("UnitSet %s already exists with another engine:", name);
       }
       if (present == null && !clean && hasVolumes(set)) {
         throw refusal(
-            "an earlier UnitSet %s has left its volumes, which a trial isn't to use: delete them"
-                + " (kubectl delete pvc -l "
+            "a previous UnitSet %s left its volumes, which this command must not use:"
+                + " delete them (kubectl delete pvc -l "
                 + Names.LABEL_SET
                 + "=NAME), or",
             name);
@@ -88,7 +89,7 @@ final class Trial {
     }
   }
 
-  /** Sets whose plugin was removed would be taken over by the one that is tried. */
+  /** The plugin under development would take over sets whose own plugin was removed. */
   private void requireNoOrphans(PluginExample example) {
     boolean orphans =
         client.resources(UnitSet.class).inAnyNamespace().list().getItems().stream()
@@ -97,8 +98,8 @@ final class Trial {
     if (orphans) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "there are UnitSets of this engine that no trial made: upm plugin install gives them a"
-              + " plugin. Nothing was changed");
+          "there are UnitSets of this engine that this command didn't create. To give"
+              + " them a plugin, use upm plugin install. Nothing was changed.");
     }
   }
 
@@ -106,8 +107,8 @@ final class Trial {
     return new CliException(
         ExitCodes.TROUBLE,
         why.formatted(set)
-            + " give that of the example another name, or try it in another namespace (-n)."
-            + " Nothing was changed");
+            + " rename the example's UnitSet, or use another namespace (-n). Nothing was"
+            + " changed.");
   }
 
   private boolean hasVolumes(GenericKubernetesResource set) {
@@ -121,7 +122,7 @@ final class Trial {
         .anyMatch(claim -> claim.getMetadata().getDeletionTimestamp() == null);
   }
 
-  /** A build that is merely tried is not to get under anybody's databases. */
+  /** A development build must not manage anybody else's databases. */
   private void requireNoOthers(Plugin plugin, PluginExample example) {
     List<UnitSet> others =
         client.resources(UnitSet.class).inAnyNamespace().list().getItems().stream()
@@ -131,8 +132,9 @@ final class Trial {
     if (served > 0) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          ("plugin %s serves %d UnitSets beside the example: delete them first, or upgrade it by upm"
-                  + " plugin push and upm plugin upgrade. Nothing was changed")
+          ("plugin %s is used by %d UnitSets besides the example. Delete them first,"
+                  + " or upgrade it with upm plugin push and upm plugin upgrade. Nothing was"
+                  + " changed.")
               .formatted(plugin.getMetadata().getName(), served));
     }
   }
@@ -141,8 +143,8 @@ final class Trial {
     if (present != null && !isOurs(present)) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          ("plugin %s is installed from %s, and a trial doesn't take its place: to have that, upm"
-                  + " plugin push and upm plugin upgrade; or give the project another id")
+          ("plugin %s is installed from %s, and this command doesn't replace it. Use"
+                  + " upm plugin push and upm plugin upgrade, or give the project another id.")
               .formatted(id, present.getSpec().source()));
     }
     boolean brought =
@@ -153,16 +155,18 @@ final class Trial {
     if (brought) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          ("the runtime's image has a plugin %s, and a trial doesn't take its place: to have that,"
-                  + " upm plugin push and upm plugin install; or give the project another id")
+          ("plugin %s is bundled with the runtime, and this command doesn't replace"
+                  + " it. Use upm plugin push and upm plugin install, or give the project"
+                  + " another id.")
               .formatted(id));
     }
   }
 
   /**
-   * Makes the objects of a manifest, or changes those of the last trial.
+   * Creates the example's objects, or updates those of the previous run.
    *
-   * @throws CliException when one is there that no trial made; nothing was changed then
+   * @throws CliException if one of them exists and was created by someone else; nothing is changed
+   *     then
    */
   void apply(PluginExample example) {
     for (GenericKubernetesResource object : example.objects()) {
@@ -170,13 +174,14 @@ final class Trial {
       if (present != null && !isOurs(present)) {
         throw new CliException(
             ExitCodes.TROUBLE,
-            "there is a %s %s in namespace %s already, which no trial made: give that of %s another name, or"
+            ("%s %s already exists in namespace %s, and this command didn't create it."
+                        + " Rename it in %s, or")
                     .formatted(
                         object.getKind(),
                         object.getMetadata().getName(),
                         object.getMetadata().getNamespace(),
                         example.file())
-                + " try it in another namespace (-n)");
+                + " use another namespace (-n).");
       }
     }
     example
@@ -185,7 +190,7 @@ final class Trial {
             client.resource(object).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply());
   }
 
-  /** The plugin that was tried with a manifest; empty when there is none. */
+  /** Returns the plugin that a previous run installed for the example, if any. */
   Optional<Plugin> plugin(PluginExample example) {
     return client.resources(Plugin.class).list().getItems().stream()
         .filter(Trial::isOurs)
@@ -201,7 +206,7 @@ final class Trial {
             .anyMatch(example::wants);
   }
 
-  /** Those of a manifest's objects that a trial made, the last first. */
+  /** Returns the example's objects that a previous run created, in reverse order. */
   List<GenericKubernetesResource> made(PluginExample example) {
     return example.objects().reversed().stream()
         .map(object -> client.resource(object).get())
@@ -210,7 +215,7 @@ final class Trial {
         .toList();
   }
 
-  /** Whether a trial made it. */
+  /** Whether {@code upm plugin try} created the object. */
   static boolean isOurs(HasMetadata object) {
     List<ManagedFieldsEntry> entries = object.getMetadata().getManagedFields();
     return entries != null

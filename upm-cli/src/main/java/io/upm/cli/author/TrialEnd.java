@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Takes away what a trial of a plugin made, databases with their volumes first. */
+/** Deletes what {@code upm plugin try} created, starting with the databases and their volumes. */
 final class TrialEnd {
   private final KubernetesClient client;
   private final PrintWriter out;
@@ -23,7 +23,7 @@ final class TrialEnd {
   private final Set<String> definitions;
 
   /**
-   * @param definitions names of the definitions that the project has for its topologies
+   * @param crdNames the names of the project's topology CRDs
    */
   TrialEnd(KubernetesClient client, Set<String> definitions, PrintWriter out, Duration limit) {
     this.client = client;
@@ -33,14 +33,15 @@ final class TrialEnd {
   }
 
   /**
-   * Takes away what {@link Trial#check} let pass; what isn't there, or nobody tried, is left out.
+   * Deletes the objects that {@link PluginTryObjects#check} accepted. Objects that are missing or
+   * that someone else created are skipped.
    */
   void of(PluginExample example) {
     var trial = new Trial(client);
     Optional<Plugin> plugin = trial.plugin(example);
     List<GenericKubernetesResource> made = trial.made(example);
     if (plugin.isEmpty() && made.isEmpty()) {
-      out.println("there is nothing of a trial");
+      out.println("there is nothing to clean up");
     }
     made.forEach(this::delete);
     plugin.ifPresent(this::remove);
@@ -61,7 +62,7 @@ final class TrialEnd {
           .informOnCondition(List::isEmpty)
           .orTimeout(limitMillis, TimeUnit.MILLISECONDS)
           .join();
-      // They stay with a deleted set, as the data of a database should; these are of a trial.
+      // PVCs normally outlive their set, but these only hold test data.
       client
           .persistentVolumeClaims()
           .inNamespace(object.getMetadata().getNamespace())
@@ -86,11 +87,11 @@ final class TrialEnd {
         .filter(this::isUnused)
         .forEach(definition -> {
           client.resource(definition).delete();
-          out.printf("deleted the kind %s%n", definition.getSpec().getNames().getKind());
+          out.printf("deleted the CRD of %s%n", definition.getSpec().getNames().getKind());
         });
   }
 
-  /** One that was there before belongs to another plugin, which may have the same kind. */
+  /** A CRD that is older than the plugin belongs to another plugin with the same kind. */
   private static boolean cameWith(CustomResourceDefinition definition, Instant since) {
     return !Instant.parse(definition.getMetadata().getCreationTimestamp()).isBefore(since);
   }

@@ -19,12 +19,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Waits until the database of a trial serves, and no longer than there is hope for it. */
+/**
+ * Waits until the example of {@code upm plugin try} is ready, and fails early if waiting can't
+ * help.
+ */
 final class TrialWait {
-  /** Reasons of what a new build of a plugin may well leave to its author. */
+  /**
+   * These reasons only mean that a restart is pending, which is normal after a new plugin build.
+   */
   private static final Set<String> LATER = Set.of("RestartNeeded", "OlderTemplate");
 
-  /** So often an engine is started before its end is taken for a fault. */
+  /** After this many starts, a crash is treated as permanent. */
   private static final int STARTS = 3;
 
   private final KubernetesClient client;
@@ -38,8 +43,8 @@ final class TrialWait {
   /**
    * Waits for a UnitSet.
    *
-   * @return how it is then
-   * @throws CliException when it won't serve, with why
+   * @return its final status
+   * @throws CliException with the cause if it doesn't become ready
    */
   StatusView await(String namespace, String name, Duration limit) throws InterruptedException {
     var reader = new ClusterReader(client);
@@ -52,7 +57,7 @@ final class TrialWait {
       }
       throw new CliException(
           ExitCodes.TROUBLE,
-          "%s doesn't serve after %s%s; it goes on: upm status %s -n %s"
+          "%s is not ready after %s%s. To keep checking, run: upm status %s -n %s"
               .formatted(name, Spans.of(limit), why(look.found()), name, namespace));
     }
   }
@@ -67,27 +72,27 @@ final class TrialWait {
     return new Patience.Look<>(view, done, done ? "" : told(view));
   }
 
-  /** Whether clients are served, whatever waits for a restart. */
+  /** Whether the set serves clients. Pending restarts are ignored. */
   static boolean serves(StatusView view) {
     return view.subject().ready()
         && view.concerns().stream().allMatch(concern -> LATER.contains(concern.reason()));
   }
 
-  /** What no waiting helps against; empty while there is hope. */
+  /** Returns a problem that waiting can't fix, if there is one. */
   static Optional<String> hopeless(StatusView view) {
     for (Concern concern : view.concerns()) {
       if (concern.message().contains("ImagePullBackOff")
           || concern.message().contains("InvalidImageName")) {
         return Optional.of(
-            ("%s: %s%nThe nodes don't have that image, and can't pull it. From a checkout of UPM,"
-                    + " one is made of Debian's packages and loaded: images/build --packages PACKAGE"
-                    + " --load. One that is there is named: --image VERSION=IMAGE")
+            ("%s: %s%nThe nodes don't have that image and can't pull it. To build one"
+                    + " from Debian packages and load it, run this in a checkout of UPM:"
+                    + " images/build --packages PACKAGE --load. To use an existing image, add"
+                    + " --image VERSION=IMAGE")
                 .formatted(concern.about(), concern.message()));
       }
       if (concern.reason().equals("Crashed") && starts(view, concern) >= STARTS) {
         return Optional.of(
-            "%s: %s%nMore of it: %s"
-                .formatted(concern.about(), concern.message(), concern.advice()));
+            "%s: %s%n%s".formatted(concern.about(), concern.message(), concern.advice()));
       }
     }
     return Optional.empty();

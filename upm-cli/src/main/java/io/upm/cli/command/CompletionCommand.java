@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code upm completion}; {@code generate-completion} is its former name. */
+/** {@code upm completion}, with the alias {@code generate-completion}. */
 @Command(
     name = "completion",
     aliases = "generate-completion",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExample:%n",
     footer = {"  source <(upm completion bash)", "  source <(upm completion zsh)"})
 public final class CompletionCommand implements Callable<Integer> {
-  /** A shell that there is a script for. */
+  /** The supported shells. */
   enum Shell {
     BASH,
     ZSH
@@ -44,7 +44,7 @@ public final class CompletionCommand implements Callable<Integer> {
     CommandLine root = spec.root().commandLine();
     PrintWriter out = spec.commandLine().getOut();
     if (shell == Shell.ZSH) {
-      // zsh runs bash's completions once it is told to.
+      // zsh can run bash completions after bashcompinit.
       out.println("autoload -U +X compinit && compinit");
       out.println("autoload -U +X bashcompinit && bashcompinit");
     }

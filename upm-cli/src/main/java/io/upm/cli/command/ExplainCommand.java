@@ -27,16 +27,17 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "explain",
     description = {
-      "Lists an engine's modes, actions and parameters, or describes one of them. Needs no"
-          + " cluster. -o json and -o yaml have all versions. With -f it is upm plan."
+      "Lists an engine's modes, actions and parameters, or describes one of them."
+          + " Needs no cluster. -o json and -o yaml include all versions. With -f, it"
+          + " is the same as upm plan."
     },
     mixinStandardHelpOptions = true,
     exitCodeOnInvalidInput = ExitCodes.TROUBLE,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:wrong usage, or the engine has no such version",
-      "3:there is no such engine, parameter, action or mode",
+      "1:invalid usage, or the engine version is not supported",
+      "3:the engine, parameter, action or mode was not found",
       ExitCodes.REFUSED
     },
     footerHeading = "%nExample:%n",
@@ -64,7 +65,7 @@ public final class ExplainCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "VERSION",
       description =
-          "Version or series of the engine, as in spec.version. Default: the newest series.")
+          "Engine version or release series, as in spec.version. Default: the newest" + " series.")
   private @Nullable String version;
 
   @Parameters(
@@ -109,7 +110,7 @@ public final class ExplainCommand implements Callable<Integer> {
     out.flush();
   }
 
-  /** No version begins with a letter. */
+  /** A version starts with a digit or is the name of a release series. Anything else is a topic. */
   private static boolean isName(EngineManual manual, String text) {
     return manual.seriesOf(text).isEmpty() && !text.matches("\\d.*");
   }
@@ -125,7 +126,7 @@ public final class ExplainCommand implements Callable<Integer> {
           Optional<String> instead = here.insteadOfParameter(topic, release);
           return new CliException(
               ExitCodes.NOT_FOUND,
-              "there is no parameter, action or mode \"%s\" in version %s%s"
+              "no parameter, action or mode is named \"%s\" in version %s%s"
                   .formatted(
                       topic,
                       version,
@@ -133,16 +134,17 @@ public final class ExplainCommand implements Callable<Integer> {
                           .map(": "::concat)
                           .orElse(
                               near.isEmpty()
-                                  ? "; all that there are: leave NAME out"
-                                  : "; there is " + String.join(", ", near))));
+                                  ? ". To list them all, omit NAME"
+                                  : ". Did you mean " + String.join(", ", near) + "?")));
         });
   }
 
   private CliException missing(String engine) {
     return new CliException(
         ExitCodes.NOT_FOUND,
-        ("there is no plugin for \"%s\" in %s: name the folder that holds the runtime's plugins with"
-                + " --plugins. What a manifest would change: upm plan -f FILE")
+        ("no plugin for \"%s\" was found in %s. Set --plugins to the directory with"
+                + " the runtime's plugins. To see what a manifest would change, run: upm plan"
+                + " -f FILE")
             .formatted(engine, planning.plugins()));
   }
 }

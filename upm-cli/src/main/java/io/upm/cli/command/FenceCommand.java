@@ -9,14 +9,15 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "fence",
     description = {
-      "Takes a unit out of service: it is read-only, gets no clients, doesn't replicate and"
-          + " never takes over, until it is unfenced. Refused for the unit that takes the writes."
+      "Takes a unit out of service until it is unfenced: it is read-only, gets no"
+          + " clients, doesn't replicate and is never promoted. The primary can't be"
+          + " fenced."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:it takes the writes, its topology knows no fencing, or the time is over",
+      "1:the unit is the primary, its topology doesn't support fencing, or the" + " wait timed out",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExample:%n",
     footer = {"  upm get --all-namespaces", "  upm get units demo-0 -o yaml", "  upm get sets -w"})
 public final class GetCommand implements Callable<Integer> {
-  /** How the list is written. */
+  /** The output formats. */
   enum Format {
     TEXT,
     WIDE,
@@ -57,7 +57,7 @@ public final class GetCommand implements Callable<Integer> {
     NAME
   }
 
-  /** A watch that the server ended is begun again. */
+  /** A watch event. {@code WATCH_CLOSED} makes the command start a new watch. */
   private record Change(@Nullable GenericKubernetesResource object, boolean deleted) {
     static final Change LOST = new Change(null, false);
   }
@@ -77,18 +77,21 @@ public final class GetCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // it has a default
   private String what;
 
-  @Parameters(index = "1..*", paramLabel = "NAME", description = "Only objects with these names.")
+  @Parameters(
+      index = "1..*",
+      paramLabel = "NAME",
+      description = "Lists only the objects with these names.")
   private List<String> names = List.of();
 
   @Option(
       names = {"-A", "--all-namespaces"},
-      description = "In all namespaces.")
+      description = "Lists objects in all namespaces.")
   private boolean everywhere;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
-      description = "text (default), wide (nothing shortened), json, yaml or name.")
+      description = "text (default), wide (nothing truncated), json, yaml or name.")
   private Format output = Format.TEXT;
 
   @Option(
@@ -99,7 +102,8 @@ public final class GetCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (watch && (output == Format.JSON || output == Format.YAML)) {
-      throw new CliException(ExitCodes.USAGE, "--watch goes with text, wide and name");
+      throw new CliException(
+          ExitCodes.USAGE, "--watch works only with the output formats text, wide and name");
     }
     try (KubernetesClient client = connection.open()) {
       Optional<String> namespace =
@@ -145,8 +149,10 @@ public final class GetCommand implements Callable<Integer> {
     err.println(
         namespace
             .map(one ->
-                "nothing found in namespace \"%s\"; --all-namespaces looks in all".formatted(one))
-            .orElse("nothing found"));
+                ("No objects found in namespace \"%s\". To search all namespaces, add"
+                        + " --all-namespaces.")
+                    .formatted(one))
+            .orElse("No objects found."));
     err.flush();
   }
 
@@ -159,7 +165,7 @@ public final class GetCommand implements Callable<Integer> {
     return objects.stream().map(object -> ListRow.of(object, now)).toList();
   }
 
-  /** As kubectl's: a List, so that it can be given to other tools. */
+  /** Wraps the objects in a List as kubectl does, so that other tools can read the output. */
   static Map<String, Object> list(List<GenericKubernetesResource> objects) {
     var list = new LinkedHashMap<String, Object>();
     list.put("apiVersion", "v1");
@@ -188,7 +194,7 @@ public final class GetCommand implements Callable<Integer> {
         ListRow.of(object, Instant.EPOCH));
   }
 
-  /** Until the watch is lost. */
+  /** Prints changes until the watch closes. */
   private void tell(BlockingQueue<Change> changes, Map<String, ListRow> last)
       throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
@@ -214,7 +220,7 @@ public final class GetCommand implements Callable<Integer> {
     return line + (deleted ? "  deleted" : "");
   }
 
-  /** Puts what the server tells in a queue. */
+  /** Puts watch events into a queue. */
   private record Queue(BlockingQueue<Change> changes)
       implements Watcher<GenericKubernetesResource> {
     @Override

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What {@code upm fence} and {@code upm unfence} have in common. */
+/** The shared implementation of {@code upm fence} and {@code upm unfence}. */
 final class Isolation {
   @Spec(Spec.Target.MIXEE)
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -40,13 +40,15 @@ final class Isolation {
       PrintWriter out = spec.commandLine().getOut();
       out.println(
           isolated
-              ? "%s is to take no writes, serve no clients and not be chosen, until: upm unfence %s -n %s"
+              ? ("Fencing %s: it will accept no writes, serve no clients and not be"
+                      + " promoted. To undo this, run: upm unfence %s -n %s")
                   .formatted(unit, unit, topology.object().getMetadata().getNamespace())
               : "%s is no longer fenced".formatted(unit));
       TopologyText.paused(topology.object())
           .ifPresent(paused ->
               out.println(
-                  "%s is paused: nothing is done before that ends".formatted(topology.about())));
+                  "%s is paused, so the change takes effect only after the pause ends"
+                      .formatted(topology.about())));
       out.flush();
       if (!waiting.waits() || TopologyText.paused(topology.object()).isPresent()) {
         return ExitCodes.OK;
@@ -70,7 +72,8 @@ final class Isolation {
       }
       var topology = look.found().topology().getMetadata();
       err.printf(
-          "upm: not done within %s; the change stays in the spec. See: upm topology %s -n %s%n",
+          "upm: timed out after %s. The change remains in the spec. To check it, run:"
+              + " upm topology %s -n %s%n",
           Spans.of(waiting.timeout()), topology.getName(), topology.getNamespace());
       err.flush();
       return ExitCodes.TROUBLE;

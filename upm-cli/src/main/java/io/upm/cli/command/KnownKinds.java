@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Refuses a manifest whose kind the cluster doesn't serve, and suggests the nearest one. */
+/** Rejects a manifest whose kind the cluster doesn't serve, and suggests the most similar kind. */
 final class KnownKinds {
   private KnownKinds() {}
 
@@ -35,7 +35,7 @@ final class KnownKinds {
   }
 
   /**
-   * The message for an unknown kind. Pure.
+   * Builds the message for an unknown kind.
    *
    * @param known the apiVersion of each kind that can be suggested
    */
@@ -50,7 +50,7 @@ final class KnownKinds {
             nearest
                 .map(one ->
                     "Did you mean kind %s with apiVersion %s?".formatted(one, known.get(one)))
-                .orElse("To list its kinds: kubectl api-resources"));
+                .orElse("To list its kinds, run: kubectl api-resources"));
   }
 
   private static Map<String, String> served(KubernetesClient client, String apiVersion) {

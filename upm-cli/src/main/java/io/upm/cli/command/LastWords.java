@@ -15,22 +15,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What engines said before they ended. The agent knows their exit code only: their output goes past
- * it into the container's log, from where this tool reads it.
+ * Adds the last log lines of a crashed engine to the status. The agent only knows the exit code,
+ * because the engine writes directly to the container's log.
  */
 public final class LastWords {
   private static final String CRASHED = "Crashed";
   private static final int LINES = 200;
   private static final int LONGEST = 300;
 
-  /** How many of the last lines are searched for errors; older ones are about something else. */
+  /**
+   * Only this many of the last lines are searched for errors. Older lines are unrelated to the
+   * crash.
+   */
   private static final int ENDING = 8;
 
-  /** From the severity on: without time and process id, a repeated error is quoted once. */
+  /**
+   * Matches from the severity on. Without timestamp and process id, a repeated error is quoted only
+   * once.
+   */
   private static final Pattern ERROR =
       Pattern.compile("(\\b(FATAL|PANIC)\\b|\\[ERROR]|\\b\\w+(Exception|Error): ).*");
 
-  /** An engine on a JVM ends with a stack trace, whose frames don't say what is wrong. */
+  /** Matches the frames of a JVM stack trace, which don't explain the failure. */
   private static final Pattern STACK_FRAME = Pattern.compile("at \\S+\\(.*|\\.\\.\\. \\d+ .*");
 
   private final KubernetesClient client;
@@ -39,7 +45,7 @@ public final class LastWords {
     this.client = client;
   }
 
-  /** The same status, with them in what is said of engines that ended. */
+  /** Returns the status with a log excerpt in the message of each crashed engine. */
   public StatusView in(StatusView view, List<Unit> units) {
     if (view.concerns().stream().noneMatch(LastWords::isEnd)) {
       return view;
@@ -59,11 +65,14 @@ public final class LastWords {
         .filter(unit -> Trouble.Subject.of(unit).about().equals(concern.about()))
         .findFirst()
         .flatMap(this::of)
-        .map(words -> concern.withMessage("%s; it said: %s".formatted(concern.message(), words)))
+        .map(words -> concern.withMessage("%s. Engine log: %s".formatted(concern.message(), words)))
         .orElse(concern);
   }
 
-  /** Of one unit's engine; empty when it said nothing, or who asks may read no logs. */
+  /**
+   * Reads one unit's excerpt. It is empty if the engine logged nothing or the user may not read
+   * logs.
+   */
   private Optional<String> of(Unit unit) {
     String container = EngineContainer.of(unit).map(EngineContainer::type).orElse("");
     try {
@@ -81,8 +90,8 @@ public final class LastWords {
   }
 
   /**
-   * The errors among the engine's last lines, as a server usually logs its shutdown after the
-   * cause; without any, its last line that isn't blank. Pure.
+   * Returns the errors among the engine's last lines, because a server usually logs its shutdown
+   * after the cause. Without errors, it returns the last line that isn't blank.
    */
   public static Optional<String> last(String log) {
     List<String> lines =

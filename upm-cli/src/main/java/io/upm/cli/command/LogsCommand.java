@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:the unit has no Pod, or no earlier log",
+      "1:the unit has no Pod, or no previous log",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -79,34 +79,35 @@ public final class LogsCommand implements Callable<Integer> {
   @Option(
       names = "--tail",
       paramLabel = "LINES",
-      description = "Only the last lines, counted before --of selects. Default: all.")
+      description =
+          "Shows only this many last lines, counted before --of filters them. Default: all.")
   private @Nullable Integer tail;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       converter = TimeSpan.class,
-      description = "Only newer lines, such as 90s, 5m or 1h.")
+      description = "Shows only lines newer than this, such as 90s, 5m or 1h.")
   private @Nullable Duration since;
 
   @Option(
       names = {"-p", "--previous"},
-      description = "The log of the container before its last restart.")
+      description = "Shows the log from before the container's last restart.")
   private boolean previous;
 
   @Override
   public Integer call() {
     if (follow && previous) {
-      throw new CliException(ExitCodes.USAGE, "--follow and --previous exclude each other");
+      throw new CliException(ExitCodes.USAGE, "--follow and --previous can't be used together");
     }
     if (!whom.matches("[a-z][a-z0-9_-]*")) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--of: '%s' is neither engine, agent, all nor a log file's name".formatted(whom));
+          "--of: '%s' is not engine, agent, all or the name of a log file".formatted(whom));
     }
     if (tail != null && tail < 0) {
       throw new CliException(
-          ExitCodes.USAGE, "--tail: %d is no number of lines: 0 or more".formatted(tail));
+          ExitCodes.USAGE, "--tail: must be 0 or more, but is %d".formatted(tail));
     }
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
@@ -125,7 +126,8 @@ public final class LogsCommand implements Callable<Integer> {
 
   private CliException noPod() {
     return new CliException(
-        ExitCodes.TROUBLE, "%s has no Pod; why: upm status unit/%s".formatted(name, name));
+        ExitCodes.TROUBLE,
+        "%s has no Pod. To see why, run: upm status unit/%s".formatted(name, name));
   }
 
   private void requireStarted(Pod pod, String container) {
@@ -141,13 +143,14 @@ public final class LogsCommand implements Callable<Integer> {
     if (waiting && !previous) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "the container \"%s\" of %s hasn't started yet; why: kubectl -n %s describe pod %s"
+          ("container \"%s\" of %s hasn't started yet. To see why, run: kubectl -n %s"
+                  + " describe pod %s")
               .formatted(container, name, pod.getMetadata().getNamespace(), name));
     }
     if (previous && status.map(one -> one.getRestartCount() == 0).orElse(true)) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "the container \"%s\" of %s was never restarted: there is no earlier log"
+          "container \"%s\" of %s was never restarted, so it has no previous log"
               .formatted(container, name));
     }
   }
@@ -165,12 +168,14 @@ public final class LogsCommand implements Callable<Integer> {
       } else {
         try (Reader lines = shown.getLogReader()) {
           if (copy(lines) == 0 && !whom.equals(LogLine.ALL)) {
-            spec.commandLine().getErr().println("upm: no line of '%s' is there".formatted(whom));
+            spec.commandLine()
+                .getErr()
+                .println("upm: the log has no lines from '%s'".formatted(whom));
           }
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the log ended early", e);
+      throw new UncheckedIOException("the log stream ended unexpectedly", e);
     }
   }
 

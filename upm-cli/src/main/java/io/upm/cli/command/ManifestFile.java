@@ -23,8 +23,8 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Reads the manifests of one file. As with kubectl, the syntax is YAML 1.1 or JSON, and values keep
- * their types: an unquoted 17.10 reaches the API server as a number. Pure.
+ * Parses the manifests of one file. As with kubectl, the syntax is YAML 1.1 or JSON, and values
+ * keep their types: an unquoted 17.10 reaches the API server as a number.
  */
 final class ManifestFile {
   private static final JsonMapper JSON =
@@ -47,9 +47,9 @@ final class ManifestFile {
   }
 
   /**
-   * Reads all objects; a {@code List} counts as its items.
+   * Parses all objects; a {@code List} counts as its items.
    *
-   * @throws CliException with the file, the position and the cause of a mistake
+   * @throws CliException with the file, the position and the cause of an error
    */
   static List<Manifest> read(String file, String text) {
     var manifests = new ManifestFile(file, text);
@@ -116,7 +116,10 @@ final class ManifestFile {
     }
   }
 
-  /** Finds what copying from a web page or a chat leaves behind; most of it is invisible. */
+  /**
+   * Finds characters that copying from a web page or a chat leaves behind. Most of them are
+   * invisible.
+   */
   private Optional<CliException> pastedCharacter(int firstLine, int lastLine) {
     List<String> lines = text.lines().toList();
     for (int number = Math.max(0, firstLine);
@@ -131,7 +134,7 @@ final class ManifestFile {
             mistake(position(number, 0), "a Markdown fence (```) is not YAML; remove this line"));
       } else if (tab >= 0) {
         return Optional.of(
-            mistake(position(number, tab), "YAML allows no tab for indentation; use spaces"));
+            mistake(position(number, tab), "YAML doesn't allow tabs for indentation; use spaces"));
       } else if (space >= 0) {
         return Optional.of(
             mistake(

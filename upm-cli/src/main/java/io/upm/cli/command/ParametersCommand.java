@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:the engine has no such version",
+      "1:the engine version is not supported",
       ExitCodes.WRONG_USE,
-      "3:there is no plugin for that type"
+      "3:no plugin was found for that type"
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm parameters my-engine", "  upm parameters my-engine 1.2 | grep connections"})
@@ -51,14 +51,14 @@ public final class ParametersCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "VERSION",
       description =
-          "Version or series of the engine, as in spec.version. Default: the newest series.")
+          "Engine version or release series, as in spec.version. Default: the newest" + " series.")
   private @Nullable String version;
 
   @Option(
       names = "--plugins",
       paramLabel = "DIRECTORY",
       defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
-      description = "Folder with the runtime's plugins, as for upm plan.")
+      description = "Directory with the runtime's plugins, as for upm plan.")
   @SuppressWarnings("NullAway.Init") // it has a default
   private Path plugins;
 
@@ -72,9 +72,9 @@ public final class ParametersCommand implements Callable<Integer> {
               .orElseThrow(() ->
                   new CliException(
                       ExitCodes.NOT_FOUND,
-                      "there is no plugin for \"%s\" in %s: name the folder that holds the runtime's"
+                      "no plugin for \"%s\" was found in %s. Set --plugins to the directory with the"
                               .formatted(type, plugins)
-                          + " plugins with --plugins"));
+                          + " runtime's plugins."));
       PrintWriter out = spec.commandLine().getOut();
       lines(EngineManual.of(engine), version).forEach(out::println);
       out.flush();

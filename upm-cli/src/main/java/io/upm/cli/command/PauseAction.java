@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What {@code upm pause} and {@code upm resume} have in common. */
+/** The shared implementation of {@code upm pause} and {@code upm resume}. */
 final class PauseAction {
   @Spec(Spec.Target.MIXEE)
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -37,7 +37,7 @@ final class PauseAction {
       PrintWriter out = spec.commandLine().getOut();
       out.println(
           pause
-              ? "UnitSet %s is paused: changes of its spec wait until: upm resume %s"
+              ? "UnitSet %s is paused. Spec changes are not applied until you run: upm resume %s"
                   .formatted(name, name)
               : "UnitSet %s is no longer paused".formatted(name));
       out.flush();

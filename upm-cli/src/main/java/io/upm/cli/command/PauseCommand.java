@@ -9,8 +9,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "pause",
     description = {
-      "Stops all changes to a UnitSet. Its databases serve, Pods that end are replaced, and"
-          + " status is updated."
+      "Pauses all changes to a UnitSet. Its databases keep running, terminated"
+          + " Pods are still replaced, and status is still updated."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,

@@ -10,16 +10,16 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "plan",
     description = {
-      "Shows what applying manifests would do, without doing it: changed fields, Pods that would"
-          + " be created, replaced, resized or removed and in which order, and changed lines of"
-          + " the configuration. The API server checks the manifests in a dry run."
+      "Previews the effect of applying manifests: changed fields, Pods that would"
+          + " be created, replaced, resized or removed and in which order, and changed"
+          + " configuration lines. The API server checks the manifests in a dry run."
     },
     mixinStandardHelpOptions = true,
     exitCodeOnInvalidInput = ExitCodes.TROUBLE,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:nothing would change",
-      "1:wrong usage, or the manifests are refused or can't be carried out",
+      "1:invalid usage, or the manifests are rejected or can't be applied",
       "2:something would change",
       ExitCodes.REFUSED
     },

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects what a plan's manifests would store, as far as its other manifests depend on it. */
+/** Collects the objects of a plan that its other manifests can depend on. */
 final class PlannedObjects {
   private final List<HasMetadata> references = new ArrayList<>();
   private final Set<String> namespaces = new HashSet<>();

@@ -43,9 +43,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What {@code upm plan -f} does, and {@code upm explain -f}. */
+/** The shared implementation of {@code upm plan -f} and {@code upm explain -f}. */
 public final class Planning {
-  /** How the plan is written. */
+  /** The output formats. */
   public enum Format {
     TEXT,
     JSON,
@@ -71,7 +71,8 @@ public final class Planning {
       paramLabel = "DIRECTORY",
       defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + PLUGINS + "}",
       description =
-          "Folder with the runtime's plugins. Default: the variable UPM_PLUGIN_DIRECTORY, else "
+          "Directory with the runtime's plugins. Default: the variable"
+              + " UPM_PLUGIN_DIRECTORY, or else "
               + PLUGINS
               + ".")
   @SuppressWarnings("NullAway.Init") // it has a default
@@ -83,7 +84,6 @@ public final class Planning {
       description = "text (default), json or yaml.")
   private Format output = Format.TEXT;
 
-  /** Whether there is something to plan. */
   boolean isWanted() {
     return !files.isEmpty();
   }
@@ -135,7 +135,7 @@ public final class Planning {
       }
     }
     if (manifests.isEmpty()) {
-      throw new CliException(ExitCodes.TROUBLE, "there is no manifest in " + files);
+      throw new CliException(ExitCodes.TROUBLE, "no manifest was found in " + files);
     }
     return manifests;
   }
@@ -206,9 +206,9 @@ public final class Planning {
     if (directory.find(wanted.getSpec().type()).isEmpty()) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "there is no plugin for \"%s\" in %s: name the folder that holds the runtime's plugins with"
+          "no plugin for \"%s\" was found in %s. Set --plugins to the directory with the"
                   .formatted(wanted.getSpec().type(), plugins)
-              + " --plugins");
+              + " runtime's plugins.");
     }
     PlanWorld world = reader.read(wanted);
     tellOtherPlugin(world);
@@ -225,7 +225,7 @@ public final class Planning {
         forecast.files());
   }
 
-  /** The API server can't try an object in a namespace that doesn't exist yet. */
+  /** The API server can't dry-run an object in a namespace that doesn't exist yet. */
   private static ObjectPlan unchecked(HasMetadata manifest) {
     String namespace = manifest.getMetadata().getNamespace();
     return new ObjectPlan(
@@ -253,7 +253,7 @@ public final class Planning {
         List.of());
   }
 
-  /** The plan is worth as much as the plugin that it asks is the runtime's. */
+  /** The plan is only accurate if the tool uses the same plugin version as the runtime. */
   private void tellOtherPlugin(PlanWorld world) {
     PrintWriter err = spec.commandLine().getErr();
     world
@@ -268,8 +268,8 @@ public final class Planning {
                 .findFirst()
                 .ifPresent(there ->
                     err.printf(
-                        "upm: the units have plugin %s, this tool has %s: the configuration"
-                            + " may differ%n",
+                        "upm: the units use plugin %s, but this tool uses %s, so the actual"
+                            + " configuration may differ%n",
                         there, here)));
     err.flush();
   }

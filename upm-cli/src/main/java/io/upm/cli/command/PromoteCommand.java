@@ -11,15 +11,16 @@ import picocli.CommandLine.Option;
 @Command(
     name = "promote",
     description = {
-      "Promotes a unit while the one that takes the writes is away, if UPM doesn't do it by"
-          + " itself: because it can't prove that the unit has every write, or that the other one"
-          + " has stopped. The order is valid once, for the present epoch of the topology."
+      "Promotes a unit while the primary is unavailable. Use it when UPM doesn't"
+          + " fail over automatically, because it can't prove that the unit has all"
+          + " writes or that the old primary has stopped. The request is used once, and"
+          + " only in the topology's current epoch."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:not done within --timeout, abandoned, or paused",
+      "1:not finished within --timeout, abandoned, or the topology is paused",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED

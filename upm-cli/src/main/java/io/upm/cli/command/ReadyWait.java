@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Waits until all is as it should be, and tells each change on the way. */
+/** Waits until a UnitSet or topology is ready, and prints progress. */
 final class ReadyWait {
   private final KubernetesClient client;
   private final ClusterReader reader;
@@ -27,10 +27,10 @@ final class ReadyWait {
   }
 
   /**
-   * Waits until it is well, or the time has passed.
+   * Waits until the object is ready or the timeout expires.
    *
-   * @return what was seen last: the very look that found it well, so that what stirs a moment later
-   *     doesn't count
+   * @return the snapshot that ended the wait, so that a change a moment later doesn't affect the
+   *     result
    */
   Snapshot await(String namespace, String name, Duration limit) throws InterruptedException {
     try (var changes = new ChangeSignal(client, namespace)) {
@@ -56,7 +56,7 @@ final class ReadyWait {
 
   private static String tell(Snapshot snapshot, String name) {
     if (!snapshot.found()) {
-      return name + " isn't there yet";
+      return name + " doesn't exist yet";
     }
     StatusView view = StatusAssembly.assemble(snapshot);
     String units = view.units().stream().map(ReadyWait::tell).collect(Collectors.joining(", "));
@@ -73,7 +73,7 @@ final class ReadyWait {
 
   private static String tell(Concern concern) {
     return concern.condition().equals(Concern.WAITING)
-        ? "%s waits until %s".formatted(concern.about(), concern.reason())
+        ? "%s is waiting until %s".formatted(concern.about(), concern.reason())
         : "%s: %s".formatted(concern.about(), concern.message());
   }
 

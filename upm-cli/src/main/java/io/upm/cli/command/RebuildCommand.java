@@ -28,15 +28,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rebuild",
     description = {
-      "Copies the data of another unit of the set to one that can no longer replicate. Its"
-          + " database is stopped meanwhile, and started again in any case. The former data stay"
-          + " on its volume."
+      "Re-clones a unit that can no longer replicate, by copying the data of"
+          + " another unit of the set. Its database is stopped during the copy, and is"
+          + " started again even if the copy fails. The old data is kept on its volume."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:it failed, would do harm, or wasn't done within --timeout",
+      "1:it failed, would be unsafe, or was not finished within --timeout",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -59,7 +59,7 @@ public final class RebuildCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "UNIT",
       defaultValue = "",
-      description = "Unit to copy from. Default: one that serves and takes no writes.")
+      description = "Unit to copy from. Default: a ready replica, or else the primary.")
   private String from = "";
 
   @Override
@@ -76,7 +76,7 @@ public final class RebuildCommand implements Callable<Integer> {
       GrpcCall call = create(client, Rebuild.call(finder.progress(topology), engine, unit, from));
       PrintWriter out = spec.commandLine().getOut();
       out.printf(
-          "%s gets the data of %s: GrpcCall %s%n",
+          "rebuilding %s from %s with GrpcCall %s%n",
           unit,
           call.getSpec().parameterTree().path("donor").asText(),
           call.getMetadata().getName());
@@ -88,7 +88,8 @@ public final class RebuildCommand implements Callable<Integer> {
   }
 
   /**
-   * Not every plugin has such an action; the runtime refuses the call then, in words of its own.
+   * Not every plugin has a clone action. The runtime's rejection is translated into a message about
+   * rebuilding.
    */
   private static GrpcCall create(KubernetesClient client, GrpcCall call) {
     try {
@@ -112,7 +113,8 @@ public final class RebuildCommand implements Callable<Integer> {
                           client.resource(call).require(), finder.again(topology).object()));
       if (!look.done()) {
         err.printf(
-            "upm: not done within %s; it goes on by itself: kubectl get grpccall %s%n",
+            "upm: timed out after %s. The rebuild continues; to check it, run: kubectl"
+                + " get grpccall %s%n",
             Spans.of(waiting.timeout()), call.getMetadata().getName());
         err.flush();
       }

@@ -26,14 +26,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restart",
     description = {
-      "Replaces the Pods of a UnitSet one after the other, the one that takes the writes last,"
-          + " according to updateStrategy; or the Pod of one unit. Volumes stay."
+      "Does a rolling restart of a UnitSet according to its updateStrategy, with"
+          + " the primary last, or restarts one unit. Pods are replaced, and volumes"
+          + " are kept."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:not done within --timeout, or it would do harm; nothing was begun then",
+      "1:not finished within --timeout, or not started because it would be unsafe",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -101,7 +102,7 @@ public final class RestartCommand implements Callable<Integer> {
     }
   }
 
-  /** Only the very Pod that was seen. */
+  /** The resource version ensures that only the observed Pod is deleted. */
   private static void delete(KubernetesClient client, Pod pod) {
     client.resource(pod).lockResourceVersion().delete();
   }
@@ -109,7 +110,7 @@ public final class RestartCommand implements Callable<Integer> {
   private int late(Target target) {
     PrintWriter err = spec.commandLine().getErr();
     err.printf(
-        "upm: not done within %s; it goes on by itself. What it waits for: upm status %s%n",
+        "upm: timed out after %s. The restart continues; to check it, run: upm" + " status %s%n",
         Spans.of(waiting.timeout()),
         target.set().map(set -> set.getMetadata().getName()).orElse(target.name()));
     err.flush();

@@ -31,8 +31,8 @@ public final class StartCommand implements Callable<Integer> {
   @Option(
       names = "--accept-data-loss",
       description = {
-        "Begins without the data of a lost volume. Valid once, for the units that wait for it"
-            + " now."
+        "Starts without the data of a lost volume. Applies once, to the units that"
+            + " are waiting for their data now."
       })
   private boolean lossy;
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What {@code upm stop} and {@code upm start} have in common. */
+/** The shared implementation of {@code upm stop} and {@code upm start}. */
 final class StartupAction {
   @Spec(Spec.Target.MIXEE)
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -34,7 +34,7 @@ final class StartupAction {
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
-  /** Stops replicas first and one after the other; starts the one that took writes first. */
+  /** Stops units one at a time with the primary last, or starts them with the primary first. */
   int set(boolean running) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
@@ -48,7 +48,7 @@ final class StartupAction {
           "%s %s: %s%n",
           running ? "starting" : "stopping", target.about(), String.join(", ", order));
       out.flush();
-      // All at once when they start: none of them waits for another to be ready.
+      // Units start together, because none of them needs to wait until another is ready.
       List<List<String>> rounds =
           running || !waiting.waits() ? List.of(order) : order.stream().map(List::of).toList();
       for (List<String> round : rounds) {
@@ -60,14 +60,13 @@ final class StartupAction {
     }
   }
 
-  /** Starts the units that wait on an empty volume for what they had. */
+  /** Starts the units that have an empty volume and are waiting for their lost data. */
   int startWithoutData() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       SortedMap<String, String> lost = Startup.withoutData(target);
       PrintWriter out = spec.commandLine().getOut();
-      out.printf(
-          "beginning without the data that were lost: %s%n", String.join(", ", lost.keySet()));
+      out.printf("starting without the lost data: %s%n", String.join(", ", lost.keySet()));
       out.flush();
       lost.forEach(new Patches(client, target.namespace())::giveUp);
       return change(client, target, List.copyOf(lost.keySet()), true)
@@ -92,7 +91,8 @@ final class StartupAction {
               .until(waiting.timeout(), () -> Startup.look(reader.again(target), units, running));
       if (!look.done()) {
         err.printf(
-            "upm: not done within %s (%s); it goes on by itself: upm status %s%n",
+            "upm: timed out after %s (%s). The operation continues; to check it, run:"
+                + " upm status %s%n",
             Spans.of(waiting.timeout()), look.told(), target.name());
         err.flush();
       }

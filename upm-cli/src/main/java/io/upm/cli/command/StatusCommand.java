@@ -38,16 +38,16 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      "0:all is as it should be",
-      "1:something is not",
+      "0:no problems were found",
+      "1:there is a problem",
       ExitCodes.WRONG_USE,
-      "3:there is no such UnitSet or topology",
+      "3:the UnitSet or topology was not found",
       ExitCodes.REFUSED
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm status demo", "  upm status demo --namespace shop --wait 5m"})
 public final class StatusCommand implements Callable<Integer> {
-  /** How the status is written. */
+  /** The output formats. */
   enum Format {
     TEXT,
     WIDE,
@@ -70,7 +70,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
-      description = "text (default), wide (nothing shortened), json or yaml.")
+      description = "text (default), wide (nothing truncated), json or yaml.")
   private Format output = Format.TEXT;
 
   @Option(
@@ -78,7 +78,7 @@ public final class StatusCommand implements Callable<Integer> {
       paramLabel = "TIME",
       converter = TimeSpan.class,
       description =
-          "Waits until it is Ready, at most this long (such as 90s or 5m), and shows progress.")
+          "Waits up to this long (such as 90s or 5m) until it is Ready, and shows progress.")
   private @Nullable Duration patience;
 
   @Override
@@ -129,12 +129,12 @@ public final class StatusCommand implements Callable<Integer> {
     out.flush();
   }
 
-  /** For people, too: one field a line. */
+  /** Formats JSON with one field per line, so that people can read it too. */
   public static String json(Object view) {
     try {
       return JSON.readTree(Serialization.asJson(view)).toPrettyString() + "\n";
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a status can always be written", e);
+      throw new IllegalStateException("the status can't be serialized", e);
     }
   }
 }

@@ -9,8 +9,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "stop",
     description = {
-      "Stops the engine of a unit, or of all units of a UnitSet one after the other, the one"
-          + " that takes the writes last. Pods, agents and volumes stay."
+      "Stops the engine of a unit, or of all units of a UnitSet one at a time,"
+          + " with the primary last. Pods, agents and volumes are kept."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,

@@ -10,14 +10,15 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "switchover",
     description = {
-      "Moves the writes to another unit, which is preferred from then on. Nothing is lost: the"
-          + " present one is closed first, and opened again if the other one isn't ready in time."
+      "Makes another unit the primary, and the preferred primary from then on. No"
+          + " data is lost: the current primary is made read-only first, and writable"
+          + " again if the other unit isn't ready in time."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:not done within --timeout, abandoned, or paused",
+      "1:not finished within --timeout, abandoned, or the topology is paused",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED

@@ -27,9 +27,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What {@code upm switchover} and {@code upm promote} have in common. */
+/** The shared implementation of {@code upm switchover} and {@code upm promote}. */
 final class TakeOver {
-  /** Reckons what is to be changed. */
+  /** Builds the spec change for the command. */
   interface Wish {
     TopologyEdit edit(GenericKubernetesResource topology, String to);
   }
@@ -49,7 +49,7 @@ final class TakeOver {
       names = "--to",
       paramLabel = "UNIT",
       required = true,
-      description = "Unit to take the writes.")
+      description = "Unit that becomes the primary.")
   @SuppressWarnings("NullAway.Init") // required
   private String to;
 
@@ -59,13 +59,13 @@ final class TakeOver {
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.named(name);
       if (finder.progress(topology).isReadySource(to)) {
-        tell("%s takes the writes already".formatted(to));
+        tell("%s is already the primary".formatted(to));
         return ExitCodes.OK;
       }
       refuseWhilePaused(topology);
       long epoch = epoch(topology.object());
       finder.change(topology, wish.edit(topology.object(), to));
-      tell("%s: %s is to take the writes".formatted(topology.about(), to));
+      tell("%s: making %s the primary".formatted(topology.about(), to));
       if (!waiting.waits()) {
         return ExitCodes.OK;
       }
@@ -79,7 +79,7 @@ final class TakeOver {
     }
   }
 
-  /** It has ended, too, when it was abandoned since. */
+  /** Checks progress, and fails if the operation has been abandoned since it was requested. */
   private Patience.Look<TopologyProgress> look(TopologyFinder finder, Found now, long before) {
     Patience.Look<TopologyProgress> look = finder.progress(now).ofTakeOver(to);
     if (look.done()) {
@@ -107,7 +107,7 @@ final class TakeOver {
     if (paused.isPresent()) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "%s is paused, so nothing would happen (%s)"
+          "%s is paused, so the request would have no effect (%s)"
               .formatted(topology.about(), paused.get().getMessage()));
     }
   }
@@ -121,7 +121,8 @@ final class TakeOver {
   private int late() {
     PrintWriter err = spec.commandLine().getErr();
     err.printf(
-        "upm: not done within %s; it goes on by itself. What it waits for: upm topology %s%n",
+        "upm: timed out after %s. The operation continues; to check it, run: upm"
+            + " topology %s%n",
         Spans.of(waiting.timeout()), name);
     err.flush();
     return ExitCodes.TROUBLE;

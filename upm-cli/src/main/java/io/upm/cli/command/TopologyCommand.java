@@ -19,14 +19,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "topology",
     description = {
-      "Shows the roles in a replicated database and since when, what is under way or awaited,"
-          + " what you can do, and the last failovers, switchovers and promotions."
+      "Shows the roles in a replicated database, any operation in progress, what"
+          + " UPM is waiting for and what you can do, and the latest failovers,"
+          + " switchovers and promotions."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:it isn't Ready",
+      "1:the topology is not Ready",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED

@@ -8,12 +8,12 @@ import picocli.CommandLine.Mixin;
 /** {@code upm unfence}. */
 @Command(
     name = "unfence",
-    description = {"Puts a fenced unit back into service: it catches up, and serves."},
+    description = {"Puts a fenced unit back into service: it catches up and serves clients again."},
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:its topology knows no fencing, or the time is over",
+      "1:its topology doesn't support fencing, or the wait timed out",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code upm version}, and the version that {@code upm --version} says. */
+/** {@code upm version}, which also provides the version for {@code upm --version}. */
 @Command(
     name = "version",
     description = {"Shows the versions of this tool, the runtime and the cluster."},
@@ -39,7 +39,9 @@ public final class VersionCommand implements Callable<Integer>, IVersionProvider
 
   @Mixin private final Connection connection = new Connection();
 
-  @Option(names = "--client", description = "Only the version of this tool; needs no cluster.")
+  @Option(
+      names = "--client",
+      description = "Shows only the version of this tool. Needs no cluster.")
   private boolean client;
 
   @Override
@@ -62,7 +64,7 @@ public final class VersionCommand implements Callable<Integer>, IVersionProvider
     return ExitCodes.OK;
   }
 
-  /** What the cluster says of itself and of the runtime in it. */
+  /** Returns the versions of the runtime and of Kubernetes. */
   public static List<String> lines(KubernetesClient cluster) {
     var lines = new ArrayList<String>();
     for (Deployment runtime : runtimes(cluster)) {
@@ -102,7 +104,7 @@ public final class VersionCommand implements Callable<Integer>, IVersionProvider
     }
   }
 
-  /** The version that Maven wrote into the jar. */
+  /** Returns the version that Maven wrote into the jar. */
   public static String ofThisTool() {
     var properties = new Properties();
     try (InputStream stream =

@@ -16,7 +16,9 @@ import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One Plugin object: what commands change in it, and how they wait for the runtime. */
+/**
+ * Changes one Plugin object for the plugin commands, and waits for the runtime to apply the change.
+ */
 public final class ClusterInstallation {
   private final String id;
   private final Resource<Plugin> resource;
@@ -27,16 +29,17 @@ public final class ClusterInstallation {
   }
 
   /**
-   * The object.
+   * Reads the Plugin.
    *
-   * @throws CliException when there is none
+   * @throws CliException if it doesn't exist
    */
   Plugin find() {
     Plugin plugin = resource.get();
     if (plugin == null) {
       throw new CliException(
           ExitCodes.NOT_FOUND,
-          "plugin %s is not installed; what is: upm plugin list".formatted(id));
+          "plugin %s is not installed. To list the installed plugins, run: upm plugin list"
+              .formatted(id));
     }
     return plugin;
   }
@@ -46,16 +49,16 @@ public final class ClusterInstallation {
   }
 
   /**
-   * Has another version serve.
+   * Sets the desired version.
    *
-   * @param digest null for whatever the source has under that version
-   * @param source null for the one that it has
+   * @param digest null to accept whatever the source has for that version
+   * @param source null to keep the current source
    */
   Plugin want(String version, @Nullable String digest, @Nullable String source) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode spec = patch.putObject("spec");
     spec.put("version", version);
-    // That of another version must not stay.
+    // Null removes the digest of the previous version.
     spec.put("digest", digest);
     if (source != null) {
       spec.put("source", source);
@@ -73,7 +76,7 @@ public final class ClusterInstallation {
   }
 
   /**
-   * Waits until the wanted version serves or is refused, and tells how it goes.
+   * Waits until the desired version is active or rejected, and prints progress.
    *
    * @return the exit code
    */
@@ -100,7 +103,8 @@ public final class ClusterInstallation {
       return seen != null && PluginLook.at(seen).done() ? ExitCodes.OK : ExitCodes.TROUBLE;
     } catch (KubernetesClientTimeoutException e) {
       progress.printf(
-          "given up after %d s; it goes on: upm plugin list%n", waiting.timeout().toSeconds());
+          "Timed out after %d s. The operation continues; to check it, run: upm" + " plugin list%n",
+          waiting.timeout().toSeconds());
       progress.flush();
       return ExitCodes.TROUBLE;
     }

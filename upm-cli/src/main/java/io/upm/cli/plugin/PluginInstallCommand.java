@@ -18,12 +18,12 @@ import picocli.CommandLine.Parameters;
 /** {@code upm plugin install}. */
 @Command(
     name = "install",
-    description = "Installs a plugin: fetches and checks it, and lets it serve.",
+    description = "Installs a plugin: downloads, verifies and activates it.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:refused, or not done within --timeout",
+      "1:rejected, or not finished within --timeout",
       ExitCodes.WRONG_USE,
       ExitCodes.REFUSED
     },
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 public final class PluginInstallCommand implements Callable<Integer> {
   @Mixin private final PluginSubcommand action = new PluginSubcommand();
 
-  @Parameters(index = "1", paramLabel = "VERSION", description = "Version to serve.")
+  @Parameters(index = "1", paramLabel = "VERSION", description = "Version to install.")
   @SuppressWarnings("NullAway.Init") // required
   private String version;
 
@@ -48,7 +48,7 @@ public final class PluginInstallCommand implements Callable<Integer> {
   @Option(
       names = "--digest",
       paramLabel = "DIGEST",
-      description = "sha256:… of the zip; others are refused.")
+      description = "Expected digest of the zip, as sha256:…. Any other content is rejected.")
   private @Nullable String digest;
 
   @Option(
@@ -61,14 +61,15 @@ public final class PluginInstallCommand implements Callable<Integer> {
   @Option(
       names = "--pull-secret",
       paramLabel = "SECRET",
-      description = "Secret in the runtime's namespace with the source's password.")
+      description = "Secret in the runtime's namespace with the credentials for the source.")
   private @Nullable String pullSecret;
 
   @Option(
       names = "--image",
       paramLabel = "VERSION=IMAGE",
       description =
-          "Image for a version or series of the engine, instead of the plugin's. Can be repeated.")
+          "Image for an engine version or release series, instead of the plugin's"
+              + " default. Can be repeated.")
   private Map<String, String> images = Map.of();
 
   @Override
@@ -81,7 +82,8 @@ public final class PluginInstallCommand implements Callable<Integer> {
     if (installation.exists()) {
       throw new CliException(
           ExitCodes.USAGE,
-          "plugin %s is installed already; to have another version: upm plugin upgrade %s %s"
+          ("plugin %s is already installed. To change its version, run: upm plugin"
+                  + " upgrade %s %s")
               .formatted(id, id, version));
     }
     var plugin = new Plugin();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** {@code upm plugin list}. */
 @Command(
     name = "list",
-    description = "Lists the versions of installed plugins. The first one serves.",
+    description = "Lists the versions of installed plugins, with the active version first.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {ExitCodes.DONE, ExitCodes.WRONG_USE, ExitCodes.REFUSED},
@@ -49,19 +49,21 @@ public final class PluginListCommand implements Callable<Integer> {
     }
   }
 
-  /** What there is when no plugin is installed. */
+  /** Returns the message for a cluster without Plugin objects. */
   static String nothing(Optional<SortedMap<String, String>> engines) {
     if (engines.isEmpty()) {
-      return "no plugin is installed; what the runtime's image brings along serves";
+      return "No plugin is installed. The runtime uses the plugins that are bundled in"
+          + " its image.";
     }
     if (engines.get().isEmpty()) {
-      return "no plugin is installed, and none came with the runtime: there is no engine until one"
-          + " is installed: upm plugin install ID VERSION --source SOURCE";
+      return "No plugin is installed or bundled with the runtime, so no engine is"
+          + " available. To install one, run: upm plugin install ID VERSION --source"
+          + " SOURCE";
     }
     return engines.get().entrySet().stream()
         .map(one -> "%s (plugin %s)".formatted(one.getKey(), one.getValue()))
         .collect(
             Collectors.joining(
-                ", ", "no plugin is installed; what came with the runtime serves: ", ""));
+                ", ", "No plugin is installed. These engines are bundled with the runtime: ", ""));
   }
 }

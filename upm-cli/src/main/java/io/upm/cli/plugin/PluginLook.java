@@ -7,14 +7,14 @@ import io.upm.api.Plugin;
 import java.util.Optional;
 
 /**
- * How far the runtime came with what a Plugin's spec wants. Pure.
+ * The runtime's progress in applying a Plugin's spec.
  *
- * @param done whether it serves
- * @param refused whether it won't, as long as nobody changes something
- * @param told one sentence
+ * @param done whether the desired version is active
+ * @param rejected whether it can't become active until the user changes something
+ * @param message the progress message
  */
 record PluginLook(boolean done, boolean refused, String told) {
-  /** What the runtime tries again by itself. */
+  /** The runtime retries this failure automatically. */
   private static final String RETRIED = "FetchFailed";
 
   static PluginLook at(Plugin plugin) {
@@ -24,7 +24,7 @@ record PluginLook(boolean done, boolean refused, String told) {
                 status -> plugin.getMetadata().getGeneration().equals(status.observedGeneration()))
             .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.READY));
     if (ready.isEmpty()) {
-      return new PluginLook(false, false, "the runtime has not looked at it yet");
+      return new PluginLook(false, false, "the runtime has not processed the change yet");
     }
     boolean refused =
         Conditions.FALSE.equals(ready.get().getStatus())

@@ -50,16 +50,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "plan",
     description = {
-      "Shows what another version of a plugin would do to each UnitSet that it serves, without"
-          + " doing it: changed parameters, defaults and lines of the configuration, and Pods that"
-          + " would be replaced."
+      "Previews the effect of another plugin version on each UnitSet that uses"
+          + " the plugin: changed parameters, defaults and configuration lines, and"
+          + " Pods that would be replaced."
     },
     mixinStandardHelpOptions = true,
     exitCodeOnInvalidInput = ExitCodes.TROUBLE,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:nothing would change",
-      "1:wrong usage, or the version, or a UnitSet with it, would be refused",
+      "1:invalid usage, or the version would be rejected, or would reject a UnitSet",
       "2:something would change",
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -85,14 +85,14 @@ public final class PluginPlanCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "VERSION",
-      description = "A version, which is fetched from the plugin's source, or a zip file.")
+      description = "A version to download from the plugin's source, or a zip file.")
   @SuppressWarnings("NullAway.Init") // required
   private String version;
 
   @Option(
       names = "--present",
       paramLabel = "FILE",
-      description = "Zip of the present version, if neither its source nor --plugins has it.")
+      description = "Zip of the current version, if neither its source nor --plugins has it.")
   private @Nullable Path present;
 
   @Option(
@@ -100,8 +100,8 @@ public final class PluginPlanCommand implements Callable<Integer> {
       paramLabel = "DIRECTORY",
       defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
       description =
-          "Folder with the plugins of the runtime's image. Default: the variable"
-              + " UPM_PLUGIN_DIRECTORY, else "
+          "Directory with the runtime's bundled plugins. Default: the variable"
+              + " UPM_PLUGIN_DIRECTORY, or else "
               + Planning.PLUGINS
               + ".")
   @SuppressWarnings("NullAway.Init") // it has a default
@@ -151,7 +151,7 @@ public final class PluginPlanCommand implements Callable<Integer> {
     }
   }
 
-  /** The plugin as it is, and as it would be. */
+  /** The current and the new plugin build. */
   private record Sides(PluginDirectory before, PluginDirectory after) {}
 
   private PluginArchive next(PluginBuilds builds, Optional<Plugin> object)
@@ -161,7 +161,7 @@ public final class PluginPlanCommand implements Callable<Integer> {
       if (!archive.key().id().equals(id)) {
         throw new CliException(
             ExitCodes.TROUBLE,
-            "%s holds plugin %s, not %s".formatted(version, archive.key().id(), id));
+            "%s contains plugin %s, not %s".formatted(version, archive.key().id(), id));
       }
       return archive;
     }
@@ -169,14 +169,16 @@ public final class PluginPlanCommand implements Callable<Integer> {
         object.orElseThrow(() ->
             new CliException(
                 ExitCodes.NOT_FOUND,
-                "there is neither a file %s nor an object that says where plugin %s comes from"
+                ("%s is not a file, and there is no Plugin object %s with a source to"
+                        + " download that version from")
                     .formatted(version, id)));
     try {
       return builds.version(plugin, version);
     } catch (IOException e) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "version %s of plugin %s can't be had here: %s; give its zip instead"
+          ("version %s of plugin %s can't be downloaded to this machine: %s. Specify"
+                  + " its zip file instead.")
               .formatted(version, id, e.getMessage()));
     }
   }
@@ -194,7 +196,8 @@ public final class PluginPlanCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "the version of plugin %s that serves can't be had here: %s; give its zip with --present"
+          ("the active version of plugin %s can't be downloaded to this machine: %s."
+                  + " Specify its zip file with --present.")
               .formatted(id, e.getMessage()));
     }
   }
@@ -217,7 +220,7 @@ public final class PluginPlanCommand implements Callable<Integer> {
                         .map(PluginState::problem)
                         .filter(problem -> !problem.isEmpty())
                         .findFirst()
-                        .orElse("version %s of plugin %s does not load".formatted(version, id))));
+                        .orElse("version %s of plugin %s can't be loaded".formatted(version, id))));
     String engine = next.descriptor().engine();
     Optional<Engine> now = sides.before().find(engine).filter(one -> one.plugin().id().equals(id));
     var reader = new PlanReader(client, sides.after());
@@ -228,7 +231,9 @@ public final class PluginPlanCommand implements Callable<Integer> {
     return plans;
   }
 
-  /** Those that follow the plugin: one that names its version keeps it. */
+  /**
+   * Returns the sets that use the active plugin version. A set that pins a version is not affected.
+   */
   private static List<UnitSet> sets(KubernetesClient client, String engine) {
     KubernetesResourceList<UnitSet> all = client.resources(UnitSet.class).inAnyNamespace().list();
     return all.getItems().stream()

@@ -18,15 +18,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "remove",
     description = {
-      "Removes an installed plugin. If the runtime's image has none for the engine, its UnitSets"
-          + " are orphaned: databases serve, and can be stopped and deleted. They continue when it"
-          + " is installed again."
+      "Removes an installed plugin. Unless the runtime has a bundled plugin for"
+          + " the engine, its UnitSets are orphaned: their databases keep running, and"
+          + " can be stopped and deleted. UPM manages them again when the plugin is"
+          + " reinstalled."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:it serves UnitSets, and --orphan isn't given",
+      "1:UnitSets use the plugin, and --orphan is not set",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -44,7 +45,7 @@ public final class PluginRemoveCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // required
   private String id;
 
-  @Option(names = "--orphan", description = "Removes it even if it serves UnitSets.")
+  @Option(names = "--orphan", description = "Removes the plugin even if UnitSets use it.")
   private boolean orphan;
 
   @Override
@@ -60,12 +61,13 @@ public final class PluginRemoveCommand implements Callable<Integer> {
       if (served > 0) {
         throw new CliException(
             ExitCodes.TROUBLE,
-            "plugin %s serves %d UnitSets, which nobody looks after then unless the runtime's image"
+            ("plugin %s is used by %d UnitSets, which would be unmanaged unless the"
+                        + " runtime has a")
                     .formatted(id, served)
-                + " brings a plugin for them; to remove it anyway: --orphan");
+                + " bundled plugin for them. To remove it anyway, add --orphan.");
       }
       installation.remove();
-      spec.commandLine().getOut().printf("plugin %s is removed%n", id);
+      spec.commandLine().getOut().printf("plugin %s was removed%n", id);
       spec.commandLine().getOut().flush();
       return ExitCodes.OK;
     }

@@ -16,14 +16,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rollback",
     description = {
-      "Returns to the version that served before, or to another cached one. It is exactly the"
-          + " same build, and its source isn't needed."
+      "Rolls back to the previously active version, or to another cached one. It"
+          + " uses exactly the same build, and doesn't need the plugin's source."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:refused, or not done within --timeout",
+      "1:rejected, or not finished within --timeout",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -37,7 +37,7 @@ public final class PluginRollbackCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "VERSION",
-      description = "A version of upm plugin list. Default: the one that served before.")
+      description = "A version that upm plugin list shows. Default: the previously active version.")
   private @Nullable String version;
 
   @Override
@@ -55,9 +55,9 @@ public final class PluginRollbackCommand implements Callable<Integer> {
   }
 
   /**
-   * The build to go back to.
+   * Returns the build to roll back to.
    *
-   * @throws CliException when there is none
+   * @throws CliException if there is none
    */
   static VersionStatus target(Plugin plugin, @Nullable String version) {
     String id = plugin.getMetadata().getName();
@@ -74,7 +74,7 @@ public final class PluginRollbackCommand implements Callable<Integer> {
         .orElseThrow(() ->
             new CliException(
                 ExitCodes.NOT_FOUND,
-                "there is no other %s of plugin %s; there is: %s"
+                "no other %s of plugin %s is cached. Available versions: %s"
                     .formatted(
                         version == null ? "version" : "build of version " + version,
                         id,

@@ -11,7 +11,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What the commands have in common that want a version of a plugin and wait until it serves. */
+/**
+ * The shared implementation of the commands that set a plugin's version and wait until it is
+ * active.
+ */
 final class PluginSubcommand {
   @Spec(Spec.Target.MIXEE)
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -33,9 +36,9 @@ final class PluginSubcommand {
   }
 
   /**
-   * Changes what is wanted, and waits.
+   * Applies a change and waits for it.
    *
-   * @param change makes the object, or changes it; gives it as it is then
+   * @param change creates or updates the Plugin, and returns the result
    * @return the exit code
    */
   int want(BiFunction<KubernetesClient, ClusterInstallation, Plugin> change) {

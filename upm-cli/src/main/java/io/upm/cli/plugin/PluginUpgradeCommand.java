@@ -12,14 +12,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "upgrade",
     description = {
-      "Upgrades a plugin to another version. The present one serves until the new one has passed"
-          + " all checks; if it is refused, nothing changes."
+      "Upgrades a plugin to another version. The current version stays active"
+          + " until the new one has passed all checks. If the new one is rejected,"
+          + " nothing changes."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.DONE,
-      "1:refused, or not done within --timeout",
+      "1:rejected, or not finished within --timeout",
       ExitCodes.WRONG_USE,
       ExitCodes.NOTHING_FOUND,
       ExitCodes.REFUSED
@@ -29,17 +30,20 @@ import picocli.CommandLine.Parameters;
 public final class PluginUpgradeCommand implements Callable<Integer> {
   @Mixin private final PluginSubcommand action = new PluginSubcommand();
 
-  @Parameters(index = "1", paramLabel = "VERSION", description = "Version to serve.")
+  @Parameters(index = "1", paramLabel = "VERSION", description = "Version to upgrade to.")
   @SuppressWarnings("NullAway.Init") // required
   private String version;
 
-  @Option(names = "--source", paramLabel = "SOURCE", description = "A new source.")
+  @Option(
+      names = "--source",
+      paramLabel = "SOURCE",
+      description = "A new source. Default: the current source.")
   private @Nullable String source;
 
   @Option(
       names = "--digest",
       paramLabel = "DIGEST",
-      description = "sha256:… of the zip; others are refused.")
+      description = "Expected digest of the zip, as sha256:…. Any other content is rejected.")
   private @Nullable String digest;
 
   @Override

@@ -18,17 +18,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that say how a registry is trusted that this tool itself asks. */
+/** The TLS options for registries that this tool connects to itself. */
 public final class RegistryTrust {
   private static final Pattern REGISTRY = Pattern.compile("oci://([^/]+)/.*");
 
   @Option(
       names = "--authorities",
       paramLabel = "FILE",
-      description = "PEM file with further trusted certificate authorities.")
+      description = "PEM file with additional trusted CA certificates.")
   private @Nullable Path authorities;
 
-  @Option(names = "--plain-http", description = "Uses the registry without TLS.")
+  @Option(names = "--plain-http", description = "Connects to the registry without TLS.")
   private boolean plainHttp;
 
   public boolean plainHttp() {
@@ -36,9 +36,9 @@ public final class RegistryTrust {
   }
 
   /**
-   * What is trusted beside what Java trusts.
+   * Returns the CAs to trust in addition to Java's defaults.
    *
-   * @throws CliException when the file holds something else
+   * @throws CliException if the file can't be read or contains no certificates
    */
   public List<Certificate> authorities() {
     if (authorities == null) {
@@ -48,7 +48,7 @@ public final class RegistryTrust {
       return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
     } catch (CertificateException e) {
       throw new CliException(
-          ExitCodes.USAGE, "--authorities: %s holds no certificates".formatted(authorities));
+          ExitCodes.USAGE, "--authorities: %s contains no certificates".formatted(authorities));
     } catch (IOException e) {
       throw new CliException(
           ExitCodes.USAGE,
@@ -57,7 +57,7 @@ public final class RegistryTrust {
     }
   }
 
-  /** The same for a runtime's way to read plugins from a source. */
+  /** Converts these options to the runtime's settings for downloading from a source. */
   PluginTrust of(String source) {
     Matcher registry = REGISTRY.matcher(source);
     return new PluginTrust(

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * UnitSets that need a plugin, counted now: what its status says may be a minute old, and one that
- * has just been made or deleted counts. Pure.
+ * Counts the UnitSets that use a plugin. The count in the Plugin's status may be a minute old, and
+ * would miss sets that were just created or deleted.
  */
 public final class ServedSets {
   private ServedSets() {}
@@ -25,7 +25,7 @@ public final class ServedSets {
             .count();
   }
 
-  /** One that names no version follows the one that serves. */
+  /** A set that doesn't pin a version uses the active one. */
   private static boolean serves(PluginPackageStatus status, VersionStatus version, UnitSet set) {
     String wanted = set.getSpec().pluginVersion();
     return set.getSpec().type().equals(version.engine())

@@ -32,7 +32,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what a report is made of. What may not be read is noted and left out. */
+/**
+ * Collects the content of a support report. Anything that can't be read is skipped and recorded.
+ */
 final class ReportCollector {
   private static final int AGENT_PORT = 2215;
   private static final int RUNTIME_PORT = 8080;
@@ -47,12 +49,15 @@ final class ReportCollector {
     this.tail = tail;
   }
 
-  /** What could not be read, one sentence each. */
+  /** Returns one line for each item that couldn't be read. */
   List<String> refused() {
     return List.copyOf(refused);
   }
 
-  /** Values of all Secrets of these namespaces: only to know them when they turn up in a log. */
+  /**
+   * Returns the values of all Secrets in these namespaces. They are only used to redact logs and
+   * objects.
+   */
   List<String> secretValues(List<String> namespaces) {
     var values = new ArrayList<String>();
     for (String namespace : namespaces) {
@@ -122,7 +127,7 @@ final class ReportCollector {
     zip.put("versions.txt", versions());
   }
 
-  /** The runtime, wherever it is. */
+  /** Collects the runtime's Pods, logs, metrics and events, from any namespace. */
   void runtime(ReportZip zip) throws IOException {
     List<Pod> pods =
         read(
@@ -294,7 +299,7 @@ final class ReportCollector {
         text.append(
             Serialization.asYaml(redaction.object(JSON.readTree(Serialization.asJson(object)))));
       } catch (JsonProcessingException e) {
-        throw new IllegalStateException("objects from the server can always be written", e);
+        throw new IllegalStateException("an object from the API server can't be serialized", e);
       }
     }
     return text.toString();

@@ -28,9 +28,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "report",
     description = {
-      "Writes a zip for support: objects, events, status, logs, metrics and versions of units"
-          + " and runtime. Passwords are removed; of Secrets it has only names and keys. Check it"
-          + " before you share it."
+      "Writes a zip for support with the objects, events, status, logs, metrics"
+          + " and versions of the units and the runtime. Passwords are redacted, and"
+          + " Secrets are reduced to their names and keys. Review the zip before you"
+          + " share it."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
@@ -54,20 +55,20 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Option(
       names = {"-A", "--all-namespaces"},
-      description = "All namespaces that have Units.")
+      description = "Includes all namespaces that have Units.")
   private boolean everywhere;
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "The zip, which must not exist. Default: upm-report-<time>.zip.")
+      description = "The zip to write, which must not exist yet. Default: upm-report-<time>.zip.")
   private @Nullable Path file;
 
   @Option(
       names = "--tail",
       paramLabel = "LINES",
       defaultValue = "5000",
-      description = "Lines of each log. Default: 5000.")
+      description = "Number of lines from each log. Default: 5000.")
   private int tail;
 
   @Override
@@ -89,7 +90,8 @@ public final class ReportCommand implements Callable<Integer> {
       return ExitCodes.OK;
     } catch (FileAlreadyExistsException e) {
       throw new CliException(
-          ExitCodes.TROUBLE, "%s exists already: name another with --file".formatted(path));
+          ExitCodes.TROUBLE,
+          "%s already exists. Specify another path with --file.".formatted(path));
     } catch (IOException e) {
       throw new CliException(
           ExitCodes.TROUBLE, "%s can't be written: %s".formatted(path, e.getMessage()));
@@ -107,7 +109,7 @@ public final class ReportCommand implements Callable<Integer> {
         .toList();
   }
 
-  /** What the runtime knows may stand in its log. */
+  /** Adds the runtime's namespaces, because their Secrets may appear in its log. */
   private static List<String> withRuntimes(KubernetesClient client, List<String> namespaces) {
     var all = new ArrayList<String>(namespaces);
     client
@@ -126,7 +128,7 @@ public final class ReportCommand implements Callable<Integer> {
     out.flush();
     if (!refused.isEmpty()) {
       PrintWriter err = spec.commandLine().getErr();
-      err.printf("left out, as left-out.txt in it says: %d things%n", refused.size());
+      err.printf("%d items couldn't be read; left-out.txt in the zip lists them%n", refused.size());
       err.flush();
     }
   }

@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** The zip of a report. Nothing gets into it that wasn't redacted. */
+/** The zip file of a support report. Everything in it is redacted. */
 final class ReportZip implements AutoCloseable {
   private final ZipOutputStream zip;
   private final Redaction redaction;
 
   /**
-   * A new zip, which only its maker may read.
+   * Creates a zip that only its owner can read.
    *
-   * @throws java.nio.file.FileAlreadyExistsException when there is such a file
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   ReportZip(Path file, Redaction redaction) throws IOException {
     OutputStream stream =
@@ -44,7 +44,10 @@ final class ReportZip implements AutoCloseable {
     zip.closeEntry();
   }
 
-  /** Objects, which were redacted field by field: names of Secrets are to be seen. */
+  /**
+   * Adds objects that were already redacted field by field. Redacting them as text would also hide
+   * the names of Secrets.
+   */
   void putRedacted(String path, String text) throws IOException {
     zip.putNextEntry(new ZipEntry(path));
     zip.write(text.getBytes(StandardCharsets.UTF_8));

@@ -9,9 +9,9 @@ import io.upm.api.UnitSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Tells when a Unit or UnitSet of a namespace changed. */
+/** Wakes a waiting command when a Unit or UnitSet in the namespace changes. */
 public final class ChangeSignal implements AutoCloseable {
-  /** A watch may break unseen, and topologies have none: look again after this time, in seconds. */
+  /** Commands also poll, because a watch can break silently and topologies are not watched. */
   private static final long LOOK_AGAIN = 2;
 
   private final Semaphore changes = new Semaphore(0);
@@ -23,7 +23,7 @@ public final class ChangeSignal implements AutoCloseable {
     units = client.resources(Unit.class).inNamespace(namespace).watch(new Signal<>());
   }
 
-  /** Returns at the next change, or when it is time to look again anyway. */
+  /** Returns at the next change, or after the poll interval. */
   public void await() throws InterruptedException {
     if (changes.tryAcquire(LOOK_AGAIN, TimeUnit.SECONDS)) {
       changes.drainPermits();

@@ -1,6 +1,6 @@
 package io.upm.cli.support;
 
-/** Ends a command with one sentence and an exit code. */
+/** Ends a command with an error message and an exit code. */
 public final class CliException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -12,30 +12,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that every command has: which cluster, and which namespace in it. */
+/** The options that select the cluster and the namespace. */
 public final class Connection {
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
-      description = "Namespace. Default: that of the kubeconfig's context.")
+      description = "Namespace. Default: the namespace of the kubeconfig context.")
   private @Nullable String namespace;
 
   @Option(
       names = "--context",
       paramLabel = "CONTEXT",
-      description = "Context of the kubeconfig. Default: the current one.")
+      description = "Kubeconfig context. Default: the current context.")
   private @Nullable String context;
 
   @Option(
       names = "--kubeconfig",
       paramLabel = "FILE",
-      description = "Kubeconfig. Default: the variable KUBECONFIG, else ~/.kube/config.")
+      description = "Kubeconfig file. Default: the variable KUBECONFIG, or else ~/.kube/config.")
   private @Nullable Path kubeconfig;
 
   /**
-   * Opens the way to the cluster. Somebody waits at the other end: no long retries.
+   * Creates a client with short timeouts and one retry, because a user is waiting.
    *
-   * @throws CliException when there is no such file or context
+   * @throws CliException if the file or the context doesn't exist
    */
   public KubernetesClient open() {
     var config =
@@ -47,7 +47,7 @@ public final class Connection {
     return new KubernetesClientBuilder().withConfig(config).build();
   }
 
-  /** The namespace that is meant. */
+  /** Returns the selected namespace. */
   public String namespace(KubernetesClient client) {
     if (namespace != null) {
       return namespace;
@@ -61,12 +61,13 @@ public final class Connection {
     }
     if (!Files.isReadable(kubeconfig)) {
       throw new CliException(
-          ExitCodes.USAGE, "--kubeconfig: there is no file %s to read".formatted(kubeconfig));
+          ExitCodes.USAGE,
+          "--kubeconfig: file %s doesn't exist or is not readable".formatted(kubeconfig));
     }
     return known(Config.fromKubeconfig(context, kubeconfig.toFile()));
   }
 
-  /** A context that isn't there must not lead to another cluster. */
+  /** Rejects an unknown context, which would otherwise silently select another cluster. */
   private Config known(Config config) {
     if (context == null) {
       return config;
@@ -75,7 +76,7 @@ public final class Connection {
     if (!contexts.contains(context)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--context: the kubeconfig has no context \"%s\"; it has: %s"
+          "--context: the kubeconfig has no context \"%s\". Available contexts: %s"
               .formatted(context, contexts.isEmpty() ? "none" : String.join(", ", contexts)));
     }
     return config;

@@ -2,32 +2,32 @@ package io.upm.cli.support;
 
 import io.upm.view.ViewException;
 
-/** Exit codes of all commands, and how their help says them. */
+/** The exit codes of all commands, and their descriptions in the help. */
 public final class ExitCodes {
-  /** All is as it should be. */
+  /** The command succeeded, or found no problems. */
   public static final int OK = 0;
 
-  /** Something is not as it should be. */
+  /** The command failed, or found a problem. */
   public static final int TROUBLE = 1;
 
-  /** The command line is wrong. */
+  /** The command line is invalid. */
   public static final int USAGE = 2;
 
-  /** There is no such object. */
+  /** The object doesn't exist. */
   public static final int NOT_FOUND = 3;
 
-  /** The cluster can't be reached, or refuses. */
+  /** The API server is unreachable or rejected a request. */
   public static final int NO_CLUSTER = 4;
 
-  /** What {@code upm plan} ends with when something would change. */
+  /** {@code upm plan} found that something would change. */
   public static final int CHANGES = 2;
 
   public static final String HEADING = "%nExit codes:%n";
   public static final String DONE = "0:done";
-  public static final String NOT_DONE = "1:begun, and not done within --timeout";
-  public static final String WRONG_USE = "2:wrong usage";
-  public static final String NOTHING_FOUND = "3:there is no such object";
-  public static final String REFUSED = "4:the cluster can't be reached, or refuses";
+  public static final String NOT_DONE = "1:started, but not finished within --timeout";
+  public static final String WRONG_USE = "2:invalid usage";
+  public static final String NOTHING_FOUND = "3:the object was not found";
+  public static final String REFUSED = "4:the cluster is unreachable or rejected the request";
 
   private ExitCodes() {}
 

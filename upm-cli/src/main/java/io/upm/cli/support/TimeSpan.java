@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A span of time on the command line: a number and s, m or h. */
+/** Parses a duration on the command line: a number followed by s, m or h. */
 public final class TimeSpan implements ITypeConverter<Duration> {
   private static final Pattern PATTERN = Pattern.compile("(\\d{1,6})([smh])");
 
@@ -14,7 +14,8 @@ public final class TimeSpan implements ITypeConverter<Duration> {
   public Duration convert(String text) {
     Matcher matcher = PATTERN.matcher(text);
     if (!matcher.matches()) {
-      throw new TypeConversionException("'%s' is no time such as 90s, 5m or 1h".formatted(text));
+      throw new TypeConversionException(
+          "'%s' is not a duration such as 90s, 5m or 1h".formatted(text));
     }
     long number = Long.parseLong(matcher.group(1));
     return switch (matcher.group(2)) {

@@ -3,7 +3,7 @@ package io.upm.cli.support;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** Whether and how long a command waits for what it began. */
+/** The options that control whether and how long a command waits for its operation. */
 public final class WaitOptions {
   @Option(
       names = "--wait",
@@ -11,7 +11,7 @@ public final class WaitOptions {
       arity = "0..1",
       defaultValue = "true",
       fallbackValue = "true",
-      description = "Waits until it is done, and shows progress. Default: true.")
+      description = "Waits until the operation is done, and shows progress. Default: true.")
   private boolean wait;
 
   @Option(
@@ -20,7 +20,8 @@ public final class WaitOptions {
       converter = TimeSpan.class,
       defaultValue = "10m",
       description =
-          "How long to wait, such as 90s. Default: 10m. What was begun continues afterwards.")
+          "How long to wait, such as 90s. Default: 10m. The operation continues after"
+              + " a timeout.")
   @SuppressWarnings("NullAway.Init") // it has a default
   private Duration timeout;
 

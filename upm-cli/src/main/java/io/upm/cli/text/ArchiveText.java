@@ -7,14 +7,14 @@ import io.upm.host.plugin.PluginArchiveException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a plugin's zip is, as commands say it. */
+/** Reads a plugin's zip and formats its summary for the plugin commands. */
 public final class ArchiveText {
   private ArchiveText() {}
 
   /**
-   * Reads a zip as a runtime would before it loads it.
+   * Reads and checks a zip as the runtime does before loading it.
    *
-   * @throws CliException with what is wrong with it
+   * @throws CliException if the zip is invalid
    */
   public static PluginArchive read(Path file) {
     try {

@@ -5,15 +5,13 @@ import io.upm.view.status.ListRow;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws the table of {@code upm get}. Pure. */
+/** Renders the table of {@code upm get}. */
 public final class ListText {
   private ListText() {}
 
   /**
-   * Draws it.
-   *
-   * @param namespaces whether the namespace is shown
-   * @param width longest line
+   * @param namespaces whether to show the namespace column
+   * @param width the maximum line length
    */
   public static String draw(List<ListRow> rows, boolean namespaces, int width) {
     var table = new Table(namespaces ? WITH_NAMESPACE : WITHOUT_NAMESPACE);
@@ -45,9 +43,9 @@ public final class ListText {
     Column.of("NAME"),
     Column.of("READY"),
     Column.of("ROLE"),
-    Column.flexible("WHAT"),
+    Column.flexible("DETAILS"),
     Column.of("AGE"),
-    Column.flexible("WHY NOT")
+    Column.flexible("MESSAGE")
   };
 
   private static final Column[] WITH_NAMESPACE = {
@@ -56,8 +54,8 @@ public final class ListText {
     Column.of("NAME"),
     Column.of("READY"),
     Column.of("ROLE"),
-    Column.flexible("WHAT"),
+    Column.flexible("DETAILS"),
     Column.of("AGE"),
-    Column.flexible("WHY NOT")
+    Column.flexible("MESSAGE")
   };
 }

@@ -7,22 +7,26 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A line of a Pod's log, to which agent and engine both write. Pure.
+ * A line of a Pod's log, which the agent and the engine share.
  *
- * @param source {@value #AGENT}, {@value #ENGINE}, or the engine's log file that it comes from
- * @param text what it says
+ * @param source {@value #AGENT}, {@value #ENGINE}, or the name of the engine's log file that the
+ *     line comes from
+ * @param text the content of the line
  */
 public record LogLine(String source, String text) {
   public static final String ALL = "all";
   static final String AGENT = "agent";
   public static final String ENGINE = "engine";
 
-  /** Lines of agent and launcher: time, level, who, where. */
+  /** Matches the log format of the agent and of the launcher. */
   private static final Pattern AGENTS =
       Pattern.compile(
           "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z (?:ERROR|WARN|INFO|DEBUG) agent .*|launcher: .*");
 
-  /** How the agent begins what it read in a file; an engine may write JSON of its own. */
+  /**
+   * The prefix of lines that the agent forwards from a log file. An engine may also write its own
+   * JSON.
+   */
   private static final String COPIED = "{\"time\":\"";
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -43,13 +47,16 @@ public record LogLine(String source, String text) {
         return new LogLine(object.path("source").asText(), object.path("message").asText());
       }
     } catch (JsonProcessingException e) {
-      // The engine's own, or one that the log's reader has cut.
+      // The engine wrote this line itself, or it was truncated.
       return new LogLine(ENGINE, line);
     }
     return new LogLine(ENGINE, line);
   }
 
-  /** Those of the agent, of the engine with all its files, of one file, or all. */
+  /**
+   * Selects the lines of the agent, of the engine including its log files, of one log file, or all
+   * lines.
+   */
   public static Predicate<LogLine> filter(String whom) {
     return switch (whom) {
       case ALL -> line -> true;

@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code upm explain} says of an engine in one version. Pure. */
+/** Renders the output of {@code upm explain} for one engine version. */
 public final class ManualText {
   private final EngineManual manual;
   private final Series series;
   private final Map<String, Setting> settings;
 
   /**
-   * @param version as a user writes it, which is known
+   * @param version a supported version, as in spec.version
    */
   public ManualText(EngineManual manual, String version) {
     this.manual = manual;
@@ -35,23 +35,21 @@ public final class ManualText {
   }
 
   /**
-   * Of a version as a user writes it.
-   *
-   * @param version the newest series when not given
-   * @throws CliException when the engine has no such version
+   * @param version as in spec.version; null for the newest release series
+   * @throws CliException if the version is not supported
    */
   public static ManualText of(EngineManual manual, @Nullable String version) {
     String at = version == null ? manual.series().getLast().name() : version;
     if (manual.seriesOf(at).isEmpty()) {
       throw new CliException(
           ExitCodes.TROUBLE,
-          "VERSION: \"%s\" is not allowed: a version of %s: %s"
+          "VERSION: \"%s\" is not allowed: use a supported version of %s: %s"
               .formatted(at, manual.name(), versions(manual)));
     }
     return new ManualText(manual, at);
   }
 
-  /** Names and ranges of all series. */
+  /** Returns the names and ranges of all release series. */
   private static String versions(EngineManual manual) {
     return manual.series().stream().map(ManualText::range).collect(Collectors.joining(", "));
   }
@@ -60,7 +58,7 @@ public final class ManualText {
     return "%s (from %s to before %s)".formatted(one.name(), one.since(), one.until());
   }
 
-  /** Everything, a line each. */
+  /** Lists all modes, actions and parameters, one per line. */
   public List<String> all() {
     var lines = new ArrayList<String>();
     lines.add(
@@ -81,7 +79,7 @@ public final class ManualText {
     return lines;
   }
 
-  /** One parameter, action or mode; empty when there is none of that name. */
+  /** Describes one parameter, action or mode. The result is empty if the name is unknown. */
   public Optional<List<String>> one(String name) {
     return settings.values().stream()
         .filter(one -> plain(one.name()).equals(plain(name)))
@@ -91,7 +89,7 @@ public final class ManualText {
         .or(() -> find(manual.modes(), ModeEntry::name, name).map(ManualText::about));
   }
 
-  /** Names that are like one that isn't there. */
+  /** Returns the known names that are similar to an unknown one. */
   public List<String> near(String name) {
     return Spelling.meant(
         name,
@@ -103,7 +101,7 @@ public final class ManualText {
             .toList());
   }
 
-  /** Names of parameters are taken however they are written. */
+  /** Parameter names ignore case, and treat dashes and underscores alike. */
   private static String plain(String name) {
     return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
@@ -115,10 +113,7 @@ public final class ManualText {
   private Table modes() {
     var table =
         new Table(
-            Column.of("MODE"),
-            Column.of("UNITS AT LEAST"),
-            Column.of("KIND"),
-            Column.of("DESCRIPTION"));
+            Column.of("MODE"), Column.of("MIN UNITS"), Column.of("KIND"), Column.of("DESCRIPTION"));
     manual
         .modes()
         .forEach(mode ->
@@ -144,7 +139,7 @@ public final class ManualText {
     return table;
   }
 
-  /** All that can be said of an action whose plugin doesn't describe it. */
+  /** The fallback description for an action that its plugin doesn't describe. */
   private static String takes(ActionSummary action) {
     return action.parameters().isEmpty() ? "" : "takes " + String.join(" ", action.parameters());
   }
@@ -154,7 +149,7 @@ public final class ManualText {
         new Table(
             Column.of("PARAMETER"),
             Column.of("DEFAULT"),
-            Column.of("IN FORCE"),
+            Column.of("TAKES EFFECT"),
             Column.of("ALLOWED"));
     settings
         .values()
@@ -167,16 +162,16 @@ public final class ManualText {
         new ArrayList<>(
             List.of(
                 "%s: %s".formatted(one.name(), one.description()),
-                "  allowed:   " + one.allowed(),
-                "  default:   " + (one.defaultValue().isEmpty() ? "-" : one.defaultValue()),
-                "  in force:  " + one.inForce()));
+                "  allowed:      " + one.allowed(),
+                "  default:      " + (one.defaultValue().isEmpty() ? "-" : one.defaultValue()),
+                "  takes effect: " + one.inForce()));
     if (!one.since().isEmpty()) {
-      lines.add("  since:     " + one.since());
+      lines.add("  added in:     " + one.since());
     }
     if (!one.until().isEmpty()) {
-      lines.add("  gone in:   " + one.until());
+      lines.add("  removed in:   " + one.until());
     }
-    lines.add("  set it by: spec.parameters.%s of the UnitSet".formatted(one.name()));
+    lines.add("  set with:     spec.parameters.%s of the UnitSet".formatted(one.name()));
     return lines;
   }
 
@@ -185,20 +180,20 @@ public final class ManualText {
         action.name()
             + ": "
             + (action.description().isEmpty()
-                ? "an action beside the database"
+                ? "an action that runs in the database's Pod"
                 : action.description()),
         "  parameters:    "
             + (action.parameters().isEmpty() ? "-" : String.join(" ", action.parameters())),
         "  engine:        " + action.engine(),
         "  may lose data: " + (action.destructive() ? "yes" : "no"),
-        "  call it by:    spec.action of a GrpcCall");
+        "  run with:      spec.action of a GrpcCall");
   }
 
   private static List<String> about(ModeEntry mode) {
     return List.of(
         "%s: %s".formatted(mode.name(), mode.description()),
-        "  units:     at least " + mode.units(),
-        "  kind:      " + (mode.kind().isEmpty() ? "-" : mode.kind()),
-        "  set it by: spec.topology.mode of the UnitSet");
+        "  units:    at least " + mode.units(),
+        "  kind:     " + (mode.kind().isEmpty() ? "-" : mode.kind()),
+        "  set with: spec.topology.mode of the UnitSet");
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws a {@link PlanView}. Pure. */
+/** Renders a {@link PlanView} as text. */
 public final class PlanText {
   private final Style style;
   private final List<String> lines = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class PlanText {
       section("Fields:", object.fields().stream().map(PlanText::field).toList());
     }
     section("Pods:", units(object.units()));
-    section("Also:", object.notes());
+    section("Other effects:", object.notes());
     for (FileChange file : object.files()) {
       section(
           "Configuration %s of %s:".formatted(file.file(), String.join(", ", file.units())),
@@ -50,7 +50,7 @@ public final class PlanText {
 
   private String headline(ObjectPlan object) {
     if (!object.problems().isEmpty()) {
-      return style.bad("can't be carried out");
+      return style.bad("can't be applied");
     }
     return switch (object.verb()) {
       case CREATE -> "would be created";
@@ -81,7 +81,7 @@ public final class PlanText {
     }
     var table =
         new Table(
-            Column.of("POD"), Column.of("WHAT HAPPENS"), Column.of("TURN"), Column.flexible("WHY"));
+            Column.of("POD"), Column.of("ACTION"), Column.of("ORDER"), Column.flexible("REASON"));
     for (UnitPlan unit : units) {
       table.row(
           unit.name(), fate(unit), unit.turn() == 0 ? "" : String.valueOf(unit.turn()), unit.why());
@@ -91,12 +91,12 @@ public final class PlanText {
 
   private static String fate(UnitPlan unit) {
     return switch (unit.fate()) {
-      case MADE -> "is made";
-      case REPLACED -> "is replaced";
-      case RESIZED -> "is resized in place";
-      case KEPT -> "goes on";
-      case HELD_BACK -> "waits";
-      case REMOVED -> "is removed";
+      case MADE -> "create";
+      case REPLACED -> "replace";
+      case RESIZED -> "resize in place";
+      case KEPT -> "keep";
+      case HELD_BACK -> "wait";
+      case REMOVED -> "remove";
     };
   }
 

@@ -15,11 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The table of {@code upm plugin list}. Pure. */
+/** Renders the table of {@code upm plugin list}. */
 public final class PluginText {
   private PluginText() {}
 
-  /** Nothing is shortened: a sentence that lost its middle helps nobody. */
+  /** No column is truncated, because a truncated message is useless. */
   public static List<String> lines(List<Plugin> plugins) {
     var table =
         new Table(
@@ -29,14 +29,14 @@ public final class PluginText {
             Column.of("PHASE"),
             Column.of("UNITSETS"),
             Column.of("SIGNED BY"),
-            Column.of("WHY NOT"));
+            Column.of("MESSAGE"));
     plugins.stream()
         .sorted(Comparator.comparing(plugin -> plugin.getMetadata().getName()))
         .forEach(plugin -> rows(table, plugin));
     return table.lines(Integer.MAX_VALUE);
   }
 
-  /** A wanted version that isn't among them yet has a row of its own, with what is in the way. */
+  /** A desired version that is not cached yet gets its own row, with the reason. */
   private static void rows(Table table, Plugin plugin) {
     String name = plugin.getMetadata().getName();
     PluginPackageStatus status = plugin.getStatus();
@@ -45,7 +45,7 @@ public final class PluginText {
     String why = why(status);
     boolean there = versions.stream().anyMatch(one -> one.version().equals(wanted));
     if (!there) {
-      table.row(name, wanted, "", "", "", "", why.isEmpty() ? "not looked at yet" : why);
+      table.row(name, wanted, "", "", "", "", why.isEmpty() ? "not processed yet" : why);
     }
     for (VersionStatus version : versions) {
       boolean told = version.version().equals(wanted);
@@ -60,7 +60,7 @@ public final class PluginText {
     }
   }
 
-  /** Of one that serves some UnitSets first, that. */
+  /** A version in a canary rollout is shown with the phase Canary. */
   private static String phase(@Nullable PluginPackageStatus status, VersionStatus version) {
     return Optional.ofNullable(status)
         .map(PluginPackageStatus::rollout)

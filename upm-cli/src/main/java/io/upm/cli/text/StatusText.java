@@ -23,9 +23,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Draws a {@link StatusView}. Pure: the same view, time and options give the same text. */
+/**
+ * Renders a {@link StatusView} as text. The same view, time and options always give the same text.
+ */
 public final class StatusText {
-  /** Wide enough for what matters, narrow enough for two windows side by side. */
+  /** The line width. It fits the important columns, and allows two windows side by side. */
   public static final int WIDTH = 120;
 
   /** Matches a command up to the end of its clause, or else one word. */
@@ -33,8 +35,8 @@ public final class StatusText {
       Pattern.compile("\\(?\\b(?:kubectl|upm|helm) (?:'[^']*+'|[^;.,:']|[.,:](?=\\S))++\\S*|\\S+");
 
   /**
-   * @param wide all columns, nothing shortened
-   * @param now for "since" and "until"
+   * @param wide whether to show all columns without truncation
+   * @param now the reference time for durations
    */
   public record Options(boolean wide, Style style, Instant now) {}
 
@@ -81,7 +83,7 @@ public final class StatusText {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
     return List.of(
-        "%s %s in %s: %s (%s)"
+        "%s %s in namespace %s: %s (%s)"
             .formatted(
                 subject.kind(), style.strong(subject.name()), subject.namespace(), state, what));
   }
@@ -189,13 +191,16 @@ public final class StatusText {
         .toList();
   }
 
-  /** A line, as there may be hundreds; those that aren't ready are among what is wrong. */
+  /**
+   * Summarizes Databases and DatabaseUsers in one line, because there may be hundreds. Those that
+   * aren't ready are listed as problems.
+   */
   private List<String> declared() {
     if (view.declared().isEmpty()) {
       return List.of();
     }
     if (options.wide()) {
-      var table = new Table(Column.of("DECLARED"), Column.of("IN THE ENGINE"), Column.of("READY"));
+      var table = new Table(Column.of("DECLARED"), Column.of("NAME IN ENGINE"), Column.of("READY"));
       for (DeclaredRow row : view.declared()) {
         table.row(row.kind() + " " + row.name(), row.inEngine(), row.ready() ? "yes" : "no");
       }
@@ -236,8 +241,8 @@ public final class StatusText {
     Integer percent = call.percent();
     Long left = call.secondsLeft();
     return !call.running()
-        ? "waits"
-        : (percent == null ? "runs" : percent + " %")
+        ? "pending"
+        : (percent == null ? "running" : percent + " %")
             + (left == null ? "" : ", " + Spans.of(Duration.ofSeconds(left)) + " left");
   }
 
@@ -274,7 +279,10 @@ public final class StatusText {
     return kibi < 10_240 ? kibi + " KiB" : kibi / 1024 + " MiB";
   }
 
-  /** Somebody wants it so; but no edit that is advised below would have an effect. */
+  /**
+   * A pause is intentional and not a problem, but the edits that hints suggest have no effect until
+   * it ends.
+   */
   private List<String> pause() {
     Subject set = view.subject();
     return set.paused()
@@ -297,12 +305,12 @@ public final class StatusText {
               ? style.good(
                   view.subject().mode().equals("proxy")
                       ? "The proxy is healthy."
-                      : "All is as it should be.")
-              : "Apart from that, nothing needs attention.");
+                      : "No problems found.")
+              : "No other problems found.");
     }
     var lines = new ArrayList<String>();
     if (!view.concerns().isEmpty()) {
-      lines.add(style.bad("Not as it should be:"));
+      lines.add(style.bad("Problems:"));
     }
     for (Concern concern : view.concerns()) {
       lines.addAll(wrapped("  ", headline(concern)));
@@ -311,27 +319,29 @@ public final class StatusText {
     return lines;
   }
 
+  /** Returns the object, its state in parentheses, and then the description of the problem. */
   private String headline(Concern concern) {
-    var headline = new StringBuilder(concern.about());
+    var state = new ArrayList<String>();
+    var description = new ArrayList<String>();
     switch (concern.condition()) {
       case "" -> {}
-      case Concern.WAITING -> headline.append(" waits until ").append(concern.reason());
-      default ->
-          headline.append(" ").append(concern.condition()).append(", ").append(concern.reason());
+      case Concern.WAITING -> description.add("waiting until " + concern.reason());
+      default -> state.add(concern.condition() + ", reason " + concern.reason());
     }
     Instant since = concern.since();
     if (since != null) {
-      headline.append(", for ").append(Spans.of(Duration.between(since, options.now())));
+      state.add("for " + Spans.of(Duration.between(since, options.now())));
     }
     Instant deadline = concern.deadline();
     if (deadline != null) {
-      headline.append(", ").append(Spans.of(Duration.between(options.now(), deadline)));
-      headline.append(" left");
+      state.add("times out in " + Spans.of(Duration.between(options.now(), deadline)));
     }
     if (!concern.message().isEmpty()) {
-      headline.append(": ").append(concern.message());
+      description.add(concern.message());
     }
-    return headline.toString();
+    return concern.about()
+        + (state.isEmpty() ? "" : " (" + String.join(", ", state) + ")")
+        + (description.isEmpty() ? "" : ": " + String.join(". ", description));
   }
 
   private List<String> wrapped(String indent, String text) {

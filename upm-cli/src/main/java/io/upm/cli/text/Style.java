@@ -1,18 +1,18 @@
 package io.upm.cli.text;
 
-/** Colour, where a person looks at a terminal. */
+/** Whether output is coloured, which it is only on a terminal. */
 public enum Style {
   PLAIN,
   COLOUR;
 
   private static final String ESCAPE = "\u001B[";
 
-  /** Honours the customary variable {@code NO_COLOR}. */
+  /** Honours the conventional variable {@code NO_COLOR}. */
   static Style of(boolean terminal, boolean refused) {
     return terminal && !refused ? COLOUR : PLAIN;
   }
 
-  /** As it suits where this process writes to. */
+  /** Returns the style for this process's standard output. */
   public static Style here() {
     var console = System.console();
     return of(console != null && console.isTerminal(), System.getenv().containsKey("NO_COLOR"));

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Text in columns, as wide as their widest cell. Where a line would get too long, columns that may
- * be shortened give way, the widest first.
+ * A text table whose columns are as wide as their widest cell. If a line would be too long,
+ * flexible columns are truncated, the widest first.
  */
 public final class Table {
-  /** Left in a shortened column. */
+  /** The minimum width of a truncated column. */
   private static final int SHORTEST = 10;
 
   private static final String GAP = "  ";
 
   /**
-   * @param shortened whether long cells may lose their middle
+   * @param truncatable whether long cells may be truncated in the middle
    */
   record Column(String heading, boolean shortened) {
     static Column of(String heading) {
@@ -34,7 +34,7 @@ public final class Table {
     this.columns = List.of(columns);
   }
 
-  /** Adds a row; a cell that is empty is shown as a dash. */
+  /** Adds a row. An empty cell is shown as a dash. */
   void row(String... cells) {
     if (cells.length != columns.size()) {
       throw new IllegalArgumentException(cells.length + " cells, " + columns.size() + " columns");
@@ -42,7 +42,7 @@ public final class Table {
     rows.add(List.of(cells));
   }
 
-  /** The heading and all rows, without spaces at the ends of lines. */
+  /** Returns the heading and all rows, without trailing spaces. */
   public List<String> lines(int width) {
     int[] widths = widths(width);
     var lines = new ArrayList<String>();
@@ -103,7 +103,9 @@ public final class Table {
     return padded.stream().collect(Collectors.joining(GAP)).stripTrailing();
   }
 
-  /** Both ends tell more than the beginning alone: a position's end is what moves. */
+  /**
+   * Truncates in the middle, because the end of a replication position is the part that changes.
+   */
   static String shorten(String text, int width) {
     if (text.length() <= width) {
       return text;

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Draws a topology: who has which role, what is under way, and what happened. Pure. */
+/** Renders a topology as text: the roles, the operation in progress, and the history. */
 public final class TopologyText {
   private final GenericKubernetesResource topology;
   private final List<FailoverRecord> records;
@@ -34,16 +34,14 @@ public final class TopologyText {
   }
 
   /**
-   * Draws it.
-   *
-   * @param records the newest first
+   * @param records the FailoverRecords, newest first
    */
   public static List<String> draw(
       GenericKubernetesResource topology, List<FailoverRecord> records, Instant now) {
     return new TopologyText(topology, records, now).draw();
   }
 
-  /** The condition that says that the runtime only looks on. */
+  /** Returns the condition Paused if it is true. The runtime then only observes the topology. */
   public static Optional<Condition> paused(GenericKubernetesResource topology) {
     return Fields.conditions(topology).stream()
         .filter(
@@ -92,7 +90,10 @@ public final class TopologyText {
     return table.lines(Integer.MAX_VALUE);
   }
 
-  /** Known of nodes that took over or handed over, as far as the records go back. */
+  /**
+   * Returns how long a node has had its role. This is only known if a FailoverRecord mentions the
+   * node.
+   */
   private String since(String node) {
     return records.stream()
         .map(FailoverRecord::getSpec)
@@ -106,10 +107,10 @@ public final class TopologyText {
 
   private List<String> underWay() {
     var lines = new ArrayList<String>();
-    paused(topology).ifPresent(one -> lines.add("paused: " + one.getMessage()));
+    paused(topology).ifPresent(one -> lines.add("Paused: " + one.getMessage()));
     if (Fields.at(topology, "status", "intent") instanceof Map<?, ?> intent) {
       lines.add(
-          "under way: %s to %s at epoch %s, since %s, until %s"
+          "In progress: %s to %s at epoch %s, started %s ago, deadline %s"
               .formatted(
                   intent.get("kind"),
                   intent.get("target"),
@@ -119,10 +120,10 @@ public final class TopologyText {
     }
     if (Fields.at(topology, "status", "waitingFor") instanceof Map<?, ?> awaited) {
       lines.add(
-          "waits, since %s, until %s"
+          "For %s, waiting until %s"
               .formatted(ago(awaited.get("since")), awaited.get("predicate")));
       lines.add(
-          "  what to do: "
+          "  What to do: "
               + TypedCommands.complete(
                   Trouble.Subject.of(topology), Fields.text(awaited.get("unblock"))));
     }
@@ -140,7 +141,7 @@ public final class TopologyText {
         new Table(
             Column.of("WHEN"),
             Column.of("EPOCH"),
-            Column.of("WHAT"),
+            Column.of("OPERATION"),
             Column.of("FROM"),
             Column.of("TO"),
             Column.of("RESULT"),
@@ -163,7 +164,7 @@ public final class TopologyText {
     lines.addAll(table.lines(Integer.MAX_VALUE));
     lines.add("");
     lines.add(
-        "each step: kubectl -n %s get failoverrecord %s -o yaml"
+        "To see each step, run: kubectl -n %s get failoverrecord %s -o yaml"
             .formatted(
                 topology.getMetadata().getNamespace(), records.getFirst().getMetadata().getName()));
     return lines;
@@ -171,7 +172,7 @@ public final class TopologyText {
 
   private static String result(FailoverRecordSpec spec) {
     return switch (Objects.requireNonNullElse(spec.result(), FailoverRecordSpec.Result.UNDER_WAY)) {
-      case UNDER_WAY -> "under way";
+      case UNDER_WAY -> "in progress";
       case DONE -> "done";
       case ABANDONED -> "abandoned";
     };

@@ -61,7 +61,8 @@ final class DockerConfigTest {
 
     assertThatThrownBy(() -> given(file).read())
         .isInstanceOf(CliException.class)
-        .hasMessage("--docker-config: %s is no Docker configuration file: it is no JSON", file);
+        .hasMessage(
+            "--docker-config: %s is not a Docker configuration file: it is not valid JSON", file);
   }
 
   @ParameterizedTest

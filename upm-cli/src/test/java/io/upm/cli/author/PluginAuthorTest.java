@@ -146,7 +146,7 @@ class PluginAuthorTest {
   @Test
   void aDirectoryWithoutAProjectIsNotBuilt() {
     assertThat(run("build", directory.toString())).isEqualTo(1);
-    assertThat(err.toString()).contains("holds no pom.xml");
+    assertThat(err.toString()).contains("has no pom.xml");
   }
 
   @Test
@@ -194,10 +194,11 @@ class PluginAuthorTest {
 
     assertThat(run("try", project.toString(), "--kubeconfig", nowhere.toString())).isEqualTo(4);
 
-    assertThat(err.toString()).contains("there is no cluster at http://127.0.0.1:1/", "./upm up");
+    assertThat(err.toString())
+        .contains("the cluster at http://127.0.0.1:1/ is unreachable", "./upm up");
     assertThat(project.resolve("target")).doesNotExist();
     assertThat(run("try", directory.toString())).isEqualTo(1);
-    assertThat(err.toString()).contains("holds no pom.xml");
+    assertThat(err.toString()).contains("has no pom.xml");
   }
 
   /** One whose Maven only copies a zip of that version. */

@@ -46,10 +46,10 @@ class TrialTest {
   @Test
   void withoutAnExampleItSaysWhatToWrite() throws IOException {
     assertThatThrownBy(() -> read(null))
-        .hasMessageContainingAll("there is no manifest to try it with", "examples/unitset.yaml");
+        .hasMessageContainingAll("no example manifest was found", "examples/unitset.yaml");
     Path map = project.resolve("map.yaml");
     Files.writeString(map, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n");
-    assertThatThrownBy(() -> read(map)).hasMessageContaining("holds no UnitSet");
+    assertThatThrownBy(() -> read(map)).hasMessageContaining("contains no UnitSet");
   }
 
   @Test

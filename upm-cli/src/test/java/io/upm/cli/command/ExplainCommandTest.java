@@ -41,14 +41,15 @@ class ExplainCommandTest {
     assertThat(text.one("Max-Links").orElseThrow())
         .containsExactly(
             "max_links: most links",
-            "  allowed:   a whole number from 1 to 1000",
-            "  default:   -",
-            "  in force:  at once",
-            "  set it by: spec.parameters.max_links of the UnitSet");
+            "  allowed:      a whole number from 1 to 1000",
+            "  default:      -",
+            "  takes effect: at once",
+            "  set with:     spec.parameters.max_links of the UnitSet");
     assertThat(text.one("copy").orElseThrow())
         .contains("copy: Copies a shelf.", "  parameters:    shelf [page]");
-    assertThat(text.one("tear").orElseThrow()).contains("tear: an action beside the database");
-    assertThat(text.one("pair").orElseThrow()).contains("  units:     at least 2");
+    assertThat(text.one("tear").orElseThrow())
+        .contains("tear: an action that runs in the database's Pod");
+    assertThat(text.one("pair").orElseThrow()).contains("  units:    at least 2");
     assertThat(text.one("max_link")).isEmpty();
     assertThat(text.near("max_link")).isEqualTo(List.of("max_links"));
   }
@@ -64,10 +65,10 @@ class ExplainCommandTest {
     assertThat(run("toy", "links")).isEqualTo(3);
     assertThat(err.toString())
         .isEqualToIgnoringNewLines(
-            "upm: there is no parameter, action or mode \"links\" in version 2.x; all that there are:"
-                + " leave NAME out");
+            "upm: no parameter, action or mode is named \"links\" in version 2.x. To list them all, omit NAME");
     assertThat(run("toy", "9")).isEqualTo(1);
-    assertThat(err.toString()).contains("VERSION: \"9\" is not allowed: a version of");
+    assertThat(err.toString())
+        .contains("VERSION: \"9\" is not allowed: use a supported version of");
   }
 
   @Test

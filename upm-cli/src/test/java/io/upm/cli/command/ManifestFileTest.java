@@ -28,7 +28,7 @@ class ManifestFileTest {
 
   static Stream<Arguments> mistakes() {
     return Stream.of(
-        arguments(HEAD + "metadata:\n\tname: a\n", "line 4, column 1: YAML allows no tab"),
+        arguments(HEAD + "metadata:\n\tname: a\n", "line 4, column 1: YAML doesn't allow tabs"),
         arguments(
             GOOD + "type:\u00a0Opaque\ndata: {}\n", "line 4, column 6: this is a non-breaking"),
         arguments(HEAD + "metadata:\n  name:\u00a0a\n", "line 4, column 8: this is a non-breaking"),

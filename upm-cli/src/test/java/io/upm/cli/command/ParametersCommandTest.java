@@ -19,7 +19,7 @@ class ParametersCommandTest {
             ParametersCommand.lines(EngineManual.of(new AcmeEngine()), "1.2").stream()
                 .map(line -> line.replaceAll(" {2,}", "|")))
         .contains(
-            "PARAMETER|DEFAULT|IN FORCE|ALLOWED",
+            "PARAMETER|DEFAULT|TAKES EFFECT|ALLOWED",
             "checks|-|after a restart|one of OFF, ON, STRICT",
             "max_links|-|at once|a whole number from 1 to 1000",
             "page|16K|in a new set|bytes, or a number with K, M, G or T");
@@ -33,7 +33,8 @@ class ParametersCommandTest {
         .isEqualTo(ParametersCommand.lines(manual, null))
         .hasSizeGreaterThan(3);
     assertThatThrownBy(() -> ParametersCommand.lines(manual, "7"))
-        .hasMessageStartingWith("VERSION: \"7\" is not allowed: a version of ACME: 1.x (from");
+        .hasMessageStartingWith(
+            "VERSION: \"7\" is not allowed: use a supported version of ACME: 1.x (from");
   }
 
   @Test
@@ -45,6 +46,6 @@ class ParametersCommandTest {
             .execute("parameters", "none", "--plugins", folder.toString());
 
     assertThat(code).isEqualTo(3);
-    assertThat(err.toString()).contains("there is no plugin for \"none\" in " + folder);
+    assertThat(err.toString()).contains("no plugin for \"none\" was found in " + folder);
   }
 }

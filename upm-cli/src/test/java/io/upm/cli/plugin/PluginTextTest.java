@@ -35,7 +35,7 @@ class PluginTextTest {
 
     assertThat(PluginText.lines(List.of(plugin)))
         .containsExactly(
-            "PLUGIN  VERSION  ENGINE  PHASE   UNITSETS  SIGNED BY  WHY NOT",
+            "PLUGIN  VERSION  ENGINE  PHASE   UNITSETS  SIGNED BY  MESSAGE",
             "toy     1.1.0    toy     Active  2         us         -",
             "toy     1.0.0    toy     Leaked  2         us         thread \"timer\"");
   }
@@ -49,8 +49,8 @@ class PluginTextTest {
 
     assertThat(PluginText.lines(List.of(refused, fresh)))
         .containsExactly(
-            "PLUGIN     VERSION  ENGINE  PHASE   UNITSETS  SIGNED BY  WHY NOT",
-            "a-new-one  1.0.0    -       -       -         -          not looked at yet",
+            "PLUGIN     VERSION  ENGINE  PHASE   UNITSETS  SIGNED BY  MESSAGE",
+            "a-new-one  1.0.0    -       -       -         -          not processed yet",
             "toy        1.2.0    -       -       -         -          its digest is another one",
             "toy        1.1.0    toy     Active  2         us         -");
   }
@@ -58,10 +58,11 @@ class PluginTextTest {
   @Test
   void saysWhatThereIsWhenNoneIsInstalled() {
     assertThat(PluginListCommand.nothing(Optional.of(new TreeMap<>())))
-        .contains("there is no engine until one is installed: upm plugin install");
+        .contains("no engine is available. To install one, run: upm plugin install");
     assertThat(PluginListCommand.nothing(Optional.of(new TreeMap<>(Map.of("toy", "toys 1.2.0")))))
-        .endsWith("what came with the runtime serves: toy (plugin toys 1.2.0)");
-    assertThat(PluginListCommand.nothing(Optional.empty())).doesNotContain("there is no engine");
+        .endsWith("These engines are bundled with the runtime: toy (plugin toys 1.2.0)");
+    assertThat(PluginListCommand.nothing(Optional.empty()))
+        .doesNotContain("no engine is available");
   }
 
   @Test
@@ -76,7 +77,7 @@ class PluginTextTest {
     Plugin changed = plugin("1.1.0", SERVING);
     changed.getMetadata().setGeneration(2L);
     assertThat(PluginLook.at(changed))
-        .isEqualTo(new PluginLook(false, false, "the runtime has not looked at it yet"));
+        .isEqualTo(new PluginLook(false, false, "the runtime has not processed the change yet"));
   }
 
   @Test
@@ -93,7 +94,7 @@ class PluginTextTest {
     assertThat(PluginRollbackCommand.target(plugin, "1.0.0").digest()).isEqualTo("a");
     assertThatThrownBy(() -> PluginRollbackCommand.target(plugin, "1.2.0"))
         .hasMessage(
-            "there is no other build of version 1.2.0 of plugin toy; there is: 1.1.0, 1.0.0");
+            "no other build of version 1.2.0 of plugin toy is cached. Available versions: 1.1.0, 1.0.0");
   }
 
   private static Plugin plugin(String version, Wanted ready, VersionStatus... versions) {

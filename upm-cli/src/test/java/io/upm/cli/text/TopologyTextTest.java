@@ -83,13 +83,13 @@ class TopologyTextTest {
             db-1  Replica   2 h    Healthy  3 s  -
             db-2  Isolated  -      Failed   -    it is fenced
 
-            waits, since 10 s, until db-1 has caught up
-              what to do: nothing to do
+            For 10 s, waiting until db-1 has caught up
+              What to do: nothing to do
 
-            WHEN  EPOCH  WHAT      FROM  TO    RESULT  TOOK   MESSAGE
-            3 h   4      failover  db-1  db-0  done    2.3 s  db-0 takes writes; nothing is lost
+            WHEN  EPOCH  OPERATION  FROM  TO    RESULT  TOOK   MESSAGE
+            3 h   4      failover   db-1  db-0  done    2.3 s  db-0 takes writes; nothing is lost
 
-            each step: kubectl -n shop get failoverrecord db-4-0123abcd -o yaml\
+            To see each step, run: kubectl -n shop get failoverrecord db-4-0123abcd -o yaml\
             """);
   }
 
@@ -102,9 +102,10 @@ class TopologyTextTest {
         .contains(
             "\"path\":\"/spec/replica/0\",\"value\":{\"name\":\"db-0\",\"host\":\"a\",\"port\":1}");
     assertThatThrownBy(() -> TopologyEdit.switchover(topology, "db-2"))
-        .hasMessage("db-2 is fenced, so it takes no writes: upm unfence db-2");
+        .hasMessage(
+            "db-2 is fenced, so it can't become the primary. Unfence it first: upm unfence db-2");
     assertThatThrownBy(() -> TopologyEdit.switchover(topology, "db-7"))
-        .hasMessageContaining("it has: db-0, db-1, db-2");
+        .hasMessageContaining("Its units are: db-0, db-1, db-2");
   }
 
   @Test
@@ -141,7 +142,7 @@ class TopologyTextTest {
                 + "{\"op\":\"add\",\"path\":\"/spec/promotion\",\"value\":"
                 + "{\"to\":\"db-1\",\"epoch\":4,\"acceptDataLoss\":false}}]");
     assertThatThrownBy(() -> TopologyEdit.switchover(group, "db-7"))
-        .hasMessageContaining("it has: db-0, db-1");
+        .hasMessageContaining("Its units are: db-0, db-1");
   }
 
   @Test
@@ -160,7 +161,7 @@ class TopologyTextTest {
         .hasMessageContaining("upm switchover db --to UNIT");
     assertThatThrownBy(() ->
             Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-0", ""))
-        .hasMessageContaining("db-0 takes the writes");
+        .hasMessageContaining("db-0 is the primary");
   }
 
   @Test
@@ -179,7 +180,7 @@ class TopologyTextTest {
         Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
 
     assertThat(Rebuild.explainRefusal(call, refusal("spec.action", "reworded")))
-        .hasMessageContainingAll("db-2 can't be rebuilt", "the plugin of toy", "upm explain toy");
+        .hasMessageContainingAll("db-2 can't be rebuilt", "the toy plugin", "upm explain toy");
     var other = refusal("spec.parameters", "spec.action: \"clone\" needs a donor");
     assertThat(Rebuild.explainRefusal(call, other)).isSameAs(other);
   }

@@ -63,7 +63,7 @@ final class FailoverRecordsIT extends TopologyScene {
     FailoverRecordSpec begun = records().getFirst().getSpec();
     assertThat(begun.result()).isEqualTo(Result.UNDER_WAY);
     assertThat(begun.before()).containsOnlyKeys("demo-0", "demo-1");
-    assertThat(upm("topology", "demo")).contains("under way: promote to demo-1 at epoch 2");
+    assertThat(upm("topology", "demo")).contains("In progress: promote to demo-1 at epoch 2");
     loops.close();
     toys.allow("WRITABLE");
     loops = newLoops();
@@ -95,20 +95,20 @@ final class FailoverRecordsIT extends TopologyScene {
     awaitReady("demo");
 
     assertThat(upm("promote", "demo", "--to", "demo-1"))
-        .contains("a ToyReplication can't be told to promote a unit")
+        .contains("ToyReplication doesn't support promotion")
         .endsWith("exit 1");
-    assertThat(upm("fence", "demo-1")).contains("can't be told to fence").endsWith("exit 1");
-    assertThat(upm("fence", "demo-0")).contains("demo-0 takes the writes").endsWith("exit 1");
+    assertThat(upm("fence", "demo-1")).contains("doesn't support fencing").endsWith("exit 1");
+    assertThat(upm("fence", "demo-0")).contains("demo-0 is the primary").endsWith("exit 1");
     assertThat(upm("switchover", "demo", "--to", "demo-7")).endsWith("exit 3");
     assertThat(upm("switchover", "demo", "--to", "demo-1"))
-        .contains("demo-1 takes the writes")
+        .contains("demo-1 is the primary")
         .endsWith("exit 0");
     annotate("demo", "compose-operator/skip-reconcile", "true");
     await()
         .untilAsserted(
             () -> assertThat(condition("demo", "Paused")).isEqualTo("True SkipReconcile"));
     assertThat(upm("switchover", "demo", "--to", "demo-0"))
-        .contains("is paused, so nothing would happen")
+        .contains("is paused, so the request would have no effect")
         .endsWith("exit 1");
   }
 }

@@ -48,12 +48,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Judges what is about to be stored. Secrets and ConfigMaps may still come, so they are left to the
- * reconcilers. An object whose spec doesn't change is never refused: metadata of an object that a
- * newer rule forbids must still be editable.
+ * Validates objects for the admission webhook. References to Secrets and ConfigMaps are left to the
+ * reconcilers, because those may be created later. An update that doesn't change the spec is never
+ * rejected, so that the metadata of an object that violates a newer rule can still be edited.
  */
 public final class Review {
-  /** Fields of a UnitSet's spec that can't become anything once its units have data. */
+  /** The UnitSet fields whose allowed values depend on the units' existing data. */
   private static final List<String> BOUND =
       List.of("version", "storages", "parameters", "topology");
 
@@ -64,19 +64,20 @@ public final class Review {
   private final SetLookup sets;
 
   /**
-   * What is said of an object.
+   * The result of validating an object.
    *
-   * @param problems why it is refused; empty when it isn't
-   * @param warnings what its user is told though it isn't
+   * @param problems why it is rejected; empty if it is accepted
+   * @param warnings warnings for the user about an accepted object
    */
   public record Verdict(List<Problem> problems, List<String> warnings) {}
 
   /**
-   * A review with the rules of the installed plugins.
+   * Creates a validator with the rules of the installed plugins.
    *
-   * @param topologies problems of the spec of a topology kind; empty when it is none
-   * @param catchUp returns when the plugins here are those of the other replicas, or else the names
-   *     of those that aren't yet; asked before anything is refused
+   * @param topologies returns the problems of a topology's spec; empty if the kind is not a
+   *     topology
+   * @param catchUp waits until this replica has the same plugins as the others, and returns the
+   *     names of those that are still missing; it is called before anything is rejected
    */
   public Review(
       KubernetesSerialization serialization,
@@ -86,7 +87,10 @@ public final class Review {
     this(serialization, engines, topologies, catchUp, set -> Surroundings.UNKNOWN);
   }
 
-  /** The same, with what is stored of UnitSets; asked for only when something depends on it. */
+  /**
+   * Creates a validator that can also look up stored UnitSets. It does so only when a rule needs
+   * them.
+   */
   public Review(
       KubernetesSerialization serialization,
       EngineRegistry engines,
@@ -101,10 +105,10 @@ public final class Review {
   }
 
   /**
-   * Judges the object of a request. What a plugin allows that another replica has just said to
-   * serve is not refused because this one follows later.
+   * Validates the object of a request. An object is not rejected just because this replica has not
+   * yet loaded a plugin that another replica has already reported as active.
    *
-   * @param request {@code request} of an AdmissionReview
+   * @param request the {@code request} of an AdmissionReview
    */
   public Verdict judge(JsonNode request) {
     if (problems(request).isEmpty()) {
@@ -117,11 +121,12 @@ public final class Review {
         : new Verdict(
             List.of(),
             List.of(
-                "this object is judged when plugin %s is loaded: look at its conditions"
+                ("this object will be validated once plugin %s is loaded: check its"
+                        + " conditions then")
                     .formatted(String.join(", ", new TreeSet<>(late)))));
   }
 
-  /** The engine that an object is about; empty when that isn't known. */
+  /** Returns the engine type that an object refers to; empty if it is unknown. */
   private String type(JsonNode request) {
     JsonNode spec = request.path("object").path("spec");
     JsonNode backup = spec.path("backup").path("type");
@@ -131,7 +136,7 @@ public final class Review {
         : setOf(request).map(set -> set.getSpec().type()).orElse("");
   }
 
-  /** The UnitSet that an object names. */
+  /** Returns the UnitSet that an object refers to. */
   private Optional<UnitSet> setOf(JsonNode request) {
     JsonNode object = request.path("object");
     JsonNode name = object.path("spec").path("unitSet");
@@ -144,7 +149,10 @@ public final class Review {
         : Optional.empty();
   }
 
-  /** Whether one of these plugins may be what serves an engine; one that nothing serves may. */
+  /**
+   * Whether one of these plugins may provide the engine. Any plugin may provide an engine that is
+   * not known yet.
+   */
   private boolean isOf(Set<String> plugins, String engine) {
     return !engine.isEmpty()
         && engines
@@ -301,7 +309,7 @@ public final class Review {
     return UnitRules.check(unit, engines);
   }
 
-  /** What is there already can be cancelled whatever became of its plugin. */
+  /** An existing call can always be cancelled, even if its plugin has changed or is gone. */
   private List<Problem> call(JsonNode object, JsonNode old) {
     GrpcCallSpec spec = serialization.convertValue(object.path("spec"), GrpcCallSpec.class);
     return old.isObject()
@@ -310,7 +318,7 @@ public final class Review {
         : CallRules.check(spec, engines);
   }
 
-  /** As with a call: what is there already can be discarded whatever became of its plugin. */
+  /** An existing backup can always be discarded, even if its plugin has changed or is gone. */
   private List<Problem> backup(JsonNode object, JsonNode old) {
     BackupSpec spec = serialization.convertValue(object.path("spec"), BackupSpec.class);
     return old.isObject()
@@ -319,7 +327,7 @@ public final class Review {
         : BackupRules.check(spec, engines);
   }
 
-  /** One that is there already can be suspended whatever became of its plugin. */
+  /** An existing schedule can always be suspended, even if its plugin has changed or is gone. */
   private List<Problem> schedule(JsonNode object, JsonNode old) {
     BackupScheduleSpec spec =
         serialization.convertValue(object.path("spec"), BackupScheduleSpec.class);
@@ -328,7 +336,7 @@ public final class Review {
         : ScheduleRules.check(spec, engines, Instant.now());
   }
 
-  /** One of a UnitSet that isn't there yet is left to the reconciler. */
+  /** If the object's UnitSet doesn't exist yet, validation is left to the reconciler. */
   private <T extends HasMetadata> List<Problem> declared(
       JsonNode request, Class<T> type, JsonNode old, BiFunction<T, Engine, List<Problem>> rules) {
     return setOf(request)
@@ -349,7 +357,10 @@ public final class Review {
         .orElse(List.of());
   }
 
-  /** What was wrong before keeps no other field from being changed. */
+  /**
+   * Returns only the problems that the update introduces, so that an existing problem doesn't block
+   * changes to other fields.
+   */
   private <T> List<Problem> fresh(
       JsonNode object, JsonNode old, Class<T> type, Function<T, Stream<Problem>> rules) {
     Set<Problem> known =
@@ -368,7 +379,7 @@ public final class Review {
     return ProjectRules.check(project.getMetadata().getName(), project.getSpec());
   }
 
-  /** A name that the API server makes from {@code generateName} is not in the object yet. */
+  /** A name that the API server derives from {@code generateName} is not in the object yet. */
   private static void named(ObjectMeta metadata, JsonNode request) {
     if (metadata.getName() == null) {
       String name = request.path("name").asText();

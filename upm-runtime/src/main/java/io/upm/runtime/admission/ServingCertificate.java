@@ -21,7 +21,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The webhook's certificate; renewed while it serves, without a new socket. */
+/** The webhook's TLS certificate. It is renewed without reopening the socket. */
 public final class ServingCertificate {
   private static final String ALIAS = "webhook";
 
@@ -33,9 +33,7 @@ public final class ServingCertificate {
   private record Current(X509Certificate certificate, PrivateKey key, Instant renewAfter) {}
 
   /**
-   * A certificate for a server.
-   *
-   * @param names DNS names under which it is called
+   * @param names the server's DNS names
    */
   public ServingCertificate(CertificateAuthority authority, InstantSource clock, String... names) {
     this.authority = authority;
@@ -44,26 +42,26 @@ public final class ServingCertificate {
     this.current = issue();
   }
 
-  /** Has a new one issued when it is due. */
+  /** Issues a new certificate if renewal is due. */
   public void renewWhenDue() {
     if (clock.instant().isAfter(current.renewAfter())) {
       current = issue();
     }
   }
 
-  /** When the one that is current expires. */
+  /** Returns when the current certificate expires. */
   public Instant expiry() {
     return current.certificate().getNotAfter().toInstant();
   }
 
-  /** A context that always shows the certificate that is current. */
+  /** Returns an SSL context that always presents the current certificate. */
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(new KeyManager[] {new Keys()}, null, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has TLS", e);
+      throw new IllegalStateException("TLS is not available in this JVM", e);
     }
   }
 
@@ -83,11 +81,15 @@ public final class ServingCertificate {
           KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)),
           issued.renewAfter());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the authority issued what can't be read", e);
+      throw new IllegalStateException(
+          "the certificate or key that the CA issued can't be parsed", e);
     }
   }
 
-  /** Hands out whatever is current; a handshake asks for chain and key one after the other. */
+  /**
+   * Provides the current certificate. A handshake requests the chain and the key in two separate
+   * calls.
+   */
   private final class Keys extends X509ExtendedKeyManager {
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {

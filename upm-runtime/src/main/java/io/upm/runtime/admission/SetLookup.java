@@ -10,17 +10,17 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is stored of UnitSets, as far as other objects are judged by it. */
+/** Looks up the stored state of UnitSets for validation. */
 public interface SetLookup {
-  /** What the units of a set have already. */
+  /** Returns the existing volumes, data and versions of a set's units. */
   Surroundings holdings(SetRef set);
 
-  /** The set itself; empty when it isn't there, or can't be read. */
+  /** Returns the set; empty if it doesn't exist or can't be read. */
   default Optional<UnitSet> find(SetRef set) {
     return Optional.empty();
   }
 
-  /** Asks the API server each time. */
+  /** Returns a lookup that queries the API server on every call. */
   static SetLookup in(KubernetesClient client) {
     return new SetLookup() {
       private static final Logger LOG = LoggerFactory.getLogger(SetLookup.class);

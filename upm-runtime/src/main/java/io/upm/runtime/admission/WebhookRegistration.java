@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the API server which authority issued the webhook's certificate. The configuration itself
- * is installed with the runtime; without it there is no webhook, which is fine.
+ * Writes the CA of the webhook's certificate into the ValidatingWebhookConfiguration. That object
+ * is installed with the runtime. If it is missing, the webhook is simply not used.
  */
 public final class WebhookRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookRegistration.class);
@@ -24,10 +24,8 @@ public final class WebhookRegistration {
   private final String bundle;
 
   /**
-   * The registration.
-   *
-   * @param name name of the ValidatingWebhookConfiguration
-   * @param authorityPem certificate of the authority
+   * @param name the name of the ValidatingWebhookConfiguration
+   * @param authorityPem the CA certificate
    */
   public WebhookRegistration(KubernetesClient client, String name, String authorityPem) {
     this.client = client;
@@ -36,13 +34,13 @@ public final class WebhookRegistration {
         Base64.getEncoder().encodeToString(authorityPem.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Writes the authority where another one or none stands. */
+  /** Updates each webhook's {@code caBundle} if it is missing or different. */
   public void ensure() {
     var resource =
         client.admissionRegistration().v1().validatingWebhookConfigurations().withName(name);
     ValidatingWebhookConfiguration found = resource.get();
     if (found == null) {
-      LOG.debug("there is no ValidatingWebhookConfiguration {}", name);
+      LOG.debug("ValidatingWebhookConfiguration {} doesn't exist", name);
       return;
     }
     var changes = new ArrayList<String>();
@@ -55,7 +53,7 @@ public final class WebhookRegistration {
       }
     }
     if (!changes.isEmpty()) {
-      LOG.info("registering the webhook's authority in {}", name);
+      LOG.info("Updating the CA bundle of ValidatingWebhookConfiguration {}", name);
       resource.patch(PatchContext.of(PatchType.JSON), "[" + String.join(",", changes) + "]");
     }
   }

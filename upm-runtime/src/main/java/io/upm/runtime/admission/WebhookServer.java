@@ -23,26 +23,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * HTTPS server that the API server asks: {@code POST /validate} with an AdmissionReview of an
- * object, {@code /evict} with one of a request to evict a Pod.
+ * The HTTPS server of the admission webhooks. {@code POST /validate} reviews an object, and {@code
+ * /evict} reviews a Pod eviction.
  */
 public final class WebhookServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookServer.class);
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /** Larger than any object that etcd takes. */
+  /** This is larger than any object that etcd accepts. */
   private static final int LARGEST_REQUEST = 8 << 20;
 
   private static final int INVALID = 422;
 
-  /** Whoever drains a node tries again after this answer, as after that of a disruption budget. */
+  /** A node drain retries after this status, as it does for a PodDisruptionBudget. */
   private static final int TOO_MANY_REQUESTS = 429;
 
   private final Review review;
   private final HttpsServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  /** Binds the port; serves after {@link #start()}. */
+  /** Binds the port. Requests are handled after {@link #start()}. */
   public WebhookServer(int port, SSLContext tls, Review review) {
     this.review = review;
     try {
@@ -56,9 +56,10 @@ public final class WebhookServer implements AutoCloseable {
   }
 
   /**
-   * Answers requests to evict Pods as well.
+   * Also handles Pod evictions.
    *
-   * @param refusal why a Pod, by namespace and name, is not to be evicted yet; empty when it may be
+   * @param evictionBlocker returns why a Pod, given by namespace and name, can't be evicted yet;
+   *     empty if it can
    */
   public void reviewEvictions(BiFunction<String, String, Optional<String>> refusal) {
     server.createContext(
@@ -70,7 +71,7 @@ public final class WebhookServer implements AutoCloseable {
     server.start();
   }
 
-  /** The port that is bound. */
+  /** Returns the bound port. */
   public int port() {
     return server.getAddress().getPort();
   }
@@ -101,10 +102,11 @@ public final class WebhookServer implements AutoCloseable {
     try {
       judge.accept(request, response);
     } catch (RuntimeException e) {
-      // A rule that fails must not keep users from their objects: the reconciler judges again.
-      LOG.warn("the object of an admission request could not be judged", e);
+      // A bug in a rule must not lock users out of their objects. The reconciler validates them
+      // again.
+      LOG.warn("Validation of an admission request failed, so the object is allowed", e);
       response.put("allowed", true);
-      response.putArray("warnings").add("this object could not be judged: " + text(e));
+      response.putArray("warnings").add("this object could not be validated: " + text(e));
     }
     return root;
   }
@@ -131,7 +133,7 @@ public final class WebhookServer implements AutoCloseable {
   }
 
   /**
-   * Names the refused fields for programs, such as {@code upm rebuild}. Kubectl then prints each
+   * Lists the rejected fields for programs, such as {@code upm rebuild}. Kubectl then prints each
    * cause as "field: message", instead of the status's message.
    */
   private static void addCauses(ObjectNode status, List<Problem> problems) {
@@ -148,7 +150,10 @@ public final class WebhookServer implements AutoCloseable {
     }
   }
 
-  /** A dry run would wait for ever for what it isn't to bring about. */
+  /**
+   * A dry run is always allowed. It must not trigger a switchover, and would otherwise wait for one
+   * forever.
+   */
   private static void evict(
       JsonNode request, ObjectNode response, BiFunction<String, String, Optional<String>> refusal) {
     boolean dry =

@@ -1,3 +1,6 @@
-/** The admission webhook: the reconcilers' rules, told before an object is stored. */
+/**
+ * The admission webhook, which applies the reconcilers' validation rules before an object is
+ * stored.
+ */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.admission;

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
-/** Reads definitions, so that they can be compared. */
+/** Parses CRDs so that they can be compared. */
 public final class Definitions {
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
   private Definitions() {}
 
   /**
-   * A definition out of a plugin.
+   * Parses a CRD from a plugin.
    *
-   * @throws IllegalArgumentException when the text is none
+   * @throws IllegalArgumentException if the text is not a CRD
    */
   public static CustomResourceDefinition read(String yaml) {
     CustomResourceDefinition definition;
@@ -31,7 +31,7 @@ public final class Definitions {
     return definition;
   }
 
-  /** As {@link Narrowing} wants it. */
+  /** Converts a CRD to the JSON tree that {@link CrdCompatibility} compares. */
   public static JsonNode tree(CustomResourceDefinition definition) {
     return SERIALIZATION.convertValue(definition, JsonNode.class);
   }

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /**
- * What one definition of a resource kind accepted and another doesn't. Pure. Who put an object into
- * the cluster must be able to do so again, so what can't be shown to be as wide counts as narrower.
+ * Finds breaking changes between two versions of a CRD. Every manifest that was accepted before
+ * must still be accepted, so a change counts as breaking unless it is provably compatible.
  */
 public final class Narrowing {
-  /** What the API server and the runtime write; users have no say in it. */
+  /** The API server and the runtime write these fields, so they don't affect users' manifests. */
   private static final Set<String> NOT_THE_USERS =
       Set.of("apiVersion", "kind", "metadata", "status");
 
@@ -25,15 +25,15 @@ public final class Narrowing {
     this.after = after;
   }
 
-  /** Name of a definition. */
+  /** Returns the name of a CRD. */
   public static String name(JsonNode definition) {
     return definition.path("metadata").path("name").asText();
   }
 
   /**
-   * Compares two definitions of one kind.
+   * Compares two versions of one CRD.
    *
-   * @return what is narrower, a sentence each; empty when all that was accepted still is
+   * @return one message for each breaking change; empty if there are none
    */
   public static List<String> between(JsonNode before, JsonNode after) {
     return new Narrowing(before.path("spec"), after.path("spec")).found();
@@ -54,7 +54,7 @@ public final class Narrowing {
 
   private void same(String what, JsonNode one, JsonNode other) {
     if (!one.equals(other)) {
-      found.add("%s was %s and is %s".formatted(what, one.asText(), other.asText("nothing")));
+      found.add("%s changed from %s to %s".formatted(what, one.asText(), other.asText("nothing")));
     }
   }
 
@@ -66,13 +66,13 @@ public final class Narrowing {
             .filter(version -> version.path("served").asBoolean())
             .findFirst();
     if (fresh.isEmpty()) {
-      found.add("version %s is gone".formatted(name));
+      found.add("version %s was removed".formatted(name));
       return;
     }
     for (String subresource : List.of("status", "scale")) {
       if (old.path("subresources").has(subresource)
           && !fresh.get().path("subresources").has(subresource)) {
-        found.add("subresource %s is gone".formatted(subresource));
+        found.add("subresource %s was removed".formatted(subresource));
       }
     }
     found.addAll(SchemaNarrowing.between(schema(old), schema(fresh.get()), NOT_THE_USERS));

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** What one structural schema accepted and another doesn't. Pure. */
+/** Finds values that one structural schema accepted and its successor rejects. */
 final class SchemaNarrowing {
   private static final String PROPERTIES = "properties";
   private static final String ADDITIONAL = "additionalProperties";
@@ -25,8 +25,8 @@ final class SchemaNarrowing {
   /**
    * Compares two schemas.
    *
-   * @param except fields at the top that aren't looked at
-   * @return what is narrower, a sentence each
+   * @param except top-level fields to ignore
+   * @return one message for each breaking change
    */
   static List<String> between(JsonNode before, JsonNode after, Set<String> except) {
     var narrowing = new SchemaNarrowing();
@@ -51,7 +51,10 @@ final class SchemaNarrowing {
     otherFields(before, after, path);
   }
 
-  /** Whether all types that were taken still are; without that nothing else is worth a word. */
+  /**
+   * Returns whether all previously accepted types are still accepted. If not, further comparison is
+   * pointless.
+   */
   private boolean types(JsonNode before, JsonNode after, String path) {
     Set<String> now = typesOf(after);
     if (now.isEmpty()) {
@@ -65,7 +68,7 @@ final class SchemaNarrowing {
                     now.contains(type) || (type.equals("integer") && now.contains("number")));
     if (!wide) {
       found.add(
-          "%s was of type %s and is of type %s".formatted(named(path), words(old), words(now)));
+          "%s changed from type %s to type %s".formatted(named(path), words(old), words(now)));
     }
     return wide;
   }
@@ -74,7 +77,7 @@ final class SchemaNarrowing {
     return types.isEmpty() ? "any" : String.join(" or ", types);
   }
 
-  /** Types that are taken; empty for any. */
+  /** Returns the accepted types; empty for any type. */
   private static Set<String> typesOf(JsonNode schema) {
     if (schema.path(INT_OR_STRING).asBoolean()) {
       return new TreeSet<>(Set.of("integer", "string"));
@@ -84,13 +87,15 @@ final class SchemaNarrowing {
 
   private void values(JsonNode before, JsonNode after, String path) {
     if (before.path("nullable").asBoolean() && !after.path("nullable").asBoolean()) {
-      found.add("%s may not be null any more".formatted(named(path)));
+      found.add("%s is no longer nullable".formatted(named(path)));
     }
     if (!after.has("enum")) {
       return;
     }
     if (!before.has("enum")) {
-      found.add("%s took any value and takes %s only".formatted(named(path), after.path("enum")));
+      found.add(
+          "%s accepted any value and now accepts only %s"
+              .formatted(named(path), after.path("enum")));
       return;
     }
     Set<JsonNode> now = elements(after.path("enum"));
@@ -101,7 +106,7 @@ final class SchemaNarrowing {
             .sorted()
             .collect(Collectors.joining(", "));
     if (!gone.isEmpty()) {
-      found.add("%s takes %s no longer".formatted(named(path), gone));
+      found.add("%s no longer accepts %s".formatted(named(path), gone));
     }
   }
 
@@ -109,18 +114,18 @@ final class SchemaNarrowing {
     return StreamSupport.stream(list.spliterator(), false).collect(Collectors.toSet());
   }
 
-  /** What two conditions let through can't be compared: each new one is taken for narrower. */
+  /** Two rules can't be compared, so every new or changed rule counts as breaking. */
   private void conditions(JsonNode before, JsonNode after, String path) {
     for (String word : List.of("allOf", "anyOf", "oneOf", "not")) {
       if (after.has(word) && !after.path(word).equals(before.path(word))) {
-        found.add("%s has another condition (%s)".formatted(named(path), word));
+        found.add("%s has a new or changed constraint (%s)".formatted(named(path), word));
       }
     }
     Set<String> old = rules(before);
     for (JsonNode rule : after.path("x-kubernetes-validations")) {
       if (!old.contains(rule.path("rule").asText()) && !repeatsMinimum(before, rule)) {
         found.add(
-            "%s has another rule: %s"
+            "%s has a new or changed validation rule: %s"
                 .formatted(
                     named(path),
                     rule.has("message")
@@ -130,11 +135,11 @@ final class SchemaNarrowing {
     }
     if (after.path("x-kubernetes-embedded-resource").asBoolean()
         && !before.path("x-kubernetes-embedded-resource").asBoolean()) {
-      found.add("%s has to be a whole object now".formatted(named(path)));
+      found.add("%s must now be an embedded resource".formatted(named(path)));
     }
   }
 
-  /** Such a rule only gives a better message for a value that was refused before. */
+  /** Such a rule only gives a better message for a value that was already rejected. */
   private static boolean repeatsMinimum(JsonNode before, JsonNode rule) {
     JsonNode minimum = before.path("minimum");
     return minimum.canConvertToExactIntegral()
@@ -151,14 +156,14 @@ final class SchemaNarrowing {
     String type = after.path(LIST_TYPE).asText("atomic");
     boolean sameKeys = elements(before.path(LIST_KEYS)).equals(elements(after.path(LIST_KEYS)));
     if (!type.equals("atomic") && !(type.equals(before.path(LIST_TYPE).asText()) && sameKeys)) {
-      found.add("%s takes no equal elements any more".formatted(named(path)));
+      found.add("%s no longer accepts duplicate items".formatted(named(path)));
     }
     if (after.has("items")) {
       compare(before.path("items"), after.path("items"), path + "[]");
     }
   }
 
-  /** A field with a default may be left out, whether it is required or not. */
+  /** A field with a default can be omitted even if it is required. */
   private void required(JsonNode before, JsonNode after, String path) {
     for (JsonNode name : after.path("required")) {
       String field = name.asText();
@@ -166,7 +171,7 @@ final class SchemaNarrowing {
           !elements(before.path("required")).contains(name)
               || before.path(PROPERTIES).path(field).has("default");
       if (could && !after.path(PROPERTIES).path(field).has("default")) {
-        found.add("%s could be left out and has to be given".formatted(join(path, field)));
+        found.add("%s was optional and is now required".formatted(join(path, field)));
       }
     }
   }
@@ -185,18 +190,18 @@ final class SchemaNarrowing {
           } else if (after.path(ADDITIONAL).isObject()) {
             compare(field.getValue(), after.path(ADDITIONAL), join(path, name));
           } else if (!isOpen(after)) {
-            found.add("%s is gone".formatted(join(path, name)));
+            found.add("%s was removed".formatted(join(path, name)));
           }
         });
   }
 
-  /** What becomes of fields that the former schema took without naming them. */
+  /** Compares the handling of fields that the old schema accepted without declaring them. */
   private void otherFields(JsonNode before, JsonNode after, String path) {
     if (!isOpen(before)) {
       return;
     }
     if (!isOpen(after)) {
-      found.add("%s takes no other fields any more".formatted(named(path)));
+      found.add("%s no longer accepts additional properties".formatted(named(path)));
       return;
     }
     JsonNode former = before.path(ADDITIONAL);
@@ -217,11 +222,11 @@ final class SchemaNarrowing {
     if (former.isObject()) {
       compare(former, now, path);
     } else if (!typesOf(now).isEmpty()) {
-      found.add("%s could be anything and can't any more".formatted(path));
+      found.add("%s accepted any type and no longer does".formatted(path));
     }
   }
 
-  /** Whether fields that it doesn't name are taken and kept. */
+  /** Whether undeclared fields are accepted and preserved. */
   private static boolean isOpen(JsonNode schema) {
     return schema.path(PRESERVE).asBoolean()
         || schema.path(ADDITIONAL).isObject()

@@ -6,11 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Bounds, patterns and formats of single values: what one schema lets through and another doesn't.
- */
+/** Finds breaking changes in the bounds, patterns and formats of single values. */
 final class ValueLimits {
-  /** A keyword that bounds a value, with the bound that there is without it. */
+  /** A schema keyword that bounds a value, with the implicit bound that applies if it is absent. */
   private record Bound(String word, Optional<BigDecimal> without, boolean lower) {}
 
   private static final List<Bound> BOUNDS =
@@ -33,7 +31,7 @@ final class ValueLimits {
     this.after = after;
   }
 
-  /** What is narrower, each to be put behind a field's name. */
+  /** Returns the breaking changes, each as a phrase that follows the field's name. */
   static List<String> narrower(JsonNode before, JsonNode after) {
     var limits = new ValueLimits(before, after);
     BOUNDS.forEach(limits::bound);
@@ -57,7 +55,7 @@ final class ValueLimits {
             && !before.path(exclusive).asBoolean();
     if (tighter > 0 || (tighter == 0 && excludes)) {
       found.add(
-          "had %s %s and has %s%s"
+          "changed %s from %s to %s%s"
               .formatted(
                   bound.word(),
                   old.map(BigDecimal::toPlainString).orElse("none"),
@@ -72,14 +70,14 @@ final class ValueLimits {
     boolean wide =
         now.isEmpty() || old.filter(value -> value.remainder(now.get()).signum() == 0).isPresent();
     if (!wide) {
-      found.add("has to be a multiple of %s".formatted(now.get().toPlainString()));
+      found.add("must now be a multiple of %s".formatted(now.get().toPlainString()));
     }
   }
 
-  /** Two patterns can't be compared: another one is taken for narrower. */
+  /** Two patterns can't be compared, so every new or changed pattern counts as breaking. */
   private void pattern() {
     if (after.has("pattern") && !after.path("pattern").equals(before.path("pattern"))) {
-      found.add("has to match %s".formatted(after.path("pattern").asText()));
+      found.add("must now match %s".formatted(after.path("pattern").asText()));
     }
   }
 
@@ -90,7 +88,7 @@ final class ValueLimits {
         (old.equals("int32") && now.equals("int64"))
             || (old.equals("float") && now.equals("double"));
     if (!now.isEmpty() && !now.equals(old) && !wider) {
-      found.add("has to be of format %s".formatted(now));
+      found.add("must now have the format %s".formatted(now));
     }
   }
 

@@ -1,3 +1,3 @@
-/** Definitions of resource kinds: what they accept, and what a new one accepts no longer. */
+/** Compatibility checks for CRDs: finds what a new version no longer accepts. */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.definition;

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What the runtime measures of itself. No series per object, so that their number is bounded; but
- * for schedules of backups, each of which somebody wants to be told of.
+ * The runtime's own metrics. There are no per-object series, which keeps cardinality bounded. The
+ * exception is BackupSchedules, because users alert on each of them.
  */
 public final class RuntimeMetrics {
   private final MeterRegistry registry;
@@ -38,10 +38,11 @@ public final class RuntimeMetrics {
         MultiGauge.builder("upm_unitsets").description("UnitSets, ready or not").register(registry);
     this.agents =
         MultiGauge.builder("upm_agents")
-            .description("Agents that this process talks to: heard (connected), or not (silent)")
+            .description(
+                "Agents of this process by state: heard (connected) or silent (unreachable)")
             .register(registry);
     this.plugins =
-        // Not "..._info": the Prometheus client keeps that suffix for itself and cuts it off.
+        // The name can't end in "_info": the Prometheus client reserves that suffix and strips it.
         MultiGauge.builder("upm_plugin_active")
             .description("Plugins in use; always 1")
             .register(registry);
@@ -51,30 +52,33 @@ public final class RuntimeMetrics {
             .register(registry);
     this.successes =
         MultiGauge.builder("upm_backup_last_success_timestamp_seconds")
-            .description("When a backup of a schedule succeeded last")
+            .description("Time of a schedule's last successful backup")
             .register(registry);
     this.dues =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
-            .description("When the first backup after the last one that succeeded is due")
+            .description("When the first backup after the last successful one is due")
             .register(registry);
   }
 
   /**
-   * How a schedule of backups goes.
+   * The timing of a BackupSchedule.
    *
-   * @param lastSuccess when a backup succeeded last; empty for never
-   * @param due when the first one after that was due, or is; empty while none is wanted
+   * @param lastSuccess the time of the last successful backup; empty if there is none
+   * @param due when the first backup after that was or is due; empty while none is expected
    */
   public record BackupAge(
       String namespace, String schedule, Optional<Instant> lastSuccess, Optional<Instant> due) {}
 
-  /** Replaces what is told of schedules. */
+  /** Replaces the metrics of all schedules. */
   public void backups(List<BackupAge> ages) {
     successes.register(rows(ages, BackupAge::lastSuccess), true);
     dues.register(rows(ages, BackupAge::due), true);
   }
 
-  /** Their labels aren't called "namespace": Prometheus would take that for the runtime's own. */
+  /**
+   * The label is not called "namespace", because Prometheus uses that for the runtime's own
+   * namespace.
+   */
   private static List<MultiGauge.Row<?>> rows(
       List<BackupAge> ages, Function<BackupAge, Optional<Instant>> time) {
     return ages.stream()
@@ -128,7 +132,7 @@ public final class RuntimeMetrics {
         true);
   }
 
-  /** Replaces the numbers of agents by whether they are heard. */
+  /** Replaces the numbers of agents by connection state. */
   public void agents(Map<String, Long> byState) {
     agents.register(
         byState.entrySet().stream()
@@ -137,14 +141,14 @@ public final class RuntimeMetrics {
         true);
   }
 
-  /** Measures whether this process leads. */
+  /** Registers the gauge that shows whether this process is the leader. */
   public void leader(BooleanSupplier leads) {
     Gauge.builder("upm_leader", () -> leads.getAsBoolean() ? 1 : 0)
-        .description("Whether this process leads")
+        .description("Whether this process is the leader")
         .register(registry);
   }
 
-  /** Measures when a certificate expires. */
+  /** Registers the gauge for a certificate's expiry time. */
   public void certificate(String name, Supplier<Instant> expiry) {
     Gauge.builder("upm_certificate_expiry_timestamp_seconds", () -> expiry.get().getEpochSecond())
         .description("When a certificate expires")
@@ -172,16 +176,16 @@ public final class RuntimeMetrics {
     versions();
   }
 
-  /** Counts a version that was taken back because it failed. */
+  /** Counts the automatic rollback of a failing plugin version. */
   public void rolledBack(String id) {
     Counter.builder("upm_plugin_rollbacks")
-        .description("Versions of a plugin that failed and made room for the one before")
+        .description("Plugin versions that failed and were rolled back")
         .tag("id", id)
         .register(registry)
         .increment();
   }
 
-  /** Forgets a plugin that is installed no longer. */
+  /** Removes the metrics of an uninstalled plugin. */
   public void noPlugin(String id) {
     phases.remove(id);
     versions();

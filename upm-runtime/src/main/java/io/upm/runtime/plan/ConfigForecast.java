@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** How the configuration of an instance changes with its document. Pure. */
+/**
+ * Predicts how an instance's configuration files change when its instance document changes. It does
+ * no I/O.
+ */
 final class ConfigForecast {
-  /** Where the agent renders them; the same for all. */
+  /** The directory into which every agent renders configuration files. */
   private static final Path RUN = Path.of("/run/upm");
 
   private final Engine former;
@@ -22,7 +25,7 @@ final class ConfigForecast {
   private final PlanWorld.Renderer renderer;
 
   /**
-   * @param former as the engine is served now
+   * @param previous the engine as the currently active plugin provides it
    */
   ConfigForecast(Engine former, Engine engine, PlanWorld.Renderer renderer) {
     this.former = former;
@@ -30,7 +33,7 @@ final class ConfigForecast {
     this.renderer = renderer;
   }
 
-  /** Changed lines by file. */
+  /** Returns the changed lines by file. */
   Map<String, List<String>> changes(String before, String after) {
     Map<String, ConfigFile> old = files(former, before);
     Map<String, ConfigFile> fresh = files(engine, after);

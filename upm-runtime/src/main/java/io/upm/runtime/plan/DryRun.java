@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks the API server what an object would be, admission included, without storing it: by
- * server-side apply, or for objects that {@code kubectl apply} made as that would.
+ * Runs a server-side dry run, including admission, to learn what an object would become. It uses
+ * server-side apply, or the merge patch of client-side apply for objects that {@code kubectl apply}
+ * created.
  */
 public final class DryRun {
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
@@ -32,16 +33,17 @@ public final class DryRun {
   }
 
   /**
-   * An object before and after.
+   * An object before and after the dry run.
    *
-   * @param before as it is; empty when it isn't there
+   * @param before the live object; empty if it doesn't exist
    */
   public record Result(Optional<JsonNode> before, JsonNode after) {}
 
   /**
-   * Asks.
+   * Runs the dry run.
    *
-   * @throws io.fabric8.kubernetes.client.KubernetesClientException when the server refuses
+   * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server rejects the
+   *     manifest
    */
   public Result ask(HasMetadata manifest) {
     GenericKubernetesResource wanted =
@@ -78,7 +80,10 @@ public final class DryRun {
         Serialization.asJson(wanted));
   }
 
-  /** Whoever applied it last: what is no longer in the manifest goes only under the same name. */
+  /**
+   * Returns the manager that applied the object. Fields that were removed from the manifest are
+   * only deleted under the same manager.
+   */
   private static String manager(GenericKubernetesResource live) {
     return live.getMetadata().getManagedFields().stream()
         .filter(entry -> "Apply".equals(entry.getOperation()))
@@ -88,7 +93,10 @@ public final class DryRun {
         .orElse(DEFAULT_MANAGER);
   }
 
-  /** What {@code kubectl apply} sends: the manifest, and null for what was in the last one. */
+  /**
+   * Builds the patch that {@code kubectl apply} sends: the manifest, with null for each field that
+   * was removed since the last apply.
+   */
   static ObjectNode mergePatch(JsonNode last, JsonNode wanted) {
     ObjectNode patch = wanted.deepCopy();
     for (Map.Entry<String, JsonNode> field : last.properties()) {

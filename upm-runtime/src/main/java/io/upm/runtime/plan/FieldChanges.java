@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** How two states of an object differ, as far as a user wrote them. Pure. */
+/** Compares two versions of an object in the fields that users write. It does no I/O. */
 public final class FieldChanges {
   private static final String HIDDEN = "(hidden)";
   private static final Set<String> LEFT_OUT = Set.of("apiVersion", "kind", "status", "metadata");
@@ -24,7 +24,7 @@ public final class FieldChanges {
     this.secret = secret;
   }
 
-  /** Differences in labels, annotations and everything below the top but status. */
+  /** Returns the differences in labels, annotations and all top-level fields except status. */
   public static List<FieldChange> between(JsonNode before, JsonNode after) {
     var found = new FieldChanges("Secret".equals(after.path("kind").asText()));
     for (String map : List.of("labels", "annotations")) {
@@ -41,7 +41,7 @@ public final class FieldChanges {
     return found.changes;
   }
 
-  /** Without what kubectl writes for itself. */
+  /** Removes the annotation that kubectl writes for itself. */
   private static JsonNode own(JsonNode map) {
     if (map instanceof ObjectNode fields) {
       ObjectNode copy = fields.deepCopy();
@@ -78,7 +78,7 @@ public final class FieldChanges {
 
   private static boolean isSecret(String path) {
     String field = path.substring(path.lastIndexOf('.') + 1);
-    // The value of a variable is as secret as the variable's name.
+    // An environment variable's value is secret if its name suggests so.
     int bracket = path.lastIndexOf('[');
     return Redaction.isSecret(field)
         || (field.equals("value") && Redaction.isSecret(path.substring(bracket + 1)));
@@ -95,7 +95,9 @@ public final class FieldChanges {
     return node.isMissingNode() || node.isNull() || (node.isContainerNode() && node.isEmpty());
   }
 
-  /** Missing fields are compared one by one where the other side has some. */
+  /**
+   * An empty value counts as an object, so that the other side's fields are compared one by one.
+   */
   private static boolean isFields(JsonNode node) {
     return node.isObject() || isNothing(node);
   }

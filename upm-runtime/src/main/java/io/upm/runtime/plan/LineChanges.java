@@ -3,11 +3,14 @@ package io.upm.runtime.plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which lines of a text go and come: by the longest common subsequence. Pure. */
+/** Computes a line diff with the longest common subsequence algorithm. */
 final class LineChanges {
   private LineChanges() {}
 
-  /** Lines that go, with {@code "- "} before them, and lines that come, with {@code "+ "}. */
+  /**
+   * Returns removed lines with the prefix {@code "- "} and added lines with the prefix {@code "+
+   * "}.
+   */
   static List<String> between(String before, String after) {
     List<String> one = before.lines().toList();
     List<String> other = after.lines().toList();
@@ -28,7 +31,7 @@ final class LineChanges {
     return changes;
   }
 
-  /** Length of the longest common subsequence of what follows each pair of places. */
+  /** Returns the length of the longest common subsequence for each pair of suffixes. */
   private static int[][] common(List<String> one, List<String> other) {
     int[][] common = new int[one.size() + 1][other.size() + 1];
     for (int i = one.size() - 1; i >= 0; i--) {

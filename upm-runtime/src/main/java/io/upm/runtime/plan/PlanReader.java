@@ -36,7 +36,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads what the effect of a changed UnitSet depends on. */
+/** Reads the cluster state that is needed to plan a change to a UnitSet. */
 public final class PlanReader {
   private static final String OVERRIDES = "image-overrides.json";
 
@@ -48,14 +48,14 @@ public final class PlanReader {
     this(client, plugins, List.of());
   }
 
-  /** A reader that prefers these Secrets and ConfigMaps to those in the cluster. */
+  /** Creates a reader that prefers the planned Secrets and ConfigMaps to those in the cluster. */
   public PlanReader(KubernetesClient client, PluginDirectory plugins, List<HasMetadata> planned) {
     this.planned = planned;
     this.client = client;
     this.plugins = plugins;
   }
 
-  /** Images that the installation uses in place of the plugins' own, as far as that may be read. */
+  /** Returns the installation's image overrides, or none if the user may not read them. */
   public static ImageOverrides overrides(KubernetesClient client) {
     try {
       return client
@@ -86,7 +86,7 @@ public final class PlanReader {
     }
   }
 
-  /** What a set depends on, as it would be. */
+  /** Reads the current state of everything that the desired set depends on. */
   public PlanWorld read(UnitSet wanted) {
     String namespace = wanted.getMetadata().getNamespace();
     String name = wanted.getMetadata().getName();

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the effect of a changed UnitSet depends on.
+ * The state that is needed to plan a change to a UnitSet.
  *
- * @param view with the set as it would be, and everything else as it is
- * @param before the set as it is; empty when it isn't there
- * @param former the engine as another build of its plugin serves it now; empty when the plugin
- *     stays
- * @param children what there is of each unit, by its name
- * @param renderer renders configurations as the agent will
+ * @param view the desired set, with the current state of everything else
+ * @param before the current set; empty if it doesn't exist
+ * @param currentEngine the engine of the active plugin build when a plugin upgrade is planned;
+ *     otherwise empty
+ * @param children the existing child objects of each unit, by unit name
+ * @param renderer renders configuration files as the agent will
  */
 public record PlanWorld(
     ObservedSet view,
@@ -43,13 +43,13 @@ public record PlanWorld(
     return view.units();
   }
 
-  /** The files that an engine's plugin makes of an input. */
+  /** Renders configuration files with an engine's plugin. */
   @FunctionalInterface
   interface Renderer {
     List<ConfigFile> render(Engine engine, ConfigInput input);
   }
 
-  /** The same, when another build of the plugin serves now. */
+  /** Returns a copy for planning an upgrade from the given plugin build. */
   public PlanWorld from(Optional<Engine> now) {
     return new PlanWorld(view, before, now, children, renderer);
   }

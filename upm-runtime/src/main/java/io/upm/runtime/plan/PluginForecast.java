@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What another build of its plugin does to a UnitSet. Pure: it asks both builds, and the
- * reconcilers' own decisions.
+ * Predicts the effect of another plugin build on a UnitSet, using both builds and the reconcilers'
+ * own decision functions. It does no I/O.
  */
 public final class PluginForecast {
   private final UnitSet set;
@@ -27,7 +27,7 @@ public final class PluginForecast {
   private final Engine next;
 
   /**
-   * @param present the engine as it is served; empty when it isn't
+   * @param current the engine of the active build; empty if no build is active
    */
   public PluginForecast(UnitSet set, Optional<Engine> present, Engine next) {
     this.set = set;
@@ -36,9 +36,7 @@ public final class PluginForecast {
   }
 
   /**
-   * What happens.
-   *
-   * @param world with the engine as the other build serves it
+   * @param input the cluster state, with the engine of the new build
    */
   public ObjectPlan of(PlanWorld world) {
     var forecast = new SetForecast(world);
@@ -63,7 +61,7 @@ public final class PluginForecast {
         files);
   }
 
-  /** Defaults that change, and parameters that come and go. */
+  /** Returns changed defaults, and added and removed parameters. */
   List<FieldChange> parameters() {
     Optional<EngineVersion> version = version();
     if (version.isEmpty() || present.isEmpty()) {
@@ -82,7 +80,7 @@ public final class PluginForecast {
     return changes;
   }
 
-  /** What the set gives a parameter, however it spells its name. */
+  /** Returns the set's value for a parameter, under any accepted spelling of its name. */
   private Optional<String> given(ParameterCatalog catalog, String name) {
     return set.getSpec().parameters().entrySet().stream()
         .filter(one -> catalog.find(one.getKey()).filter(is -> is.name().equals(name)).isPresent())
@@ -109,7 +107,10 @@ public final class PluginForecast {
         : Optional.of(new FieldChange("default of " + name, old, fresh));
   }
 
-  /** One that either build doesn't serve has no parameters. */
+  /**
+   * Returns the set's engine version if both builds support it. Otherwise the parameters can't be
+   * compared.
+   */
   private Optional<EngineVersion> version() {
     try {
       EngineVersion version = EngineVersion.parse(set.getSpec().version());

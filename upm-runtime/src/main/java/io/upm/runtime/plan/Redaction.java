@@ -17,14 +17,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Takes out of objects and texts what nobody else may read. Pure. Four nets, so that what slips
- * through one is caught by another: values of Secrets that are known, fields whose names say that
- * they are secret, assignments in text that do, and private keys.
+ * Removes secrets from objects and text. It uses four overlapping rules, so that one catches what
+ * another misses: known values of Secrets, fields with secret-like names, assignments to such names
+ * in text, and private keys.
  */
 public final class Redaction {
   static final String MASK = "<redacted>";
 
-  /** Shorter ones are words of every text. */
+  /** Shorter values would match ordinary words. */
   private static final int SHORTEST = 6;
 
   private static final String SECRETIVE =
@@ -33,11 +33,11 @@ public final class Redaction {
   private static final Pattern NAME =
       Pattern.compile(".*(?:" + SECRETIVE + ").*", Pattern.CASE_INSENSITIVE);
 
-  /** Names of fields that lead to a secret without being one. */
+  /** Matches names of fields that only refer to a secret. */
   private static final Pattern REFERENCE =
       Pattern.compile(".*(?:Name|Path|Ref|Namespace|Policy)", Pattern.CASE_INSENSITIVE);
 
-  /** Engines say whether a password was used. */
+  /** YES and NO are excluded, because engines log whether a password was used. */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "([\"']?[\\w.-]*(?:password|passwd|pwd|passphrase|token|secret)[\\w.-]*[\"']?\\s*[=:]\\s*)"
@@ -51,18 +51,16 @@ public final class Redaction {
       Pattern.compile(
           "-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----", Pattern.DOTALL);
 
-  /** Credentials in the address of something. */
+  /** Matches credentials in a URL. */
   private static final Pattern ADDRESS = Pattern.compile("(\\w+://[^\\s:/@]+:)([^\\s/@]+)(@)");
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /** Longest first, so that none is left in part. */
+  /** Sorted longest first, so that no value is only partly masked. */
   private final List<String> values;
 
   /**
-   * A redaction that knows some values.
-   *
-   * @param secrets values of Secrets, decoded
+   * @param secrets the decoded values of Secrets
    */
   public Redaction(Collection<String> secrets) {
     var known = new TreeSet<String>();
@@ -79,7 +77,7 @@ public final class Redaction {
     values.sort(Comparator.comparing(String::length).reversed());
   }
 
-  /** A text without secrets. */
+  /** Returns the text with secrets masked. */
   public String text(String text) {
     String redacted = PRIVATE_KEY.matcher(text).replaceAll(MASK);
     redacted = IDENTIFIED.matcher(redacted).replaceAll("$1" + MASK);
@@ -91,7 +89,10 @@ public final class Redaction {
     return redacted;
   }
 
-  /** An object without secrets, and without what only machines read. */
+  /**
+   * Returns a copy of the object with secrets masked, and without managed fields and the last
+   * applied configuration.
+   */
   public JsonNode object(JsonNode object) {
     JsonNode copy = object.deepCopy();
     if (copy instanceof ObjectNode fields) {
@@ -143,7 +144,7 @@ public final class Redaction {
     return fields;
   }
 
-  /** Text in an object may be an object itself, as in a ConfigMap. */
+  /** A string may itself contain JSON, as in a ConfigMap. */
   private String leaf(String text) {
     String start = text.stripLeading();
     if (start.startsWith("{") || start.startsWith("[")) {
@@ -163,7 +164,7 @@ public final class Redaction {
     return Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Whether a name says that its value is secret. */
+  /** Whether a name suggests that its value is secret. */
   static boolean isSecret(String name) {
     return NAME.matcher(name).matches() && !REFERENCE.matcher(name).matches();
   }

@@ -37,14 +37,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a changed UnitSet does to its Pods, Services, claims and configuration. Pure: it asks the
- * reconcilers' own decisions.
+ * Predicts the effect of a changed UnitSet on its Pods, Services, PVCs and configuration, using the
+ * reconcilers' own decision functions. It does no I/O.
  */
 public final class SetForecast {
-  /** What comes of it changes no Pod. */
+  /** A placeholder: the agent image doesn't affect whether a Pod is replaced. */
   private static final AgentImage NO_AGENT = new AgentImage("", false);
 
-  /** What ends the name of a parameter in a line of a configuration. */
+  /** Matches the separator after a parameter's name in a configuration line. */
   private static final Pattern AFTER_NAME = Pattern.compile("[ =:]+");
 
   private final PlanWorld world;
@@ -78,7 +78,7 @@ public final class SetForecast {
   public List<String> notes() {
     var notes = new ArrayList<String>();
     if (!outcome.standstill().isEmpty()) {
-      notes.add("nothing is done: " + outcome.standstill());
+      notes.add("no change is applied: " + outcome.standstill());
       return notes;
     }
     UnitSet set = world.view().set();
@@ -98,7 +98,7 @@ public final class SetForecast {
     outcome.services().stream()
         .map(SetForecast::name)
         .filter(name -> !there.contains(name))
-        .forEach(name -> notes.add("Service %s is made".formatted(name)));
+        .forEach(name -> notes.add("Service %s is created".formatted(name)));
     outcome
         .surplus()
         .forEach(service -> notes.add("Service %s is deleted".formatted(name(service))));
@@ -108,14 +108,15 @@ public final class SetForecast {
     if (units().stream().anyMatch(this::reconfigured)) {
       notes.add(
           files().stream().anyMatch(this::takesRestart)
-              ? "the configuration of units that go on is in force after: upm restart "
+              ? "on units that keep running, the new configuration takes effect after: upm"
+                  + " restart "
                   + world.view().set().getMetadata().getName()
-              : "the configuration of units that go on is in force at once");
+              : "on units that keep running, the new configuration takes effect immediately");
     }
     return notes;
   }
 
-  /** Configuration files that change, those that change alike together. */
+  /** Returns the changed configuration files. Units with identical changes are grouped. */
   public List<FileChange> files() {
     if (!outcome.problems().isEmpty() || !outcome.standstill().isEmpty()) {
       return List.of();
@@ -146,7 +147,7 @@ public final class SetForecast {
         .toList();
   }
 
-  /** Whether a line is changed that isn't a parameter which a running engine takes. */
+  /** Whether any changed line is something other than a dynamic parameter. */
   private boolean takesRestart(FileChange file) {
     Optional<ParameterCatalog> catalog =
         EngineVersion.tryParse(world.view().set().getSpec().version())
@@ -162,13 +163,13 @@ public final class SetForecast {
                 .isEmpty());
   }
 
-  /** Whether its engine goes on with other files than those that it was started with. */
+  /** Whether the unit's configuration files change while its engine keeps running. */
   private boolean reconfigured(UnitPlan unit) {
     return (unit.fate() == Fate.KEPT || unit.fate() == Fate.RESIZED)
         && files().stream().anyMatch(file -> file.units().contains(unit.name()));
   }
 
-  /** Those that are made, then those that are replaced, then those that go. */
+  /** Returns the created units, then the replaced ones, then the removed ones. */
   private List<String> turns() {
     List<String> made =
         outcome.units().stream()
@@ -215,10 +216,10 @@ public final class SetForecast {
     return switch (fate) {
       case HELD_BACK ->
           outcome.left().contains(name)
-              ? "until these are ready: " + outcome.waitingFor()
+              ? "waiting until these are ready: " + outcome.waitingFor()
               : reason(unit);
-      case REPLACED -> source ? "it takes the writes, so it is last" : "";
-      case MADE -> before.containsKey(name) ? "it has none" : "";
+      case REPLACED -> source ? "it is the primary, so it goes last" : "";
+      case MADE -> before.containsKey(name) ? "the unit has no Pod" : "";
       case RESIZED, KEPT, REMOVED -> "";
     };
   }
@@ -250,7 +251,7 @@ public final class SetForecast {
             world.view().now()));
   }
 
-  /** The instance document once the Pod is as the template says. */
+  /** Returns the instance document that the unit will have once its Pod matches the template. */
   private Optional<String> document(Unit unit) {
     UnitView.Children now = world.childrenOf(unit.getMetadata().getName());
     var later = new UnitView.Children(Optional.<Pod>empty(), now.configMap(), now.claims());
@@ -267,13 +268,13 @@ public final class SetForecast {
       PersistentVolumeClaim live = world.claimsOf(name).get(wanted.getMetadata().getName());
       String size = size(wanted);
       if (live == null) {
-        notes.add("volume claim %s of %s is made".formatted(wanted.getMetadata().getName(), size));
+        notes.add("PVC %s of %s is created".formatted(wanted.getMetadata().getName(), size));
       } else if (!size.equals(size(live))) {
         notes.add(
-            "volume claim %s %s: %s -> %s"
+            "PVC %s %s: %s -> %s"
                 .formatted(
                     wanted.getMetadata().getName(),
-                    isMore(size, size(live)) ? "grows" : "is made anew",
+                    isMore(size, size(live)) ? "grows" : "is recreated",
                     size(live),
                     size));
       }

@@ -3,13 +3,13 @@ package io.upm.runtime.train;
 import java.util.List;
 
 /**
- * What a request's path names.
+ * A parsed Kubernetes API path.
  *
- * @param version group and version, as {@code /api/v1}
- * @param namespace empty for all, and for what is in none
- * @param plural kind of the objects; empty for the list of kinds
- * @param name empty for all of them
- * @param part subresource; empty for the object itself
+ * @param version group and version, such as {@code /api/v1}
+ * @param namespace empty for all namespaces, and for cluster-scoped objects
+ * @param plural the resource; empty for API discovery
+ * @param name empty for the whole collection
+ * @param subresource empty for the object itself
  */
 record ApiPath(String version, String namespace, String plural, String name, String part) {
   private static final String NAMESPACES = "namespaces";
@@ -19,7 +19,7 @@ record ApiPath(String version, String namespace, String plural, String name, Str
     int head = Math.min(words.get(0).equals("api") ? 2 : 3, words.size());
     String version = "/" + String.join("/", words.subList(0, head));
     List<String> rest = words.subList(head, words.size());
-    // A namespace itself has a subresource in the same place as others have their kind.
+    // A Namespace's own subresource is at the position where other paths have their resource.
     boolean within =
         rest.size() > 2 && rest.get(0).equals(NAMESPACES) && !rest.get(2).equals("status");
     if (within) {
@@ -32,7 +32,7 @@ record ApiPath(String version, String namespace, String plural, String name, Str
     return index < words.size() ? words.get(index) : "";
   }
 
-  /** As in {@code apiVersion}. */
+  /** Returns the group and version in the format of {@code apiVersion}. */
   String apiVersion() {
     return version.replaceFirst("^/apis?/", "");
   }
@@ -41,7 +41,7 @@ record ApiPath(String version, String namespace, String plural, String name, Str
     return new ApiPath(version, namespace, plural, other, part);
   }
 
-  /** Whether an object is one of those that this names. */
+  /** Whether this path selects the object. */
   boolean covers(ApiPath object) {
     return version.equals(object.version)
         && plural.equals(object.plural)

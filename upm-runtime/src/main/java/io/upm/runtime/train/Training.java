@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a runtime as a Pod does, gives it work, and ends it in order once nothing new comes of it:
- * then Java writes the cache that the command asks for.
+ * The training run for the AOT cache. It starts a runtime as a Pod does, gives it work, and shuts
+ * it down gracefully once it is idle. Java then writes the cache that the command line requests.
  */
 public final class Training {
   private static final Logger LOG = LoggerFactory.getLogger(Training.class);
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration QUIET = Duration.ofSeconds(4);
 
-  /** The cache is written by the runtime's process after its end, and by another one. */
+  /** The runtime's JVM and a child process write the cache after the runtime has shut down. */
   private static final Duration WRITING = Duration.ofMinutes(5);
 
   private static final int ENDED_BY_SIGNAL = 128 + 15;
@@ -42,7 +42,7 @@ public final class Training {
   /**
    * Runs {@code MANIFEST… -- COMMAND…}.
    *
-   * @throws IllegalStateException when the runtime ends by itself
+   * @throws IllegalStateException if the runtime exits prematurely
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     List<String> words = List.of(arguments);
@@ -65,7 +65,7 @@ public final class Training {
     LOG.info("trained");
   }
 
-  /** All documents of a manifest, as if a user had applied them. */
+  /** Stores all documents of a manifest, as if a user had applied them. */
   private void put(String manifest) {
     var yaml = new KubernetesSerialization();
     for (String document : manifest.split("(?m)^---\\s*$", -1)) {
@@ -108,7 +108,7 @@ public final class Training {
                 directory.resolve("work").toString(),
                 "UPM_PLUGIN_CACHE",
                 directory.resolve("cache").toString(),
-                // However busy the machine is that makes the image.
+                // The lease must not expire, however busy the build machine is.
                 "UPM_LEASE_SECONDS",
                 "120",
                 "UPM_METRICS_PORT",
@@ -121,7 +121,7 @@ public final class Training {
       runtime.destroy();
       if (!runtime.waitFor(WRITING.toSeconds(), TimeUnit.SECONDS)
           || runtime.exitValue() != ENDED_BY_SIGNAL) {
-        throw new IllegalStateException("the runtime did not end in order");
+        throw new IllegalStateException("the runtime did not shut down gracefully");
       }
     } finally {
       runtime.destroyForcibly();
@@ -138,7 +138,7 @@ public final class Training {
       }
       seen = work;
       if (runtime.waitFor(QUIET.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IllegalStateException("the runtime ended with " + runtime.exitValue());
+        throw new IllegalStateException("the runtime exited with code " + runtime.exitValue());
       }
     }
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Objects as an API server would keep them, without any rule: what is written is there. */
+/** The in-memory object store of the fake API server. It validates nothing. */
 final class TrainingObjects {
   private static final String LEASES = "leases";
   private static final long MOMENT_NANOS = 500_000_000;
@@ -23,7 +23,7 @@ final class TrainingObjects {
 
   private record Kept(ApiPath path, ObjectNode object) {}
 
-  /** One line of a watch. */
+  /** A watch event. */
   record Change(String type, ApiPath path, ObjectNode object) {}
 
   synchronized Optional<ObjectNode> find(ApiPath path) {
@@ -37,27 +37,27 @@ final class TrainingObjects {
         .toList();
   }
 
-  /** How many changes there were, which is the version of the latest. */
+  /** Returns the number of changes, which is also the latest resource version. */
   synchronized int version() {
     return changes.size();
   }
 
-  /** How many of them were work; a lease is renewed for ever. */
+  /** Counts the changes except Lease renewals, which never stop. */
   synchronized long work() {
     return changes.stream().filter(change -> !change.path().plural().equals(LEASES)).count();
   }
 
-  /** Whether somebody leads. */
+  /** Whether a runtime has acquired the Lease. */
   synchronized boolean led() {
     return changes.stream().anyMatch(change -> change.path().plural().equals(LEASES));
   }
 
-  /** Keeps an object in place of what was there, and returns it as it is now. */
+  /** Creates or replaces an object, and returns the stored version. */
   synchronized ObjectNode put(ApiPath path, ObjectNode written) {
     ObjectNode object = written.deepCopy();
     Optional<ObjectNode> former = find(path);
     complete(path, object, former);
-    // What changes nothing isn't told: a controller would write it again, and again.
+    // A write that changes nothing emits no event, or a controller would repeat it forever.
     if (former.filter(object::equals).isPresent()) {
       return object;
     }
@@ -78,7 +78,7 @@ final class TrainingObjects {
     return Optional.of(object);
   }
 
-  /** Waits for changes after the given one, for a moment at most. */
+  /** Waits briefly for changes after the given version. */
   synchronized List<Change> after(int version) throws InterruptedException {
     long end = System.nanoTime() + MOMENT_NANOS;
     while (changes.size() <= version && System.nanoTime() < end) {

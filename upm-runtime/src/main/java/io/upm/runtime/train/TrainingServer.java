@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Answers as an API server does, on loopback, to a client that makes no mistakes: one that writes
- * what it has read, and selects by name alone.
+ * A fake API server on the loopback interface. It expects a well-behaved client that writes what it
+ * has read, and selects only by name.
  */
 final class TrainingServer implements AutoCloseable {
   private static final int OK = 200;
@@ -41,10 +41,8 @@ final class TrainingServer implements AutoCloseable {
   private volatile boolean closing;
 
   /**
-   * How something is asked.
-   *
-   * @param list for a list, even of one
-   * @param trial without being kept
+   * @param list whether to answer with a list, even for one object
+   * @param dryRun whether to skip storing the object
    */
   private record Manner(boolean list, boolean trial) {}
 
@@ -84,7 +82,7 @@ final class TrainingServer implements AutoCloseable {
         path = path.named(selected.substring(NAME_SELECTOR.length()));
       }
       if (exchange.getRequestHeaders().containsKey("Upgrade")) {
-        // No web socket: the client asks again for a plain stream.
+        // WebSockets are not supported. The client falls back to an HTTP stream.
         exchange.sendResponseHeaders(OK, -1);
       } else if ("true".equals(query.get("watch"))) {
         watch(exchange, path, Integer.parseInt(query.getOrDefault("resourceVersion", "0")));
@@ -139,7 +137,10 @@ final class TrainingServer implements AutoCloseable {
     }
   }
 
-  /** A patch of any type but that of a list of steps, which leaves the object as it is. */
+  /**
+   * Applies every patch type as a merge patch, except that a JSON patch leaves the object
+   * unchanged.
+   */
   private static ObjectNode merge(ObjectNode present, JsonNode change) {
     ObjectNode merged = present.deepCopy();
     if (change instanceof ObjectNode fields) {
@@ -182,13 +183,14 @@ final class TrainingServer implements AutoCloseable {
   private ObjectNode list(ApiPath path) {
     ObjectNode list = mapper.createObjectNode();
     list.put("apiVersion", path.apiVersion()).put("kind", "List");
-    // Before the objects are read: what comes between is told twice rather than never.
+    // The version is read before the objects, so that a concurrent change is delivered twice rather
+    // than lost.
     list.putObject("metadata").put("resourceVersion", Integer.toString(objects.version()));
     list.putArray("items").addAll(objects.list(path));
     return list;
   }
 
-  /** Those of the definitions that are there; no other are asked for. */
+  /** Answers API discovery for the installed CRDs. The runtime discovers no other kinds. */
   private ObjectNode kinds(ApiPath path) {
     ObjectNode answer = mapper.createObjectNode().put("kind", "APIResourceList");
     answer.put("apiVersion", "v1").put("groupVersion", path.apiVersion());

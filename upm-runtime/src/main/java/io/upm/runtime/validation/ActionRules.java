@@ -5,16 +5,17 @@ import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import java.util.List;
 
-/** What may be asked of an engine's actions. */
+/** Validates a call to one of an engine's actions. */
 public final class ActionRules {
   private ActionRules() {}
 
-  /** Everything that is wrong for that engine. */
+  /** Returns all problems of the call for that engine. */
   public static List<Problem> check(Engine engine, GrpcCallSpec spec) {
     var parameters = spec.parameters();
     if (parameters != null && !parameters.isNull() && !parameters.isObject()) {
       return List.of(
-          new Problem("spec.parameters", parameters.toString(), "names and their values"));
+          new Problem(
+              "spec.parameters", parameters.toString(), "use a map of parameter names to values"));
     }
     return engine.checkAction(spec.action(), spec.parameterTree());
   }

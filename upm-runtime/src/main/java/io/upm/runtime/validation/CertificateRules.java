@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** The engine's own certificates. Whether their Secrets are there is for {@link SecretRules}. */
+/**
+ * Validates the settings for the engine's certificates. {@link SecretRules} checks that their
+ * Secrets exist.
+ */
 final class CertificateRules {
-  /** As X.509 bounds it. */
+  /** The limit in X.509. */
   private static final int LONGEST_ORGANIZATION = 64;
 
   private CertificateRules() {}
@@ -24,7 +27,8 @@ final class CertificateRules {
           new Problem(
               "spec.certificateProfile",
               profile.rootSecret() == null ? "" : profile.rootSecret(),
-              "either this or spec.certificateSecret: both are mounted at /CERT_MOUNT"));
+              "set either this or spec.certificateSecret, because both are mounted at"
+                  + " /CERT_MOUNT"));
     }
     if (secret != null && secret.organization() != null) {
       organization("spec.certificateSecret.organization", secret.organization(), problems);
@@ -35,7 +39,10 @@ final class CertificateRules {
         organization("spec.certificateProfile.organizations", organization, problems);
         if (!seen.add(organization)) {
           problems.add(
-              new Problem("spec.certificateProfile.organizations", organization, "each name once"));
+              new Problem(
+                  "spec.certificateProfile.organizations",
+                  organization,
+                  "each name must be unique"));
         }
       }
     }
@@ -49,7 +56,8 @@ final class CertificateRules {
           new Problem(
               field,
               plain ? name : "",
-              "a name of 1 to %d characters, without line breaks".formatted(LONGEST_ORGANIZATION)));
+              "use a name of 1 to %d characters, without line breaks"
+                  .formatted(LONGEST_ORGANIZATION)));
     }
   }
 }

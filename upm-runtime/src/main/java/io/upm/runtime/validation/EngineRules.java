@@ -20,16 +20,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Engine, version, mode and parameters: what only the plugin knows. */
+/** Validates engine, version, mode and parameters, which only the plugin can check. */
 public final class EngineRules {
-  /** Variable with the mode, from the time before {@code spec.topology}. */
+  /** The environment variable that selected the mode before {@code spec.topology} existed. */
   public static final String MODE_VARIABLE = "ARCH_MODE";
 
   private static final Pattern EDITION = Pattern.compile("[a-z0-9]([a-z0-9.-]*[a-z0-9])?");
 
   private static final String NO_TYPE =
-      "no plugin serves at the moment, so there is no type; \"upm plugin list\" says what is"
-          + " awaited, and \"upm plugin install\" brings one";
+      "no plugin is active, so no type is available; \"upm plugin list\" shows"
+          + " why, and \"upm plugin install\" installs one";
 
   private EngineRules() {}
 
@@ -50,8 +50,8 @@ public final class EngineRules {
           new Problem(
               "spec.edition",
               edition,
-              "lower-case letters, digits, dots and dashes: it is part of"
-                  + " the image's version"));
+              "use only lower-case letters, digits, dots and dashes, because it is part"
+                  + " of the image tag"));
     }
     subject.served().flatMap(served -> edition(spec, served)).ifPresent(problems::add);
     problems.addAll(ParameterValues.shape("spec.parameters", spec.parameters()));
@@ -69,7 +69,10 @@ public final class EngineRules {
     return problems;
   }
 
-  /** An edition that has versions of its own goes with those versions, and only with them. */
+  /**
+   * An edition with its own versions can only be combined with those versions, and they require
+   * that edition.
+   */
   private static Optional<Problem> edition(UnitSetSpec spec, SetSubject.Served served) {
     Engine engine = served.engine();
     String given = Objects.requireNonNullElse(spec.edition(), "");
@@ -81,7 +84,7 @@ public final class EngineRules {
               new Problem(
                   "spec.edition",
                   given,
-                  "\"%s\", which version %s belongs to".formatted(edition, spec.version())));
+                  "use \"%s\", which version %s belongs to".formatted(edition, spec.version())));
     }
     String series =
         engine.descriptor().series().stream()
@@ -95,10 +98,10 @@ public final class EngineRules {
             new Problem(
                 "spec.version",
                 spec.version(),
-                "a version of the edition %s: %s".formatted(given, series)));
+                "use a version of the edition %s: %s".formatted(given, series)));
   }
 
-  /** What is wrong with parameters, and what to do about it. */
+  /** Returns the problems of the parameters, each with a hint. */
   public static List<Problem> parameters(
       Engine engine, EngineVersion version, Map<String, String> values) {
     return engine.parameters(version).check(values).stream()
@@ -107,7 +110,10 @@ public final class EngineRules {
         .toList();
   }
 
-  /** An unknown name may be one that users know from the engine's own files. */
+  /**
+   * An unknown name may be one that users know from the engine's configuration files, so the plugin
+   * can suggest an alternative.
+   */
   private static Problem advised(Problem problem, Engine engine, EngineVersion version) {
     String list = "upm explain %s %s".formatted(engine.descriptor().engine(), version);
     return new Problem(
@@ -122,13 +128,13 @@ public final class EngineRules {
   }
 
   /**
-   * What is wrong with a type that no plugin serves.
+   * Returns the problem for a type that no plugin supports.
    *
-   * @param types those that are served
+   * @param types the supported types
    */
   public static Problem typeProblem(String type, Collection<String> types) {
     return new Problem(
-        "spec.type", type, types.isEmpty() ? NO_TYPE : "one of " + String.join(", ", types));
+        "spec.type", type, types.isEmpty() ? NO_TYPE : "use one of " + String.join(", ", types));
   }
 
   private static void plugin(SetSubject subject, Engine engine, List<Problem> problems) {
@@ -138,12 +144,12 @@ public final class EngineRules {
     }
   }
 
-  /** What is wrong with a version of a plugin that isn't there. */
+  /** Returns the problem for a plugin version that is not installed. */
   public static Problem pluginProblem(String field, String version, Engine engine) {
     return new Problem(
         field,
         version,
-        "a version of the plugin that is there: " + String.join(", ", engine.versions()));
+        "use an installed version of the plugin: " + String.join(", ", engine.versions()));
   }
 
   private static void version(SetSubject subject, Engine engine, List<Problem> problems) {
@@ -153,7 +159,7 @@ public final class EngineRules {
           new Problem(
               "spec.version",
               unquoted.get(),
-              "a string; put the version in quotes, because YAML reads an unquoted 17.10 as the"
+              "put the version in quotes, because YAML reads an unquoted 17.10 as the"
                   + " number 17.1"));
     } else if (subject.served().isEmpty()) {
       problems.add(versionProblem("spec.version", subject.spec().version(), engine.descriptor()));
@@ -162,8 +168,9 @@ public final class EngineRules {
   }
 
   /**
-   * What the data that units serve keep from the wanted version. While a part of them is upgraded,
-   * the version of the others is the way back, whatever the upgraded ones make of it.
+   * Checks that the units' data can be upgraded or downgraded to the desired version. During a
+   * partial upgrade, reverting to the version of the remaining units is always allowed, even if the
+   * upgraded units can't follow.
    */
   private static Optional<Problem> path(SetSubject subject, SetSubject.Served served) {
     EngineVersion wanted = served.version();
@@ -181,12 +188,14 @@ public final class EngineRules {
         .map(allowed -> new Problem("spec.version", subject.spec().version(), allowed));
   }
 
-  /** What is wrong with a version that an engine doesn't serve. */
+  /** Returns the problem for an unsupported engine version. */
   public static Problem versionProblem(String field, String version, EngineDescriptor descriptor) {
     String series =
         descriptor.series().stream().map(EngineRules::range).collect(Collectors.joining(", "));
     return new Problem(
-        field, version, "a version of %s: %s".formatted(descriptor.displayName(), series));
+        field,
+        version,
+        "use a supported version of %s: %s".formatted(descriptor.displayName(), series));
   }
 
   private static String range(EngineSeries series) {
@@ -217,11 +226,14 @@ public final class EngineRules {
                 new Problem(
                     "spec.env." + MODE_VARIABLE,
                     other,
-                    "the same as spec.topology.mode, \"%s\", or leave it out"
+                    "use the same value as spec.topology.mode, \"%s\", or omit it"
                         .formatted(topology.mode()))));
   }
 
-  /** Members that go with their votes leave the rest without a majority, or become a second one. */
+  /**
+   * Rejects leaving a mode whose members vote. Members that leave with their votes would cost the
+   * others their quorum, or form a second one.
+   */
   private static Optional<Problem> votes(SetSubject subject, Engine engine) {
     SetTopologySpec topology = subject.spec().topology();
     String wanted = topology == null ? "" : topology.mode();
@@ -235,9 +247,11 @@ public final class EngineRules {
                 "spec.topology.mode",
                 wanted,
                 engine.group(subject.name(), mode, Map.of()).isPresent()
-                    ? "\"%s\", because the units hold the data or votes of that mode; add a UnitSet with the new mode to the cluster instead"
+                    ? ("keep \"%s\", because the units hold the data or votes of that mode; add a"
+                            + " UnitSet with the new mode to the cluster instead")
                         .formatted(mode)
-                    : "\"%s\", as the set has %d units that vote; to leave it, first set spec.units to 1 and wait until the others are gone"
+                    : ("keep \"%s\", because the set has %d voting units; to leave that mode,"
+                            + " first set spec.units to 1 and wait until the other units are removed")
                         .formatted(mode, held.size())));
   }
 
@@ -247,20 +261,21 @@ public final class EngineRules {
           new Problem(
               "spec.topology.mode",
               mode.name(),
-              "a mode that has a topology to manage; leave spec.topology out for this one"));
+              "this mode has no topology to manage, so omit spec.topology"));
     }
     if (subject.spec().units() < mode.minimumUnits()) {
       problems.add(
           new Problem(
               "spec.units",
               Integer.toString(subject.spec().units()),
-              "at least %d for the mode \"%s\"".formatted(mode.minimumUnits(), mode.name())));
+              "use at least %d for the mode \"%s\"".formatted(mode.minimumUnits(), mode.name())));
     }
   }
 
   private static String modes(EngineDescriptor descriptor) {
     return descriptor.modes().isEmpty()
-        ? "%s has no modes: leave it out".formatted(descriptor.displayName())
-        : "one of " + descriptor.modes().stream().map(Mode::name).collect(Collectors.joining(", "));
+        ? "%s has no modes, so omit this field".formatted(descriptor.displayName())
+        : "use one of "
+            + descriptor.modes().stream().map(Mode::name).collect(Collectors.joining(", "));
   }
 }

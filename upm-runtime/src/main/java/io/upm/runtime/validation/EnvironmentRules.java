@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Environment variables. */
+/** Validates environment variables. */
 final class EnvironmentRules {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_.-][A-Za-z0-9_.-]*");
   private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}");
 
-  /** Variables of the agent. */
+  /** The prefix of the agent's variables. */
   static final String RESERVED = "UPM_";
 
-  /** The agent's variable that is the user's to set. */
+  /** The only agent variable that users may set. */
   static final String LOG_FORMAT = "UPM_LOG_FORMAT";
 
   private static final Set<String> LOG_FORMATS = Set.of("json", "raw");
@@ -37,15 +37,15 @@ final class EnvironmentRules {
             new Problem(
                 "spec.env.name",
                 name,
-                "letters, digits, \"_\", \"-\" and \".\", not a digit first"));
+                "use only letters, digits, \"_\", \"-\" and \".\", and don't start with a digit"));
       } else if (name.startsWith(RESERVED) && !name.equals(LOG_FORMAT)) {
         problems.add(
             new Problem(
                 "spec.env.name",
                 name,
-                "a name that doesn't begin with UPM_, the agent's, or UPM_LOG_FORMAT"));
+                "the prefix UPM_ is reserved for the agent, except for UPM_LOG_FORMAT"));
       } else if (!seen.add(name)) {
-        problems.add(new Problem("spec.env.name", name, "each name once"));
+        problems.add(new Problem("spec.env.name", name, "each name must be unique"));
       }
       if (name.equals(LOG_FORMAT)) {
         logFormat(variable).ifPresent(problems::add);
@@ -54,7 +54,7 @@ final class EnvironmentRules {
           && variable.getValue() != null
           && !variable.getValue().isEmpty()) {
         problems.add(
-            new Problem("spec.env." + name, variable.getValue(), "either value or valueFrom"));
+            new Problem("spec.env." + name, variable.getValue(), "set either value or valueFrom"));
       }
     }
     subject.engine().ifPresent(engine -> users(subject, engine, problems));
@@ -65,10 +65,10 @@ final class EnvironmentRules {
     String value = variable.getValue() == null ? "" : variable.getValue();
     return variable.getValueFrom() == null && LOG_FORMATS.contains(value)
         ? Optional.empty()
-        : Optional.of(new Problem("spec.env." + LOG_FORMAT, value, "json or raw"));
+        : Optional.of(new Problem("spec.env." + LOG_FORMAT, value, "use json or raw"));
   }
 
-  /** User names become file names and keys of a Secret. */
+  /** User names are restricted because they become file names and keys of a Secret. */
   private static void users(SetSubject subject, Engine engine, List<Problem> problems) {
     var names = new HashMap<String, Account>();
     for (Account account : engine.descriptor().accounts()) {
@@ -78,14 +78,17 @@ final class EnvironmentRules {
               .anyMatch(variable ->
                   account.variable().equals(variable.getName()) && variable.getValueFrom() != null);
       if (indirect) {
-        problems.add(new Problem(field, "valueFrom", "a plain value: it is a user name"));
+        problems.add(
+            new Problem(field, "valueFrom", "use a literal value, because it is a user name"));
         continue;
       }
       String user = subject.variable(account.variable()).orElse(account.defaultUser());
       if (!USER.matcher(user).matches()) {
         problems.add(
             new Problem(
-                field, user, "a user name of at most 32 letters, digits, \"_\", \".\" and \"-\""));
+                field,
+                user,
+                "use a user name of at most 32 letters, digits, \"_\", \".\" and \"-\""));
         continue;
       }
       Account other = names.putIfAbsent(user, account);
@@ -95,7 +98,7 @@ final class EnvironmentRules {
             new Problem(
                 "spec.env." + (set ? account : other).variable(),
                 user,
-                "a user name that no other account has"));
+                "another account already has this user name"));
       }
     }
   }

@@ -17,7 +17,7 @@ public final class IndependentUnits {
   private IndependentUnits() {}
 
   /**
-   * The warning; empty if the user chose a mode, or the engine can't replicate.
+   * Returns the warning; empty if the user chose a mode, or the engine can't replicate.
    *
    * @param units the desired number of units
    */

@@ -2,11 +2,12 @@ package io.upm.runtime.validation;
 
 import java.util.regex.Pattern;
 
-/** Keys of labels and annotations. */
+/** Validates keys of labels and annotations. */
 final class LabelKeys {
-  /** What is allowed where a key is expected. */
+  /** The requirement, for problem messages. */
   static final String ALLOWED =
-      "an optional DNS prefix with \"/\", then at most 63 letters, digits, \"-\", \"_\" and \".\"";
+      "use an optional DNS prefix with \"/\", then at most 63 letters, digits,"
+          + " \"-\", \"_\" and \".\"";
 
   private static final Pattern KEY =
       Pattern.compile(

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** What Prometheus is told about the units. */
+/** Validates {@code spec.podMonitor}. */
 public final class MonitorRules {
-  /** Port that stands for the agent's, whatever its name in the Pod is. */
+  /** The alias for the agent's metrics port, whatever its name in the Pod is. */
   public static final String METRICS = "metrics";
 
   private static final String FIELD = "spec.podMonitor.endpoints";
@@ -36,7 +36,7 @@ public final class MonitorRules {
           "lowercase",
           "uppercase");
 
-  /** Actions whose result goes into a label. */
+  /** The relabeling actions that need a target label. */
   private static final Set<String> WRITING =
       Set.of("replace", "keepequal", "dropequal", "lowercase", "uppercase");
 
@@ -53,24 +53,26 @@ public final class MonitorRules {
       String port = port(endpoint);
       port(subject, port, problems);
       if (!seen.add(port + " " + endpoint.path())) {
-        problems.add(new Problem(FIELD + ".port", port, "each port once with one path"));
+        problems.add(
+            new Problem(FIELD + ".port", port, "each combination of port and path must be unique"));
       }
       String interval = endpoint.interval();
       if (interval != null && (interval.isEmpty() || !INTERVAL.matcher(interval).matches())) {
         problems.add(
-            new Problem(FIELD + ".interval", interval, "a time, such as 30s, 1m or 1m30s"));
+            new Problem(FIELD + ".interval", interval, "use a duration, such as 30s, 1m or 1m30s"));
       }
       String path = endpoint.path();
       if (path != null && (!path.startsWith("/") || path.codePoints().anyMatch(c -> c <= ' '))) {
         problems.add(
-            new Problem(FIELD + ".path", path, "a path that begins with \"/\", without spaces"));
+            new Problem(
+                FIELD + ".path", path, "use a path that begins with \"/\" and has no spaces"));
       }
       endpoint.relabelConfigs().forEach(relabeling -> relabeling(relabeling, problems));
     }
     return problems;
   }
 
-  /** Port of an endpoint as the user names it. */
+  /** Returns an endpoint's port name, or the default. */
   public static String port(Endpoint endpoint) {
     return endpoint.port() == null || endpoint.port().isEmpty() ? METRICS : endpoint.port();
   }
@@ -86,7 +88,7 @@ public final class MonitorRules {
           new Problem(
               FIELD + ".port",
               port,
-              "one of "
+              "use one of "
                   + String.join(", ", Stream.concat(Stream.of(METRICS), names.stream()).toList())));
     }
   }
@@ -97,7 +99,9 @@ public final class MonitorRules {
     if (!ACTIONS.contains(action)) {
       problems.add(
           new Problem(
-              field + ".action", action, "one of " + String.join(", ", new TreeSet<>(ACTIONS))));
+              field + ".action",
+              action,
+              "use one of " + String.join(", ", new TreeSet<>(ACTIONS))));
       return;
     }
     String target = relabeling.targetLabel() == null ? "" : relabeling.targetLabel();
@@ -106,7 +110,7 @@ public final class MonitorRules {
           new Problem(
               field + ".targetLabel",
               target,
-              "a label: letters, digits and \"_\", no digit first"));
+              "use a label name of letters, digits and \"_\" that doesn't start with a digit"));
     }
     relabeling.sourceLabels().stream()
         .filter(label -> !LABEL.matcher(label).matches())
@@ -115,9 +119,10 @@ public final class MonitorRules {
                 new Problem(
                     field + ".sourceLabels",
                     label,
-                    "labels: letters, digits and \"_\", no digit first")));
+                    "use label names of letters, digits and \"_\" that don't start with a digit")));
     if (relabeling.regex() != null && !compiles(relabeling.regex())) {
-      problems.add(new Problem(field + ".regex", relabeling.regex(), "a regular expression"));
+      problems.add(
+          new Problem(field + ".regex", relabeling.regex(), "use a valid regular expression"));
     }
   }
 

@@ -2,10 +2,10 @@ package io.upm.runtime.validation;
 
 import java.util.regex.Pattern;
 
-/** Names of Kubernetes objects. */
+/** Validates names of Kubernetes objects. */
 final class ObjectNames {
-  /** What is allowed where a name is expected. */
-  static final String ALLOWED = "lower-case letters, digits, dashes and dots, at most 253 of them";
+  /** The requirement, for problem messages. */
+  static final String ALLOWED = "use at most 253 lower-case letters, digits, dashes and dots";
 
   private static final Pattern NAME =
       Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");

@@ -8,17 +8,20 @@ import io.upm.spi.engine.Mode;
 import java.util.Optional;
 
 /**
- * Finds a UnitSet that is exposed outside of Kubernetes and can't be used from there. An engine
- * with a port named {@code outside} advertises each unit's external address at that port, and only
- * a topology is given these addresses. A new set is refused. An existing one gets a warning, as it
- * serves clients inside.
+ * Detects a UnitSet that is exposed outside of Kubernetes but can't be used from there. An engine
+ * with a port named {@code outside} advertises each unit's external address on that port, and only
+ * a topology receives these addresses. A new set is rejected. An existing set only gets a warning,
+ * because it still serves internal clients.
  */
 public final class OutsideAccess {
   private static final String PORT = "outside";
 
   private OutsideAccess() {}
 
-  /** The warning; empty if the set has a topology, isn't exposed, or the engine needs none. */
+  /**
+   * Returns the warning; empty if the set has a topology, isn't exposed, or the engine needs no
+   * topology.
+   */
   public static Optional<String> warning(UnitSetSpec spec, EngineDescriptor engine) {
     return missingMode(spec, engine)
         .map(mode ->
@@ -27,14 +30,15 @@ public final class OutsideAccess {
                 .formatted(engine.displayName(), mode));
   }
 
-  /** Returns the refusal of a new set, in the same cases as {@link #warning}. */
+  /** Returns the problem for a new set, in the same cases as {@link #warning}. */
   public static Optional<Problem> problem(UnitSetSpec spec, EngineDescriptor engine) {
     return missingMode(spec, engine)
         .map(mode ->
             new Problem(
                 "spec.topology.mode",
                 "",
-                "write %s, because %s advertises the addresses of spec.unitService only with a topology"
+                ("set it to %s, because %s advertises the addresses of spec.unitService only"
+                        + " with a topology")
                     .formatted(mode, engine.displayName())));
   }
 

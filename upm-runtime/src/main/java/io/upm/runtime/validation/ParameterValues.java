@@ -16,11 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Parameter values as users write them in YAML, and as text. */
+/** Converts parameter values from their YAML form to text. */
 public final class ParameterValues {
   private static final String FIELD = "spec.parameters";
 
-  /** What a configuration is reckoned from beside the parameters, and a Unit's own words for it. */
+  /** Matches the other UnitSet and Unit fields that the configuration is computed from. */
   private static final Pattern RECKONED =
       Pattern.compile(
           "spec\\.(type|version|plugin|units|topology|resources|env|storages|emptyDir|extraVolume"
@@ -29,8 +29,8 @@ public final class ParameterValues {
   private ParameterValues() {}
 
   /**
-   * Values of two sources. Where both have a parameter the latter's counts, however they spell its
-   * name.
+   * Merges two sets of parameters. The overrides win, even if they spell a parameter's name
+   * differently.
    */
   public static SortedMap<String, JsonNode> merged(
       Map<String, JsonNode> general, Map<String, JsonNode> own) {
@@ -41,12 +41,12 @@ public final class ParameterValues {
     return all;
   }
 
-  /** The same for all that a catalogue takes for one parameter. */
+  /** Parameter names ignore case, and treat dashes and underscores alike. */
   private static String plain(String name) {
     return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
 
-  /** Values that are neither text, number nor boolean. */
+  /** Returns a problem for each value that is not a string, a number or a boolean. */
   public static List<Problem> shape(String field, Map<String, JsonNode> values) {
     return values.entrySet().stream()
         .filter(entry -> !entry.getValue().isValueNode() || entry.getValue().isNull())
@@ -54,13 +54,13 @@ public final class ParameterValues {
             new Problem(
                 field + "." + entry.getKey(),
                 entry.getValue().toString(),
-                "text, a number, true or false"))
+                "use a string, a number, true or false"))
         .toList();
   }
 
   /**
-   * Values as text. YAML takes {@code ON}, {@code yes} and the like for booleans; where the
-   * parameter wants the word, it gets it back.
+   * Returns the values as text. YAML parses {@code ON}, {@code yes} and similar words as booleans,
+   * so they are converted back for parameters that expect the word.
    */
   public static SortedMap<String, String> text(
       Map<String, JsonNode> values, ParameterCatalog catalog) {
@@ -77,7 +77,7 @@ public final class ParameterValues {
     return texts;
   }
 
-  /** Without an exponent, which engines don't read: 0.0001 arrives as 1.0E-4. */
+  /** Removes the exponent, which engines can't parse: 0.0001 arrives as 1.0E-4. */
   private static String decimal(String number) {
     return number.indexOf('E') < 0
         ? number
@@ -85,8 +85,8 @@ public final class ParameterValues {
   }
 
   /**
-   * The values without those that were refused, so that the rest can be judged, too; empty when
-   * something else is wrong that a configuration is reckoned from.
+   * Returns the values without the rejected ones, so that the rest can still be validated. The
+   * result is empty if another input of the configuration is invalid.
    */
   public static Optional<SortedMap<String, JsonNode>> without(
       List<Problem> problems, Map<String, JsonNode> values) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes and the update strategy. */
+/** Validates node placement and the update strategy. */
 public final class PlacementRules {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Pattern LABEL_VALUE =
@@ -41,7 +41,9 @@ public final class PlacementRules {
     return problems;
   }
 
-  /** Node of each unit that has one, from the annotation; nothing when it can't be read. */
+  /**
+   * Parses the node map annotation into node names by unit. The result is empty if it is invalid.
+   */
   public static SortedMap<String, String> nodes(@Nullable String annotation) {
     var nodes = new TreeMap<String, String>();
     if (annotation == null) {
@@ -65,7 +67,7 @@ public final class PlacementRules {
     }
     String field = "spec.nodeAffinityPreset." + preset.key() + ".values";
     if (preset.values().isEmpty()) {
-      problems.add(new Problem(field, "", "at least one value of the label"));
+      problems.add(new Problem(field, "", "list at least one value of the label"));
     }
     preset.values().stream()
         .filter(value -> !LABEL_VALUE.matcher(value).matches())
@@ -74,7 +76,7 @@ public final class PlacementRules {
                 new Problem(
                     field,
                     value,
-                    "a label value: at most 63 letters, digits, \"-\", \"_\" and \".\"")));
+                    "use a label value of at most 63 letters, digits, \"-\", \"_\" and \".\"")));
   }
 
   private static void strategy(UpdateStrategySpec strategy, List<Problem> problems) {
@@ -87,20 +89,21 @@ public final class PlacementRules {
           new Problem(
               "spec.updateStrategy.rollingUpdate.partition",
               rolling.partition().toString(),
-              "0, or the number of the first unit that changes"));
+              "use 0, or the ordinal of the first unit to update"));
     }
     if (rolling.maxUnavailable() != null && rolling.maxUnavailable() < 1) {
       problems.add(
           new Problem(
               "spec.updateStrategy.rollingUpdate.maxUnavailable",
               rolling.maxUnavailable().toString(),
-              "at least 1: with 0 nothing could ever change"));
+              "use at least 1, because with 0 no unit could ever be updated"));
     }
   }
 
   private static void nodeMapProblem(String map, List<Problem> problems) {
     String field = "metadata.annotations." + Names.ANNOTATION_NODE_MAP;
-    String allowed = "a JSON object of unit name to node name, such as {\"db-0\":\"node-a\"}";
+    String allowed =
+        "use a JSON object that maps unit names to node names, such as" + " {\"db-0\":\"node-a\"}";
     JsonNode tree;
     try {
       tree = MAPPER.readTree(map);
@@ -116,7 +119,7 @@ public final class PlacementRules {
       String node = entry.getValue().asText();
       if (!entry.getValue().isTextual()
           || !(Names.NO_NODE.equals(node) || NODE.matcher(node).matches())) {
-        problems.add(new Problem(field + "." + entry.getKey(), node, "the name of a node"));
+        problems.add(new Problem(field + "." + entry.getKey(), node, "use the name of a node"));
       }
     }
   }

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What goes into the Pods as it is. */
+/** Validates the fields that are copied into the Pods unchanged. */
 final class PodRules {
   static final int LONGEST_WAIT = 86_400;
 
@@ -27,7 +27,7 @@ final class PodRules {
           new Problem(
               "spec.minReadySeconds",
               wait.toString(),
-              "a number of seconds from 0 to " + LONGEST_WAIT));
+              "use a number of seconds from 0 to " + LONGEST_WAIT));
     }
     return problems;
   }
@@ -45,7 +45,7 @@ final class PodRules {
       if (!ObjectNames.isOne(name)) {
         problems.add(new Problem("spec.imagePullSecrets.name", name, ObjectNames.ALLOWED));
       } else if (!seen.add(name)) {
-        problems.add(new Problem("spec.imagePullSecrets.name", name, "each name once"));
+        problems.add(new Problem("spec.imagePullSecrets.name", name, "each name must be unique"));
       }
     }
   }
@@ -55,19 +55,22 @@ final class PodRules {
     for (ResizePolicySpec policy : policies) {
       ResizePolicySpec.Resource resource = policy.resourceName();
       if (resource == null) {
-        problems.add(new Problem("spec.resizePolicy.resourceName", "", "cpu or memory"));
+        problems.add(new Problem("spec.resizePolicy.resourceName", "", "use cpu or memory"));
         continue;
       }
       if (!seen.add(resource)) {
         problems.add(
-            new Problem("spec.resizePolicy.resourceName", resource.text(), "each resource once"));
+            new Problem(
+                "spec.resizePolicy.resourceName",
+                resource.text(),
+                "each resource may be listed only once"));
       }
       if (policy.restartPolicy() == null) {
         problems.add(
             new Problem(
                 "spec.resizePolicy.%s.restartPolicy".formatted(resource.text()),
                 "",
-                "NotRequired or RestartContainer"));
+                "use NotRequired or RestartContainer"));
       }
     }
   }

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** CPU and memory. */
+/** Validates CPU and memory. */
 public final class ResourceRules {
   private static final Set<String> NAMES = Set.of("cpu", "memory", "ephemeral-storage");
-  private static final String CPU = "cores, such as 2 or 500m";
+  private static final String CPU = "use a number of cores, such as 2 or 500m";
 
   private ResourceRules() {}
 
@@ -40,7 +40,7 @@ public final class ResourceRules {
     return problems;
   }
 
-  /** What the configuration is sized from; a limit that isn't given counts as none. */
+  /** Returns the limits that the configuration is sized from. An omitted limit means unlimited. */
   public static Limits limits(@Nullable ResourceSpec resources) {
     if (resources == null) {
       return Limits.NONE;
@@ -50,7 +50,7 @@ public final class ResourceRules {
     return new Limits(memory.longValue(), cpu.movePointRight(3).longValue());
   }
 
-  /** Amounts as numbers, so that 1Gi and 1024Mi are the same. */
+  /** Converts quantities to numbers, so that 1Gi equals 1024Mi. */
   public static Map<String, BigDecimal> amounts(Map<String, Quantity> quantities) {
     var amounts = new TreeMap<String, BigDecimal>();
     quantities.forEach(
@@ -67,7 +67,7 @@ public final class ResourceRules {
   private static void amounts(String field, Map<String, Quantity> amounts, List<Problem> problems) {
     amounts.forEach((name, quantity) -> {
       if (!NAMES.contains(name)) {
-        problems.add(new Problem(field, name, "one of cpu, memory, ephemeral-storage"));
+        problems.add(new Problem(field, name, "use one of cpu, memory, ephemeral-storage"));
         return;
       }
       String text = Sizes.text(quantity);
@@ -89,7 +89,7 @@ public final class ResourceRules {
           new Problem(
               "spec.resources.requests." + name,
               Sizes.text(request),
-              "at most the limit, " + Sizes.text(limit)));
+              "the request must not exceed the limit, " + Sizes.text(limit)));
     }
   }
 
@@ -99,7 +99,7 @@ public final class ResourceRules {
           new Problem(
               "spec.resources.limits.memory",
               limits.memoryMiB() + "Mi",
-              "at least %dMi: the configuration can't be sized for less"
+              "use at least %dMi, because the configuration can't be sized for less"
                   .formatted(minimum.memoryMiB())));
     }
     if (limits.cpuMillis() > 0 && limits.cpuMillis() < minimum.cpuMillis()) {
@@ -107,7 +107,7 @@ public final class ResourceRules {
           new Problem(
               "spec.resources.limits.cpu",
               limits.cpuMillis() + "m",
-              "at least %dm".formatted(minimum.cpuMillis())));
+              "use at least %dm".formatted(minimum.cpuMillis())));
     }
   }
 }

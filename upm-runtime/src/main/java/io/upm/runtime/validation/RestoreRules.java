@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What may stand in {@code restoreFrom}. */
+/** Validates {@code restoreFrom}. */
 public final class RestoreRules {
   private static final String FIELD = "spec.restoreFrom";
 
   private RestoreRules() {}
 
-  /** Everything that is wrong for that engine. */
+  /** Returns all problems for that engine. */
   public static List<Problem> check(@Nullable RestoreFromSpec from, Engine engine) {
     if (from == null) {
       return List.of();
@@ -29,8 +29,8 @@ public final class RestoreRules {
               FIELD + ".action",
               action,
               restorers.isEmpty()
-                  ? "%s has no action that restores".formatted(engine.descriptor().engine())
-                  : "one that restores: " + String.join(", ", restorers)));
+                  ? "%s has no restore action".formatted(engine.descriptor().engine())
+                  : "use a restore action: " + String.join(", ", restorers)));
     }
     return from.backup() == null ? parameters(from, engine) : beside(from, engine, action);
   }
@@ -41,7 +41,9 @@ public final class RestoreRules {
         .toList();
   }
 
-  /** What is missing the Backup may give, which need not be there yet. */
+  /**
+   * Missing parameters are not reported, because the Backup may provide them and may not exist yet.
+   */
   private static List<Problem> beside(RestoreFromSpec from, Engine engine, String action) {
     JsonNode given = from.parameterTree();
     if (given.has(BackupDescriptor.SOURCE)) {
@@ -49,7 +51,8 @@ public final class RestoreRules {
           new Problem(
               FIELD + ".parameters." + BackupDescriptor.SOURCE,
               given.path(BackupDescriptor.SOURCE).asText(),
-              "none beside %s.backup, which says where the backup is".formatted(FIELD)));
+              "omit it, because %s.backup already determines the backup's location"
+                  .formatted(FIELD)));
     }
     String type = engine.descriptor().engine();
     return ActionRules.check(

@@ -13,17 +13,17 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Secrets that a UnitSet refers to. */
+/** Validates the Secrets that a UnitSet refers to. */
 public final class SecretRules {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
   private static final String NAME_ALLOWED =
-      "the name of a Secret: lower-case letters, digits, dashes and dots";
+      "use a Secret name of lower-case letters, digits, dashes and dots";
 
   private static final String ROOT_SECRET = "spec.certificateProfile.rootSecret";
 
   private SecretRules() {}
 
-  /** Names of all Secrets that a spec refers to. */
+  /** Returns the names of all Secrets that a spec refers to. */
   public static Set<String> names(io.upm.api.UnitSetSpec spec) {
     var names = new TreeSet<String>();
     SecretSpec secret = spec.secret();
@@ -43,7 +43,7 @@ public final class SecretRules {
     return names;
   }
 
-  /** Whether a Secret that somebody makes or changes may heal a problem. */
+  /** Whether creating or changing a Secret may fix the problem. */
   public static boolean isAboutSecret(Problem problem) {
     return problem.field().startsWith("spec.secret.")
         || problem.field().startsWith("spec.certificateSecret.")
@@ -58,7 +58,9 @@ public final class SecretRules {
       if (!users.isEmpty()) {
         problems.add(
             new Problem(
-                "spec.secret", "", "a Secret with the passwords of " + String.join(", ", users)));
+                "spec.secret",
+                "",
+                "specify a Secret with the passwords of " + String.join(", ", users)));
       }
     } else {
       present(subject, "spec.secret.name", secret.name(), users, problems);
@@ -83,7 +85,7 @@ public final class SecretRules {
     return problems;
   }
 
-  /** User names whose passwords must be there. */
+  /** Returns the users whose passwords are required. */
   public static List<String> users(SetSubject subject) {
     return subject.engine().stream()
         .flatMap(engine -> engine.descriptor().accounts().stream())
@@ -110,15 +112,14 @@ public final class SecretRules {
               field,
               name,
               keys.isEmpty()
-                  ? "a Secret of the same namespace; there is none of this name"
-                  : "a Secret of the same namespace with %s; there is none of this name"
+                  ? "this Secret doesn't exist; create it in the same namespace"
+                  : "this Secret doesn't exist; create it in the same namespace with %s"
                       .formatted(quoted(keys))));
       return;
     }
     List<String> missing = keys.stream().filter(key -> !present.contains(key)).toList();
     if (!missing.isEmpty()) {
-      problems.add(
-          new Problem(field, name, "a Secret with %s, which it lacks".formatted(quoted(missing))));
+      problems.add(new Problem(field, name, "this Secret lacks %s".formatted(quoted(missing))));
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Services. */
+/** Validates the Service settings. */
 final class ServiceRules {
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
   private static final Pattern NETWORK =
@@ -19,7 +19,8 @@ final class ServiceRules {
               + "(\\."
               + OCTET
               + "){3}/(3[0-2]|[12]?\\d)|[0-9a-fA-F:]{2,39}/(12[0-8]|1[01]\\d|[1-9]?\\d)");
-  private static final String BALANCED = "type: LoadBalancer with it, or leave it out";
+  private static final String BALANCED =
+      "it requires type: LoadBalancer, so set that or omit this field";
 
   private ServiceRules() {}
 
@@ -42,7 +43,7 @@ final class ServiceRules {
           new Problem(
               field + ".externalTrafficPolicy",
               service.externalTrafficPolicy().text(),
-              "type: NodePort or LoadBalancer with it, or leave it out"));
+              "it requires type: NodePort or LoadBalancer, so set that or omit this field"));
     }
     balancer(field, service, problems);
   }
@@ -65,11 +66,14 @@ final class ServiceRules {
       if (!NETWORK.matcher(range).matches()) {
         problems.add(
             new Problem(
-                field + ".loadBalancerSourceRanges", range, "a network, such as 10.0.0.0/8"));
+                field + ".loadBalancerSourceRanges",
+                range,
+                "use a network in CIDR notation, such as 10.0.0.0/8"));
       } else if (!balanced) {
         problems.add(new Problem(field + ".loadBalancerSourceRanges", range, BALANCED));
       } else if (!seen.add(range)) {
-        problems.add(new Problem(field + ".loadBalancerSourceRanges", range, "each network once"));
+        problems.add(
+            new Problem(field + ".loadBalancerSourceRanges", range, "each network must be unique"));
       }
     }
   }

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may stand in a UnitSet and does nothing, though it does elsewhere: one sentence each, with
- * what to do instead. Told when it is applied, and in its status.
+ * Warns about UnitSet settings that work with other tools but have no effect in UPM, and says what
+ * to do instead. The warnings are shown at admission and in the set's status.
  */
 public final class SetNotes {
-  /** Where official images look for scripts when their own entrypoint makes a database. */
+  /**
+   * The entrypoints of official images run the scripts in this directory when they initialize a
+   * database.
+   */
   private static final String SCRIPTS = "/docker-entrypoint-initdb.d";
 
   private SetNotes() {}
@@ -24,8 +27,8 @@ public final class SetNotes {
         .filter(path -> path.equals(SCRIPTS) || path.startsWith(SCRIPTS + "/"))
         .findFirst()
         .map(path ->
-            ("nothing runs what is in %s: declare databases and users as objects (Database,"
-                    + " DatabaseUser), and run other scripts with a client")
+            ("UPM doesn't run the scripts in %s: declare databases and users as objects"
+                    + " (Database, DatabaseUser), and run other scripts with a client")
                 .formatted(path));
   }
 }

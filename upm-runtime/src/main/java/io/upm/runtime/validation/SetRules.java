@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** All rules for a UnitSet. */
+/** Runs all validation rules for a UnitSet. */
 public final class SetRules {
   static final int MAXIMUM_UNITS = 999;
   private static final int LONGEST_SUFFIX = "-headless-svc".length();
@@ -17,7 +17,7 @@ public final class SetRules {
 
   private SetRules() {}
 
-  /** Everything that is wrong; empty when the UnitSet can be carried out. */
+  /** Returns all problems; empty if the UnitSet is valid. */
   public static List<Problem> check(SetSubject subject) {
     return Stream.of(
             name(subject),
@@ -49,21 +49,24 @@ public final class SetRules {
           new Problem(
               "metadata.name",
               name,
-              "a letter, then lower-case letters, digits and dashes: Services are named after it"));
+              "use a letter, then lower-case letters, digits and dashes, because Services"
+                  + " are named after it"));
     }
     if (name.length() > Names.LIMIT - LONGEST_SUFFIX) {
       problems.add(
           new Problem(
               "metadata.name",
               name,
-              "at most %d characters: names of at most %d are made from it"
+              "use at most %d characters, because names of at most %d are derived from it"
                   .formatted(Names.LIMIT - LONGEST_SUFFIX, Names.LIMIT)));
     }
     int units = subject.spec().units();
     if (units < 1 || units > MAXIMUM_UNITS) {
       problems.add(
           new Problem(
-              "spec.units", Integer.toString(units), "a whole number from 1 to " + MAXIMUM_UNITS));
+              "spec.units",
+              Integer.toString(units),
+              "use a whole number from 1 to " + MAXIMUM_UNITS));
     }
     return problems;
   }
@@ -83,7 +86,8 @@ public final class SetRules {
     String field = "spec.topology.backend";
     if (topology.backend() == null) {
       return needed
-          ? List.of(new Problem(field, "", "the name, Secret and administrator of the database"))
+          ? List.of(
+              new Problem(field, "", "specify the name, Secret and administrator of the database"))
           : List.of();
     }
     return needed

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A UnitSet that is judged, and what is known about its surroundings.
+ * A UnitSet under validation, with the context that the rules need.
  *
  * @param name its name
  * @param annotations its annotations
  * @param spec its spec
- * @param engines types that can be served
- * @param engine the engine of its type; empty when there is none
- * @param surroundings what it refers to
+ * @param engines the supported types
+ * @param engine the engine of its type; empty if there is none
+ * @param surroundings the state of related objects
  */
 public record SetSubject(
     String name,
@@ -27,15 +27,15 @@ public record SetSubject(
     Surroundings surroundings) {
 
   /**
-   * What a UnitSet refers to.
+   * The state of the objects that are related to a UnitSet.
    *
-   * @param secrets keys with a value of each Secret that is there, by name; empty when nobody
-   *     looked, as at admission, where a Secret may still come
-   * @param volumes those that its units have already, by name
-   * @param data of its units that serve
-   * @param versions those that they serve it with
-   * @param modes one for each of its units that {@code spec.topology} has given one
-   * @param preparedFor version that its data were made ready for; empty for none
+   * @param secrets the non-empty keys of each existing Secret, by name; empty if Secrets weren't
+   *     read, as at admission, where a Secret may be created later
+   * @param volumes the existing volumes of its units, by name
+   * @param data the parameters of its units that have data
+   * @param versions the engine versions that those units run
+   * @param modes one entry for each unit that got a mode from {@code spec.topology}
+   * @param preparedFor the version that its data was prepared for; empty for none
    */
   public record Surroundings(
       Optional<Map<String, Set<String>>> secrets,
@@ -53,7 +53,7 @@ public record SetSubject(
       modes = List.copyOf(modes);
     }
 
-    /** Of a set without a unit that serves. */
+    /** Creates the context of a set that has no running unit. */
     public Surroundings(
         Optional<Map<String, Set<String>>> secrets, Map<String, HeldVolume> volumes) {
       this(secrets, volumes, List.of(), Set.of(), List.of(), "");
@@ -61,28 +61,28 @@ public record SetSubject(
   }
 
   /**
-   * A volume that is there.
+   * An existing volume.
    *
-   * @param size as Kubernetes writes it
-   * @param storageClass as it was asked for; empty for the default
+   * @param size a Kubernetes quantity
+   * @param storageClass the requested class; empty for the default
    */
   public record HeldVolume(String size, String storageClass) {}
 
-  /** Version of the spec, when it is one. */
+  /** Returns the spec's version if it can be parsed. */
   public Optional<EngineVersion> version() {
     return EngineVersion.tryParse(spec.version());
   }
 
-  /** Engine and version, when the engine is there and serves the version. */
+  /** Returns the engine and version if the engine is available and supports the version. */
   public Optional<Served> served() {
     return engine.flatMap(found ->
         version().filter(found.descriptor()::serves).map(version -> new Served(found, version)));
   }
 
-  /** An engine in a version that it serves. */
+  /** An engine with a version that it supports. */
   public record Served(Engine engine, EngineVersion version) {}
 
-  /** Literal value of an environment variable. */
+  /** Returns the literal value of an environment variable. */
   public Optional<String> variable(String name) {
     return spec.env().stream()
         .filter(variable -> name.equals(variable.getName()))

@@ -5,11 +5,11 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Quantities as Kubernetes writes them. */
+/** Parses Kubernetes quantities. */
 public final class Sizes {
-  /** What is allowed where a size is expected. */
+  /** The requirement for a size, for problem messages. */
   public static final String ALLOWED =
-      "a number of bytes with Ki, Mi, Gi, Ti, Pi, Ei, k, M, G, T, P or E, such as 10Gi";
+      "use a number of bytes with Ki, Mi, Gi, Ti, Pi, Ei, k, M, G, T, P or E," + " such as 10Gi";
 
   private static final Pattern QUANTITY =
       Pattern.compile("\\d{1,18}(\\.\\d{1,9})?(Ki|Mi|Gi|Ti|Pi|Ei|[numkMGTPE]|[eE][-+]?\\d{1,2})?");
@@ -17,7 +17,7 @@ public final class Sizes {
 
   private Sizes() {}
 
-  /** The amount that a text stands for, in the base unit; empty when it is no quantity. */
+  /** Parses a quantity into its base unit. The result is empty if the text is invalid. */
   public static Optional<BigDecimal> parse(String text) {
     if (!QUANTITY.matcher(text).matches()) {
       return Optional.empty();
@@ -29,14 +29,14 @@ public final class Sizes {
     }
   }
 
-  /** A number of bytes above nothing. */
+  /** Parses a positive number of bytes. */
   public static Optional<BigDecimal> bytes(String text) {
     return FRACTION.matcher(text).matches()
         ? Optional.empty()
         : parse(text).filter(amount -> amount.signum() > 0);
   }
 
-  /** As Kubernetes writes it. */
+  /** Formats a quantity in Kubernetes' notation. */
   public static String text(Quantity quantity) {
     return quantity.toString();
   }

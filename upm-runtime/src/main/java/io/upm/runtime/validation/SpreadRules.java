@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** How units are spread. */
+/** Validates topology spread constraints. */
 final class SpreadRules {
   private static final String FIELD = "spec.topologySpreadConstraints.";
 
@@ -22,7 +22,10 @@ final class SpreadRules {
         problems.add(new Problem(FIELD + "topologyKey", key, LabelKeys.ALLOWED));
       } else if (!seen.add(key + " " + constraint.whenUnsatisfiable())) {
         problems.add(
-            new Problem(FIELD + "topologyKey", key, "each key once with one whenUnsatisfiable"));
+            new Problem(
+                FIELD + "topologyKey",
+                key,
+                "each combination of topologyKey and whenUnsatisfiable must be unique"));
       }
       numbers(FIELD + key, constraint, problems);
     }
@@ -33,19 +36,21 @@ final class SpreadRules {
     if (constraint.maxSkew() < 1) {
       problems.add(
           new Problem(
-              field + ".maxSkew", Integer.toString(constraint.maxSkew()), "a number from 1 on"));
+              field + ".maxSkew", Integer.toString(constraint.maxSkew()), "use at least 1"));
     }
     if (constraint.whenUnsatisfiable() == null) {
       problems.add(
-          new Problem(field + ".whenUnsatisfiable", "", "DoNotSchedule or ScheduleAnyway"));
+          new Problem(field + ".whenUnsatisfiable", "", "use DoNotSchedule or ScheduleAnyway"));
     }
     Integer domains = constraint.minDomains();
     if (domains != null && domains < 1) {
-      problems.add(new Problem(field + ".minDomains", domains.toString(), "a number from 1 on"));
+      problems.add(new Problem(field + ".minDomains", domains.toString(), "use at least 1"));
     } else if (domains != null && constraint.whenUnsatisfiable() == Unsatisfiable.SCHEDULE_ANYWAY) {
       problems.add(
           new Problem(
-              field + ".minDomains", domains.toString(), "DoNotSchedule with it, or leave it out"));
+              field + ".minDomains",
+              domains.toString(),
+              "it requires DoNotSchedule, so set that or omit this field"));
     }
   }
 }

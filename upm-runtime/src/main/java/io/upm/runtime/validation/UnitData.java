@@ -9,12 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The data of a unit that serves them, as far as they bind its parameters. Either of both sources
- * may name a value that was corrected before there were data, or that never came into force; only
- * what neither of them knows is refused here. The agent knows what the data were served with.
+ * The parameters of a unit that has data, for checking parameters that can't change once data
+ * exists.
  *
- * @param told parameters that the unit was given last
- * @param startedWith those that its Pod was made with
+ * <p>Either source may contain a value that was corrected before there was data, or that never took
+ * effect. A change is therefore rejected here only if it conflicts with both. The agent knows the
+ * values that the data was actually used with.
+ *
+ * @param lastSent the parameters that were last sent to the unit
+ * @param startedWith the parameters that its Pod was created with
  */
 public record UnitData(Map<String, JsonNode> told, Map<String, String> startedWith) {
   public UnitData {
@@ -22,7 +25,7 @@ public record UnitData(Map<String, JsonNode> told, Map<String, String> startedWi
     startedWith = Map.copyOf(startedWith);
   }
 
-  /** What of the wanted values the data can't be served with. */
+  /** Returns a problem for each desired value that is incompatible with the existing data. */
   List<Problem> check(ParameterCatalog catalog, Map<String, String> wanted) {
     Set<String> others =
         catalog.checkChange(startedWith, wanted).stream()

@@ -18,15 +18,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Volumes and where they are mounted. */
+/** Validates volumes and their mount paths. */
 final class VolumeRules {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._@+-]+)+");
   private static final String PATH_ALLOWED =
-      "an absolute path of letters, digits, \"_\", \"-\", \".\", \"@\" and \"+\", without \"..\" and"
-          + " without \"/\" at its end";
+      "use an absolute path of letters, digits, \"_\", \"-\", \".\", \"@\" and"
+          + " \"+\", without \"..\" and without a trailing \"/\"";
 
-  /** Names that the runtime gives to its own volumes. */
+  /** The names of the runtime's own volumes. */
   private static final Set<String> RESERVED_NAMES =
       Set.of(
           "secret",
@@ -38,7 +38,7 @@ final class VolumeRules {
           "upm-tls",
           "upm-instance");
 
-  /** Where the runtime mounts its own, and what a container can't do without. */
+  /** The runtime's own mount paths, and paths that every container needs. */
   private static final List<String> RESERVED_PATHS =
       List.of("/opt/upm", "/etc/upm", "/run/upm", "/tmp", "/proc", "/sys", "/dev", "/CERT_MOUNT");
 
@@ -87,7 +87,7 @@ final class VolumeRules {
           new Problem(
               field + ".storageClassName",
               storageClass,
-              "%s, as for the volume that is there: Kubernetes can't move it"
+              "keep the existing volume's class (%s), because Kubernetes can't move a volume"
                   .formatted(
                       existing.storageClass().isEmpty()
                           ? "none"
@@ -101,7 +101,8 @@ final class VolumeRules {
                   new Problem(
                       field + ".size",
                       storage.size(),
-                      "at least %s, what the units have: a volume can't shrink, so move the data to a new UnitSet with smaller volumes"
+                      ("use at least the current size, %s: a volume can't shrink, so move the data"
+                              + " to a new UnitSet with smaller volumes")
                           .formatted(existing.size()))));
     }
   }
@@ -127,20 +128,23 @@ final class VolumeRules {
           new Problem(
               field + ".volume",
               sources + " sources",
-              "exactly one source, such as secret, configMap or hostPath"));
+              "set exactly one source, such as secret, configMap or hostPath"));
     }
   }
 
   private void name(String field, String name) {
     if (!NAME.matcher(name).matches()) {
       problems.add(
-          new Problem(field, name, "lower-case letters, digits and dashes, at most 63 of them"));
+          new Problem(field, name, "use at most 63 lower-case letters, digits and dashes"));
     } else if (RESERVED_NAMES.contains(name)) {
-      problems.add(new Problem(field, name, "another name: this one is the runtime's own volume"));
+      problems.add(new Problem(field, name, "this name is reserved for a volume of the runtime"));
     } else if (!names.add(name)) {
       problems.add(
           new Problem(
-              field, name, "each name once in spec.storages, spec.emptyDir and spec.extraVolume"));
+              field,
+              name,
+              "each name must be unique across spec.storages, spec.emptyDir and"
+                  + " spec.extraVolume"));
     }
   }
 
@@ -165,7 +169,7 @@ final class VolumeRules {
           new Problem(
               field,
               given,
-              "a path that hides nothing of the container; %s is taken"
+              "this path conflicts with %s, which the container needs"
                   .formatted(reserved.orElse(given))));
       return;
     }
@@ -182,7 +186,7 @@ final class VolumeRules {
               new Problem(
                   other.field(),
                   other.path(),
-                  "a path apart from that of %s, \"%s\"".formatted(one.field(), one.path())));
+                  "this path overlaps with %s, \"%s\"".formatted(one.field(), one.path())));
         }
       }
     }
@@ -205,7 +209,7 @@ final class VolumeRules {
                         volume.name(),
                         names.isEmpty()
                             ? ""
-                            : "; there is "
+                            : "; the spec has "
                                 + names.stream().sorted().collect(Collectors.joining(", ")))));
       }
     }

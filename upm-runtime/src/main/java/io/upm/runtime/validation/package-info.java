@@ -1,6 +1,6 @@
 /**
- * What may stand in a UnitSet. Pure: the same rules hold at admission and in the reconciler, and
- * each finding is one sentence with field, value and what is allowed.
+ * The validation rules for a UnitSet. They do no I/O, so admission and the reconciler use the same
+ * rules. Each problem names the field, the value and what is allowed.
  */
 @org.jspecify.annotations.NullMarked
 package io.upm.runtime.validation;

@@ -145,8 +145,8 @@ class WebhookTest {
     assertThat(response.path("allowed").asBoolean()).isTrue();
     assertThat(response.path("warnings"))
         .extracting(JsonNode::asText)
-        .satisfiesExactly(
-            scripts -> assertThat(scripts).startsWith("nothing runs what is in /docker-entryp"));
+        .satisfiesExactly(scripts ->
+            assertThat(scripts).startsWith("UPM doesn't run the scripts in /docker-entryp"));
   }
 
   @Test
@@ -202,7 +202,7 @@ class WebhookTest {
     JsonNode response = ask("UnitSet", TestManifests.tree(TestManifests.SET), null);
 
     assertThat(response.path("allowed").asBoolean()).isTrue();
-    assertThat(response.path("warnings").path(0).asText()).contains("when plugin acme is loaded");
+    assertThat(response.path("warnings").path(0).asText()).contains("once plugin acme is loaded");
     engine.installed(true);
     catchUp = () -> Set.of("other");
     assertThat(message("UnitSet", TestManifests.tree(TestManifests.SET, "spec/version='9'"), null))

@@ -133,9 +133,8 @@ class DecideScheduleTest {
                 .map(Problem::sentence))
         .containsExactly(
             "spec.schedule: \"0 0 31 2 *\" is not allowed: a schedule that matches a future time",
-            "spec.backup.type: \"acme\" is not allowed: no plugin serves at the moment, so there"
-                + " is no type; \"upm plugin list\" says what is awaited, and \"upm plugin install\""
-                + " brings one");
+            "spec.backup.type: \"acme\" is not allowed: no plugin is active, so no type is available;"
+                + " \"upm plugin list\" shows why, and \"upm plugin install\" installs one");
   }
 
   /**

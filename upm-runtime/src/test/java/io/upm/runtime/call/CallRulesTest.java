@@ -17,7 +17,7 @@ class CallRulesTest {
   void sayWhatTypesAndActionsThereAre() {
     assertThat(sentences(CallRules.check(spec("acme", "polish", null, null), engines))).isEmpty();
     assertThat(sentences(CallRules.check(spec("other", "polish", null, null), engines)))
-        .containsExactly("spec.type: \"other\" is not allowed: one of acme");
+        .containsExactly("spec.type: \"other\" is not allowed: use one of acme");
     assertThat(sentences(CallRules.check(spec("acme", "sing", null, null), engines)))
         .containsExactly(
             "spec.action: \"sing\" is not allowed: one of copy, inspect, polish, shred");
@@ -25,9 +25,8 @@ class CallRulesTest {
             sentences(
                 CallRules.check(spec("acme", "polish", null, null), engines.installed(false))))
         .containsExactly(
-            "spec.type: \"acme\" is not allowed: no plugin serves at the moment, so there is no"
-                + " type; \"upm plugin list\" says what is awaited, and \"upm plugin install\" brings"
-                + " one");
+            "spec.type: \"acme\" is not allowed: no plugin is active, so no type is available;"
+                + " \"upm plugin list\" shows why, and \"upm plugin install\" installs one");
   }
 
   @Test

@@ -30,32 +30,32 @@ class NarrowingTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{'type':'string'} | {'type':'integer'} | size was of type string and is of type integer",
-        "{'type':'number'} | {'type':'integer'} | size was of type number and is of type integer",
-        "{'x-kubernetes-int-or-string':true} | {'type':'string'} | size was of type integer or string and is of type string",
-        "{'type':'string','enum':['a','b']} | {'type':'string','enum':['b','c']} | size takes \"a\" no longer",
-        "{'type':'string'} | {'type':'string','enum':['b']} | size took any value and takes [\"b\"] only",
-        "{'type':'string','nullable':true} | {'type':'string'} | size may not be null any more",
-        "{'type':'integer'} | {'type':'integer','minimum':0} | size had minimum none and has 0",
-        "{'type':'integer','maximum':9} | {'type':'integer','maximum':8} | size had maximum 9 and has 8",
-        "{'type':'integer','minimum':1} | {'type':'integer','minimum':1,'exclusiveMinimum':true} | size had minimum 1 and has 1, exclusive",
-        "{'type':'integer','minimum':1} | {'type':'integer','x-kubernetes-validations':[{'rule':'self >= 2'}]} | size has another rule: self >= 2",
-        "{'type':'string'} | {'type':'string','minLength':1} | size had minLength 0 and has 1",
-        "{'type':'array'} | {'type':'array','maxItems':3} | size had maxItems none and has 3",
-        "{'type':'integer','multipleOf':3} | {'type':'integer','multipleOf':2} | size has to be a multiple of 2",
-        "{'type':'string'} | {'type':'string','pattern':'^a'} | size has to match ^a",
-        "{'type':'integer','format':'int64'} | {'type':'integer','format':'int32'} | size has to be of format int32",
-        "{'type':'object'} | {'type':'object','x-kubernetes-validations':[{'rule':'self.a','message':'a first'}]} | size has another rule: a first",
-        "{'type':'string'} | {'type':'string','anyOf':[{'pattern':'a'}]} | size has another condition (anyOf)",
-        "{'type':'array'} | {'type':'array','x-kubernetes-list-type':'set'} | size takes no equal elements any more",
-        "{'type':'array','items':{'type':'string'}} | {'type':'array','items':{'type':'string','maxLength':3}} | size[] had maxLength none and has 3",
-        "{'type':'object','properties':{'a':{'type':'string'}}} | {'type':'object'} | size.a is gone",
-        "{'type':'object','properties':{'a':{'type':'string'}}} | {'type':'object','properties':{'a':{'type':'string'}},'required':['a']} | size.a could be left out and has to be given",
-        "{'type':'object'} | {'type':'object','properties':{'b':{'type':'string'}},'required':['b']} | size.b could be left out and has to be given",
-        "{'type':'object','properties':{'a':{'type':'string','default':'x'}},'required':['a']} | {'type':'object','properties':{'a':{'type':'string'}},'required':['a']} | size.a could be left out and has to be given",
-        "{'type':'object','additionalProperties':{'type':'string'}} | {'type':'object'} | size takes no other fields any more",
-        "{'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','additionalProperties':{'type':'string'}} | size.* could be anything and can't any more",
-        "{'type':'object','additionalProperties':{'type':'string'}} | {'type':'object','additionalProperties':{'type':'string'},'properties':{'a':{'type':'integer'}}} | size.a was of type string and is of type integer",
+        "{'type':'string'} | {'type':'integer'} | size changed from type string to type integer",
+        "{'type':'number'} | {'type':'integer'} | size changed from type number to type integer",
+        "{'x-kubernetes-int-or-string':true} | {'type':'string'} | size changed from type integer or string to type string",
+        "{'type':'string','enum':['a','b']} | {'type':'string','enum':['b','c']} | size no longer accepts \"a\"",
+        "{'type':'string'} | {'type':'string','enum':['b']} | size accepted any value and now accepts only [\"b\"]",
+        "{'type':'string','nullable':true} | {'type':'string'} | size is no longer nullable",
+        "{'type':'integer'} | {'type':'integer','minimum':0} | size changed minimum from none to 0",
+        "{'type':'integer','maximum':9} | {'type':'integer','maximum':8} | size changed maximum from 9 to 8",
+        "{'type':'integer','minimum':1} | {'type':'integer','minimum':1,'exclusiveMinimum':true} | size changed minimum from 1 to 1, exclusive",
+        "{'type':'integer','minimum':1} | {'type':'integer','x-kubernetes-validations':[{'rule':'self >= 2'}]} | size has a new or changed validation rule: self >= 2",
+        "{'type':'string'} | {'type':'string','minLength':1} | size changed minLength from 0 to 1",
+        "{'type':'array'} | {'type':'array','maxItems':3} | size changed maxItems from none to 3",
+        "{'type':'integer','multipleOf':3} | {'type':'integer','multipleOf':2} | size must now be a multiple of 2",
+        "{'type':'string'} | {'type':'string','pattern':'^a'} | size must now match ^a",
+        "{'type':'integer','format':'int64'} | {'type':'integer','format':'int32'} | size must now have the format int32",
+        "{'type':'object'} | {'type':'object','x-kubernetes-validations':[{'rule':'self.a','message':'a first'}]} | size has a new or changed validation rule: a first",
+        "{'type':'string'} | {'type':'string','anyOf':[{'pattern':'a'}]} | size has a new or changed constraint (anyOf)",
+        "{'type':'array'} | {'type':'array','x-kubernetes-list-type':'set'} | size no longer accepts duplicate items",
+        "{'type':'array','items':{'type':'string'}} | {'type':'array','items':{'type':'string','maxLength':3}} | size[] changed maxLength from none to 3",
+        "{'type':'object','properties':{'a':{'type':'string'}}} | {'type':'object'} | size.a was removed",
+        "{'type':'object','properties':{'a':{'type':'string'}}} | {'type':'object','properties':{'a':{'type':'string'}},'required':['a']} | size.a was optional and is now required",
+        "{'type':'object'} | {'type':'object','properties':{'b':{'type':'string'}},'required':['b']} | size.b was optional and is now required",
+        "{'type':'object','properties':{'a':{'type':'string','default':'x'}},'required':['a']} | {'type':'object','properties':{'a':{'type':'string'}},'required':['a']} | size.a was optional and is now required",
+        "{'type':'object','additionalProperties':{'type':'string'}} | {'type':'object'} | size no longer accepts additional properties",
+        "{'type':'object','x-kubernetes-preserve-unknown-fields':true} | {'type':'object','additionalProperties':{'type':'string'}} | size.* accepted any type and no longer does",
+        "{'type':'object','additionalProperties':{'type':'string'}} | {'type':'object','additionalProperties':{'type':'string'},'properties':{'a':{'type':'integer'}}} | size.a changed from type string to type integer",
       })
   void isFoundAndSaid(String before, String after, String sentence) {
     assertThat(between(before, after)).containsExactly(sentence);
@@ -105,15 +105,15 @@ class NarrowingTest {
     assertThat(
             Narrowing.between(
                 old, definition("'scope':'Cluster'", "'served':true", "'type':'string'")))
-        .containsExactly("scope was Namespaced and is Cluster");
+        .containsExactly("scope changed from Namespaced to Cluster");
     assertThat(
             Narrowing.between(
                 old, definition("'scope':'Namespaced'", "'served':false", "'type':'string'")))
-        .containsExactly("version v1 is gone");
+        .containsExactly("version v1 was removed");
     assertThat(
             Narrowing.between(
                 old, definition("'scope':'Namespaced'", "'served':true", "'type':'integer'")))
-        .containsExactly("spec was of type string and is of type integer");
+        .containsExactly("spec changed from type string to type integer");
     assertThat(
             Narrowing.between(
                 definition("'scope':'Namespaced'", "'served':false", "'type':'string'"),

@@ -35,7 +35,8 @@ class PlanTest {
 
     assertThat(plan.units()).extracting(UnitPlan::fate).containsOnly(Fate.KEPT);
     assertThat(plan.notes())
-        .contains("the configuration of units that go on is in force after: upm restart db");
+        .contains(
+            "on units that keep running, the new configuration takes effect after: upm restart db");
     assertThat(plan.files().getFirst().lines()).containsExactly("- links=0", "+ links=7");
     assertThat(plan.files().getFirst().units()).containsExactly("db-0", "db-1", "db-2");
   }
@@ -51,11 +52,11 @@ class PlanTest {
   void tellsScalingAndPauseAndProblems() {
     ObjectPlan more = forecasts.plan(Forecasts.TOPOLOGY, "spec/units=4");
     assertThat(more.units().getLast()).isEqualTo(new UnitPlan("db-3", Fate.MADE, 1, ""));
-    assertThat(more.notes()).contains("volume claim db-3-data of 10Gi is made");
+    assertThat(more.notes()).contains("PVC db-3-data of 10Gi is created");
     assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/units=2").units().getLast().fate())
         .isEqualTo(Fate.REMOVED);
     assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/pause=true", "spec/units=9").notes())
-        .containsExactly("nothing is done: spec.pause is true: set it to false to resume");
+        .containsExactly("no change is applied: spec.pause is true: set it to false to resume");
     assertThat(forecasts.plan(Forecasts.TOPOLOGY, "spec/version='9.9'").problems()).hasSize(1);
   }
 
@@ -65,7 +66,7 @@ class PlanTest {
         new SetForecast(forecasts.world(TestManifests.set(Forecasts.TOPOLOGY), List.of()));
 
     assertThat(forecast.units()).extracting(UnitPlan::fate).containsOnly(Fate.MADE);
-    assertThat(forecast.notes()).contains("Service db-headless-svc is made");
+    assertThat(forecast.notes()).contains("Service db-headless-svc is created");
   }
 
   @Test

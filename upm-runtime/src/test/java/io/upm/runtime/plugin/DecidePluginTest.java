@@ -217,7 +217,7 @@ class DecidePluginTest {
     PluginDecision refused = DecidePlugin.decide(with(view, List.of(definition(wide))));
     assertThat(refused.serve()).isEmpty();
     assertThat(refused.reason()).isEqualTo("NarrowsKind");
-    assertThat(refused.message()).contains("ToyReplication: spec.misbehave is gone");
+    assertThat(refused.message()).contains("ToyReplication: spec.misbehave was removed");
     assertThat(refused.unblock())
         .hasValueSatisfying(text -> assertThat(text).contains("spec.version"));
 

@@ -79,15 +79,15 @@ public final class BadObjects {
         bad(unit("spec/template="), "spec.template"),
         bad(unit("spec/template/spec/containers=[]"), "spec.template.spec.containers"),
         bad(unit(CONTAINER + "/name=oracle"), "containers.name", "oracle", "acme"),
-        bad(unit(CONTAINER + "/image='acme:9.9'"), "9.9", "a version of ACME"),
-        bad(unit(CONTAINER + "/image=acme"), "a version of ACME"),
+        bad(unit(CONTAINER + "/image='acme:9.9'"), "9.9", "a supported version of ACME"),
+        bad(unit(CONTAINER + "/image=acme"), "a supported version of ACME"),
         bad(unit(CONTAINER + "/volumeMounts="), "volumeMounts", "a volume named \"data\""),
         bad(unit("spec/parameters={max_links: 0}"), "spec.parameters.max_links", "1 to 1000"),
         bad(unit("spec/parameters={nothing: 1}"), "spec.parameters", "nothing"),
         bad(
             unit("spec/parameters={max_links: [1]}"),
             "spec.parameters.max_links",
-            "text, a number"),
+            "a string, a number"),
         bad(unit("spec/startup=perhaps"), "spec.startup"),
         bad(unit("spec/podUpdatePolicy=Never"), "spec.podUpdatePolicy", "Never", "OnDelete"),
         bad(unit("spec/volumeClaimRetention=Keep"), "spec.volumeClaimRetention", "Keep", "Retain"),
@@ -97,12 +97,12 @@ public final class BadObjects {
                 "spec/volumeClaimTemplates/+={metadata: {name: data}, spec: {accessModes:"
                     + " [ReadWriteOnce]}}"),
             "spec.volumeClaimTemplates",
-            "each name of a volume claim once"),
+            "each name must be unique"),
         bad(
             unit("metadata/annotations={upm.io/plugin-version: '7.7'}"),
             "upm.io/plugin-version",
             "7.7",
-            "that is there: 1.0.0"),
+            "installed version of the plugin: 1.0.0"),
         bad(unit("spec/sartup=true"), "spec.sartup"));
   }
 

@@ -273,7 +273,8 @@ class DecideUnitTest {
 
     assertThat(views.decide().problems())
         .singleElement()
-        .satisfies(problem -> assertThat(problem.sentence()).contains("a version of ACME"));
+        .satisfies(
+            problem -> assertThat(problem.sentence()).contains("a supported version of ACME"));
   }
 
   @Test

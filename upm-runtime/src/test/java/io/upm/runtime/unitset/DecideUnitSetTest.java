@@ -283,8 +283,9 @@ class DecideUnitSetTest {
 
     assertThat(decision.problems())
         .singleElement()
-        .satisfies(
-            problem -> assertThat(problem.allowed()).contains("at least 10Gi", "can't shrink"));
+        .satisfies(problem ->
+            assertThat(problem.allowed())
+                .contains("at least the current size, 10Gi", "can't shrink"));
   }
 
   @Test

@@ -58,7 +58,7 @@ class GroupRolloutsTest {
     assertThat(first.edit("spec/edition=fork").step().problems())
         .singleElement()
         .asString()
-        .contains("a version of the edition fork: 2.x");
+        .contains("use a version of the edition fork: 2.x");
     assertThat(first.edit("spec/version='2.1'").step().problems())
         .singleElement()
         .asString()

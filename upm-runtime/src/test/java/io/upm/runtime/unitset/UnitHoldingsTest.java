@@ -32,8 +32,9 @@ class UnitHoldingsTest {
     assertThat(refused.problems())
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.topology.mode is missing: \"pair\", as the set has 3 units that vote; to leave it,"
-                + " first set spec.units to 1 and wait until the others are gone");
+            "spec.topology.mode is missing: keep \"pair\", because the set has 3 voting units;"
+                + " to leave that mode, first set spec.units to 1 and wait until the other"
+                + " units are removed");
     assertThat(refused.removed()).isEmpty();
     assertThat(refused.topology()).isInstanceOf(SetDecision.TopologyStep.Leave.class);
     assertThat(world.edit("spec/topology={mode: quorum}").step().problems()).hasSize(1);

@@ -14,32 +14,32 @@ final class BadExtras {
         bad(
             "spec.restoreFrom.action",
             "copy",
-            "one that restores: polish",
+            "a restore action: polish",
             "spec/restoreFrom={action: copy}"),
         bad(
             "spec.restoreFrom.action",
             "restore",
-            "one that restores: polish",
+            "a restore action: polish",
             "spec/restoreFrom={secretRef: {name: store}}"),
         bad(
             "spec.restoreFrom.parameters",
             "[1]",
-            "names and their values",
+            "a map of parameter names to values",
             "spec/restoreFrom={action: polish, parameters: [1]}"),
         bad(
             "spec.restoreFrom.parameters",
             "[1]",
-            "names and their values",
+            "a map of parameter names to values",
             "spec/restoreFrom={backup: nightly, parameters: [1]}"),
         bad(
             "spec.restoreFrom.parameters.source",
             "shelf",
-            "none beside spec.restoreFrom.backup, which says where the backup is",
+            "omit it, because spec.restoreFrom.backup already determines the backup's location",
             "spec/restoreFrom={backup: nightly, parameters: {source: shelf}}"),
         bad(
             "spec.restoreFrom.action",
             "copy",
-            "one that restores: polish",
+            "a restore action: polish",
             "spec/restoreFrom={backup: nightly, action: copy}"));
   }
 
@@ -99,7 +99,7 @@ final class BadExtras {
         bad(
             "spec.externalService.loadBalancerSourceRanges",
             "10.0.0.0/8",
-            "each network once",
+            "each network must be unique",
             external + "{type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8, 10.0.0.0/8]}"),
         bad(
             "spec.externalService.loadBalancerSourceRanges",
@@ -118,14 +118,14 @@ final class BadExtras {
         bad(
             "spec.imagePullSecrets.name",
             "r",
-            "each name once",
+            "each name must be unique",
             "spec/imagePullSecrets=[{name: r}, {name: r}]"),
         bad("spec.minReadySeconds", "-1", "from 0 to 86400", "spec/minReadySeconds=-1"),
         bad("spec.minReadySeconds", "86401", "from 0 to 86400", "spec/minReadySeconds=86401"),
         bad(
             "spec.resizePolicy.resourceName",
             "cpu",
-            "each resource once",
+            "each resource may be listed only once",
             "spec/resizePolicy=[{resourceName: cpu, restartPolicy: NotRequired},"
                 + " {resourceName: cpu, restartPolicy: RestartContainer}]"),
         bad(
@@ -141,13 +141,18 @@ final class BadExtras {
         bad(
             "spec.plugin.version",
             "9.9.9",
-            "that is there: 1.0.0",
+            "installed version of the plugin: 1.0.0",
             "spec/plugin={version: '9.9.9'}"),
-        bad("spec.plugin.version", "1", "that is there: 1.0.0", "spec/plugin={version: '1'}"),
+        bad(
+            "spec.plugin.version",
+            "1",
+            "installed version of the plugin: 1.0.0",
+            "spec/plugin={version: '1'}"),
         spread("topologyKey", "a b", "DNS prefix", "maxSkew: 1, topologyKey: a b"),
         spread("topologyKey", "", "DNS prefix", "maxSkew: 1, topologyKey: ''"),
-        spread("zone.maxSkew", "0", "from 1", "maxSkew: 0, topologyKey: zone"),
-        spread("zone.minDomains", "0", "from 1", "maxSkew: 1, topologyKey: zone, minDomains: 0"),
+        spread("zone.maxSkew", "0", "at least 1", "maxSkew: 0, topologyKey: zone"),
+        spread(
+            "zone.minDomains", "0", "at least 1", "maxSkew: 1, topologyKey: zone, minDomains: 0"),
         bad(
             "spec.topologySpreadConstraints.zone.minDomains",
             "2",
@@ -163,7 +168,7 @@ final class BadExtras {
         bad(
             "spec.topologySpreadConstraints.topologyKey",
             "zone",
-            "each key once",
+            "topologyKey and whenUnsatisfiable must be unique",
             "spec/topologySpreadConstraints=[{maxSkew: 1, topologyKey: zone, whenUnsatisfiable:"
                 + " DoNotSchedule}, {maxSkew: 2, topologyKey: zone, whenUnsatisfiable:"
                 + " DoNotSchedule}]"));
@@ -190,22 +195,22 @@ final class BadExtras {
         bad(
             "spec.certificateProfile.rootSecret",
             "Bad_Name",
-            "the name of a Secret",
+            "a Secret name",
             profile + "{rootSecret: Bad_Name}"),
         bad(
             "spec.certificateProfile.rootSecret",
             "",
-            "the name of a Secret",
+            "a Secret name",
             profile + "{organizations: [a]}"),
         bad(
             "spec.certificateProfile.rootSecret",
             "gone",
-            "the keys \"tls.crt\", \"tls.key\"; there is none",
+            "create it in the same namespace with the keys \"tls.crt\", \"tls.key\"",
             profile + "{rootSecret: gone}"),
         bad(
             "spec.certificateProfile.rootSecret",
             "empty",
-            "which it lacks",
+            "lacks the keys",
             profile + "{rootSecret: empty}"),
         bad(
             "spec.certificateProfile.organizations",
@@ -220,7 +225,7 @@ final class BadExtras {
         bad(
             "spec.certificateProfile.organizations",
             "o",
-            "each name once",
+            "each name must be unique",
             profile + "{rootSecret: tls, organizations: [o, o]}"),
         bad(
             "spec.certificateSecret.organization",
@@ -240,10 +245,10 @@ final class BadExtras {
         bad(
             endpoints + ".port",
             "metrics",
-            "each port once",
+            "port and path must be unique",
             "spec/podMonitor={enable: true, endpoints: [{port: metrics}, {}]}"),
         bad(endpoints + ".path", "metrics", "begins with", monitor("path: metrics")),
-        bad(endpoints + ".path", "/a b", "without spaces", monitor("path: /a b")),
+        bad(endpoints + ".path", "/a b", "has no spaces", monitor("path: /a b")),
         bad(endpoints + ".interval", "30", "such as 30s", monitor("interval: '30'")),
         bad(endpoints + ".interval", "often", "such as 30s", monitor("interval: often")),
         bad(
@@ -265,12 +270,12 @@ final class BadExtras {
         bad(
             endpoints + ".relabelConfigs.sourceLabels",
             "a.b",
-            "labels",
+            "label names",
             relabel("targetLabel: a, sourceLabels: [a.b]")),
         bad(
             endpoints + ".relabelConfigs.regex",
             "(",
-            "a regular expression",
+            "a valid regular expression",
             relabel("targetLabel: a, regex: (")));
   }
 

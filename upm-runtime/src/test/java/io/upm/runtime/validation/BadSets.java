@@ -21,7 +21,7 @@ public final class BadSets {
     /** Whether only who sees Secrets or running units can tell. */
     public boolean isAboutSurroundings() {
       return isAboutUnits()
-          || allowed.contains("there is none")
+          || allowed.contains("doesn't exist")
           || allowed.contains("lacks")
           || allowed.startsWith("the key");
     }
@@ -82,9 +82,9 @@ public final class BadSets {
         bad("spec.type", "oracle", "one of acme", "spec/type=oracle"),
         bad("spec.type", "", "one of acme", "spec/type=''"),
         bad("spec.version", "3.0", "1.x (from 1.0 to before 2.0)", "spec/version='3.0'"),
-        bad("spec.version", "0.9.1", "a version of ACME", "spec/version='0.9.1'"),
-        bad("spec.version", "latest", "a version of ACME", "spec/version=latest"),
-        bad("spec.version", "", "a version of ACME", "spec/version=''"),
+        bad("spec.version", "0.9.1", "a supported version of ACME", "spec/version='0.9.1'"),
+        bad("spec.version", "latest", "a supported version of ACME", "spec/version=latest"),
+        bad("spec.version", "", "a supported version of ACME", "spec/version=''"),
         bad("spec.edition", "Enter prise", "lower-case", "spec/edition=Enter prise"),
         bad("spec.edition", "../x", "lower-case", "spec/edition=../x"),
         bad(
@@ -92,7 +92,11 @@ public final class BadSets {
             "ring",
             "one of single, pair, quorum",
             "spec/topology={mode: ring}"),
-        bad("spec.topology.mode", "single", "a topology to manage", "spec/topology={mode: single}"),
+        bad(
+            "spec.topology.mode",
+            "single",
+            "no topology to manage",
+            "spec/topology={mode: single}"),
         bad(
             "spec.units",
             "1",
@@ -107,7 +111,7 @@ public final class BadSets {
         bad(
             "spec.env.ARCH_MODE",
             "quorum",
-            "the same as spec.topology.mode",
+            "the same value as spec.topology.mode",
             "spec/topology={mode: pair}",
             "spec/env/+={name: ARCH_MODE, value: quorum}"));
   }
@@ -135,8 +139,8 @@ public final class BadSets {
             "LOOSE",
             "OFF, ON, STRICT",
             "spec/parameters={checks: LOOSE}"),
-        bad("spec.parameters.checks", "[1]", "text, a number", "spec/parameters={checks: [1]}"),
-        bad("spec.parameters.checks", "{}", "text, a number", "spec/parameters={checks: {}}"));
+        bad("spec.parameters.checks", "[1]", "a string, a number", "spec/parameters={checks: [1]}"),
+        bad("spec.parameters.checks", "{}", "a string, a number", "spec/parameters={checks: {}}"));
   }
 
   static Stream<Row> badResources() {
@@ -158,12 +162,12 @@ public final class BadSets {
         bad(
             "spec.resources.requests.memory",
             "8Gi",
-            "at most the limit, 4Gi",
+            "must not exceed the limit, 4Gi",
             "spec/resources/requests/memory=8Gi"),
         bad(
             "spec.resources.requests.cpu",
             "2500m",
-            "at most the limit, 2",
+            "must not exceed the limit, 2",
             "spec/resources/requests/cpu=2500m"),
         bad(
             limits("memory"),
@@ -179,7 +183,7 @@ public final class BadSets {
 
   static Stream<Row> badEnvironment() {
     return Stream.of(
-        bad("spec.env.name", "1X", "not a digit first", "spec/env/+={name: 1X, value: a}"),
+        bad("spec.env.name", "1X", "don't start with a digit", "spec/env/+={name: 1X, value: a}"),
         bad("spec.env.name", "A B", "letters", "spec/env/+={name: A B, value: a}"),
         bad("spec.env.name", "", "letters", "spec/env/+={value: a}"),
         bad(
@@ -188,7 +192,11 @@ public final class BadSets {
             "json or raw",
             "spec/env/+={name: UPM_LOG_FORMAT, value: yaml}"),
         bad("spec.env.name", "UPM_DATA_DIR", "UPM_", "spec/env/+={name: UPM_DATA_DIR, value: /x}"),
-        bad("spec.env.name", "ADM_USER", "each name once", "spec/env/+={name: ADM_USER, value: x}"),
+        bad(
+            "spec.env.name",
+            "ADM_USER",
+            "each name must be unique",
+            "spec/env/+={name: ADM_USER, value: x}"),
         bad(
             "spec.env.X",
             "a",
@@ -196,11 +204,15 @@ public final class BadSets {
             "spec/env/+={name: X, value: a, valueFrom: {fieldRef: {fieldPath: metadata.name}}}"),
         bad("spec.env.ADM_USER", "../../etc", "user name", "spec/env/0/value=../../etc"),
         bad("spec.env.ADM_USER", "a b", "user name", "spec/env/0/value=a b"),
-        bad("spec.env.ADM_USER", "replication", "no other account", "spec/env/0/value=replication"),
+        bad(
+            "spec.env.ADM_USER",
+            "replication",
+            "another account already has",
+            "spec/env/0/value=replication"),
         bad(
             "spec.env.MON_USER",
             "valueFrom",
-            "a plain value",
+            "a literal value",
             "spec/env/+={name: MON_USER, valueFrom: {fieldRef: {fieldPath: metadata.name}}}"));
   }
 
@@ -229,7 +241,7 @@ public final class BadSets {
         bad(
             "spec.updateStrategy.rollingUpdate.partition",
             "-1",
-            "0, or the number",
+            "0, or the ordinal",
             "spec/updateStrategy={rollingUpdate: {partition: -1}}"),
         bad(
             "metadata.annotations.upm.io/node-name-map",

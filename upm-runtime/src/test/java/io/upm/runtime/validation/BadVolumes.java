@@ -18,7 +18,11 @@ final class BadVolumes {
         bad("spec.storages.data.size", "ten", "10Gi", first + "/size=ten"),
         bad("spec.storages.data.size", "10K", "10Gi", first + "/size=10K"),
         bad("spec.storages.data.size", "500m", "10Gi", first + "/size=500m"),
-        bad("spec.storages.data.size", "8Gi", "at least 9Gi", first + "/size=8Gi"),
+        bad(
+            "spec.storages.data.size",
+            "8Gi",
+            "at least the current size, 9Gi",
+            first + "/size=8Gi"),
         bad("spec.storages.data.mountPath", "data", "an absolute path", first + "/mountPath=data"),
         bad("spec.storages.data.mountPath", "/", "an absolute path", first + "/mountPath=/"),
         bad("spec.storages.data.mountPath", "/a/../b", "without", first + "/mountPath=/a/../b"),
@@ -27,26 +31,38 @@ final class BadVolumes {
             "/a:b",
             "an absolute path",
             first + "/mountPath='/a:b'"),
-        bad("spec.storages.data.mountPath", "/d/", "at its end", first + "/mountPath=/d/"),
-        bad("spec.storages.data.mountPath", "/opt/upm", "taken", first + "/mountPath=/opt/upm"),
-        bad("spec.storages.data.mountPath", "/opt", "taken", first + "/mountPath=/opt"),
-        bad("spec.storages.data.mountPath", "/usr", "taken", first + "/mountPath=/usr"),
-        bad("spec.storages.data.mountPath", "/proc/x", "taken", first + "/mountPath=/proc/x"),
+        bad("spec.storages.data.mountPath", "/d/", "without a trailing", first + "/mountPath=/d/"),
+        bad(
+            "spec.storages.data.mountPath",
+            "/opt/upm",
+            "conflicts with",
+            first + "/mountPath=/opt/upm"),
+        bad("spec.storages.data.mountPath", "/opt", "conflicts with", first + "/mountPath=/opt"),
+        bad("spec.storages.data.mountPath", "/usr", "conflicts with", first + "/mountPath=/usr"),
+        bad(
+            "spec.storages.data.mountPath",
+            "/proc/x",
+            "conflicts with",
+            first + "/mountPath=/proc/x"),
         bad("spec.storages.name", "Log", "lower-case", storage("Log", "/L")),
-        bad("spec.storages.name", "data", "each name once", storage("data", "/D2")),
-        bad("spec.storages.name", "upm-tls", "another name", storage("upm-tls", "/T")),
-        bad("spec.storages.name", "secret", "another name", storage("secret", "/T")),
+        bad("spec.storages.name", "data", "each name must be unique", storage("data", "/D2")),
+        bad("spec.storages.name", "upm-tls", "is reserved", storage("upm-tls", "/T")),
+        bad("spec.storages.name", "secret", "is reserved", storage("secret", "/T")),
         bad(
             "spec.storages.log.mountPath",
             "/DATA_MOUNT/log",
-            "apart from that of spec.storages.data",
+            "overlaps with spec.storages.data",
             storage("log", "/DATA_MOUNT/log")),
         bad(
             "spec.storages",
             "",
             "needs a storage (or an emptyDir) named \"data\"",
             "spec/storages="),
-        bad("spec.storages", "", "named \"data\"; there is daten", "spec/storages/0/name=daten"));
+        bad(
+            "spec.storages",
+            "",
+            "named \"data\"; the spec has daten",
+            "spec/storages/0/name=daten"));
   }
 
   private static String storage(String name, String path) {
@@ -63,12 +79,12 @@ final class BadVolumes {
         bad(
             "spec.emptyDir.name",
             "data",
-            "each name once",
+            "each name must be unique",
             "spec/emptyDir=[{name: data, mountPath: /LOG}]"),
         bad(
             "spec.emptyDir.log.mountPath",
             "/DATA_MOUNT",
-            "apart",
+            "overlaps",
             "spec/emptyDir=[{name: log, mountPath: /DATA_MOUNT}]"),
         bad(
             "spec.extraVolume.volume.name",
@@ -89,21 +105,25 @@ final class BadVolumes {
         bad(
             "spec.extraVolume.x.volumeMountPath",
             "/tmp/x",
-            "taken",
+            "conflicts with",
             "spec/extraVolume=[{volume: {name: x, emptyDir: {}}, volumeMountPath: /tmp/x}]"),
         bad(
             "spec.secret.mountPath",
             "/DATA_MOUNT/secret",
-            "apart",
+            "overlaps",
             "spec/secret/mountPath=/DATA_MOUNT/secret"),
-        bad("spec.secret.mountPath", "/etc/upm/x", "taken", "spec/secret/mountPath=/etc/upm/x"));
+        bad(
+            "spec.secret.mountPath",
+            "/etc/upm/x",
+            "conflicts with",
+            "spec/secret/mountPath=/etc/upm/x"));
   }
 
   static Stream<Row> badSecrets() {
     return Stream.of(
         bad("spec.secret", "", "passwords of boss, replication", "spec/secret="),
-        bad("spec.secret.name", "gone", "there is none", "spec/secret/name=gone"),
-        bad("spec.secret.name", "Bad_Name", "the name of a Secret", "spec/secret/name=Bad_Name"),
+        bad("spec.secret.name", "gone", "doesn't exist", "spec/secret/name=gone"),
+        bad("spec.secret.name", "Bad_Name", "a Secret name", "spec/secret/name=Bad_Name"),
         bad(
             "spec.secret.name",
             "empty",
@@ -113,17 +133,17 @@ final class BadVolumes {
         bad(
             "spec.secret.cipher.name",
             "gone",
-            "the key \"K\"; there is none",
+            "create it in the same namespace with the key \"K\"",
             "spec/secret/cipher={name: gone, key: K}"),
         bad(
             "spec.secret.cipher.name",
             "cipher",
-            "the key \"K\", which it lacks",
+            "lacks the key \"K\"",
             "spec/secret/cipher={name: cipher, key: K}"),
         bad(
             "spec.certificateSecret.name",
             "gone",
-            "there is none",
+            "doesn't exist",
             "spec/certificateSecret={name: gone}"));
   }
 }

@@ -142,9 +142,8 @@ class SetRulesTest {
     assertThat(SetRules.check(subject))
         .extracting(Problem::sentence)
         .containsExactly(
-            "spec.type: \"acme\" is not allowed: no plugin serves at the moment, so there is"
-                + " no type; \"upm plugin list\" says what is awaited, and \"upm plugin install\""
-                + " brings one");
+            "spec.type: \"acme\" is not allowed: no plugin is active, so no type is available;"
+                + " \"upm plugin list\" shows why, and \"upm plugin install\" installs one");
   }
 
   @Test

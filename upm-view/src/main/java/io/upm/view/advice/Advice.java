@@ -9,15 +9,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Chooses the {@link Remedy} for a condition, by its type, its reason and the fields of the
- * object's status. Messages are only matched if they come from Kubernetes, or from an older agent
- * or runtime.
+ * Selects the {@link Hint} for a condition by its type, its reason and the object's status fields.
+ * Messages are matched only if they come from Kubernetes, or from an older agent or runtime.
  */
 final class Advice {
-  /** Reason of a Unit's Ready. */
+  /** The reason of a Unit's Ready condition while its Kubernetes node is not ready. */
   static final String NODE_LOST = "NodeNotReady";
 
-  /** Finds the plugin where status has no id: with an older runtime, or without a UnitSet. */
+  /**
+   * Extracts the plugin id from a message if status has none, as with an older runtime or without a
+   * UnitSet.
+   */
   private static final Pattern PLUGIN = Pattern.compile("plugin ([\\w-]+)@");
 
   private Advice() {}
@@ -28,7 +30,8 @@ final class Advice {
     }
     if (condition.equals(ConditionTypes.HEALTHY)) {
       // Only the plugin knows its engine's commands.
-      return "Do what it says. The unit serves meanwhile, if it is ready.";
+      return "Follow the instructions in this message. If the unit is ready, it keeps"
+          + " serving clients.";
     }
     Optional<Remedy> byCause =
         subject.facts().failureCause().flatMap(cause -> of(cause, condition));

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Of all that is wrong, what doesn't merely follow from something else that is told. What an object
- * has to say comes in the order in which one thing leads to another. Pure.
+ * Drops problems that are only consequences of another reported problem, and sorts each object's
+ * remaining problems so that causes come first. It does no I/O.
  */
 public final class Causes {
-  /** Conditions by what can lead to what; others come last. */
+  /** Condition types in causal order. Types that are not listed come last. */
   private static final List<String> ORDER =
       List.of(
           "Valid=",
@@ -32,11 +32,11 @@ public final class Causes {
   private final SetState set;
 
   /**
-   * The state of the set, as far as it tells causes from consequences.
+   * The state of the UnitSet that is needed to distinguish causes from consequences.
    *
    * @param unready names of the units that aren't ready
    * @param lastUnit the unit that a scale-in removes first
-   * @param pendingChanges whether a rollout or a change of size is unfinished
+   * @param pendingChanges whether a rollout or scaling is unfinished
    */
   public record SetState(Set<String> unready, String lastUnit, boolean pendingChanges) {}
 
@@ -49,7 +49,10 @@ public final class Causes {
     this.set = set;
   }
 
-  /** The causes. A topology's wait is always one: only its plugin knows what it follows from. */
+  /**
+   * Returns the root causes. A waiting topology is always kept, because only its plugin knows why
+   * it waits.
+   */
   public static List<Concern> of(List<Concern> all, SetState set) {
     var causes = new Causes(all, set);
     var left = new ArrayList<Concern>();
@@ -102,7 +105,7 @@ public final class Causes {
     return all.stream().anyMatch(other -> other != one && isOfSameObject(one, other));
   }
 
-  /** A topology's nodes are its own. */
+  /** A problem of a topology's node counts as a problem of the topology. */
   private static boolean isOfSameObject(Concern one, Concern other) {
     return other.belongsTo(one.about());
   }
@@ -115,7 +118,10 @@ public final class Causes {
                 && other.reason().equals(reason));
   }
 
-  /** The set keeps that unit, and the unit's own concern says what to do. */
+  /**
+   * Whether the last unit's PVC is being deleted. The set then keeps that unit, whose own problem
+   * has the hint.
+   */
   private boolean lastUnitLosesVolume() {
     return all.stream()
         .anyMatch(one ->

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Advises how a unit keeps a volume whose PVC is being deleted. Pure. */
+/** Builds the hint for a unit whose PVC is being deleted. It does no I/O. */
 final class KeptVolume {
   private KeptVolume() {}
 
-  /** Advises deleting the Pod only if status shows that none of the deleted PVCs has a volume. */
+  /** Suggests deleting the Pod only if status shows that none of the deleted PVCs has a volume. */
   static String advice(Subject subject) {
     List<ClaimStatus> deleted = subject.facts().deletedClaims();
     if (deleted.isEmpty()) {

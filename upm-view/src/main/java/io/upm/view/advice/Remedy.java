@@ -11,139 +11,168 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every piece of advice that this tool gives in a status: the object that the user can change, and
- * a command that can be typed as it stands. Words in capitals are filled in. {@code
- * FollowedAdviceTest} in {@code acceptance} asks for a test that follows each on a node. Pure.
+ * The hints that {@code upm status} prints under a problem. Each names the object to change and a
+ * command that can be pasted. Words in capitals are placeholders. {@code FollowedAdviceTest} in
+ * {@code acceptance} requires a test that follows each hint on a node.
  */
 public enum Remedy {
   IMAGE(
       "ImagePull|ErrImage|InvalidImageName|ImageInspectError",
-      "Name an image that is there (spec.version, spec.edition), or give access to its registry"
-          + " (spec.imagePullSecrets): EDIT"),
+      "Select an image that exists (spec.version, spec.edition), or add"
+          + " credentials for its registry (spec.imagePullSecrets): EDIT"),
   STORAGE_CLASS(
       "StorageClass",
-      "Which ones there are: kubectl get storageclass. To name one in spec.storages: EDIT"),
+      "To list the storage classes, run: kubectl get storageclass. Then set one"
+          + " in spec.storages: EDIT"),
   VOLUME_OWNER(
       "may not write to its data volume",
-      "Give the volume to the user that the engine runs as, where the volume is made."
-          + " Which one it is: WHERE get pvc --selector unit-operator/RESOURCE.name=SELF"),
+      "In the storage system, make the engine's user the owner of the volume. To"
+          + " find the volume, run: WHERE get pvc --selector"
+          + " unit-operator/RESOURCE.name=SELF"),
   QUOTA(
       "exceeded quota: (?<name>[\\w-]+(\\.[\\w-]+)*)",
-      "Raise that quota: WHERE edit resourcequota NAME. Or ask for less in spec.resources and"
-          + " spec.storages: EDIT"),
+      "Raise the quota: WHERE edit resourcequota NAME. Or request less in"
+          + " spec.resources and spec.storages: EDIT"),
   LIMIT_RANGE(
       "(maximum|minimum) [\\w.-]+ (usage )?per |limit to request ratio",
-      "What is allowed: WHERE describe limitrange. To keep to it in spec.resources and"
-          + " spec.storages: EDIT"),
+      "To see the namespace's limits, run: WHERE describe limitrange. Then adjust"
+          + " spec.resources and spec.storages: EDIT"),
   POD_SECURITY(
       "violates PodSecurity",
-      "Correct what it names: EDIT. Or allow it by the label pod-security.kubernetes.io/enforce:"
-          + " kubectl edit namespace NAMESPACE"),
-  PRIORITY("no PriorityClass with name", "Correct spec.priorityClassName: EDIT"),
+      "Fix the violation: EDIT. Or allow it with the namespace label"
+          + " pod-security.kubernetes.io/enforce: kubectl edit namespace NAMESPACE"),
+  PRIORITY(
+      "no PriorityClass with name",
+      "Set spec.priorityClassName to an existing PriorityClass: EDIT"),
   ROOM(
       "Insufficient [\\w./-]+",
-      "Add a node, or ask for less in spec.resources: EDIT. What nodes have left: kubectl describe"
-          + " nodes"),
+      "Add a node, or request less in spec.resources: EDIT. To see the free"
+          + " capacity of the nodes, run: kubectl describe nodes"),
   COMPANY(
       "didn't match pod (anti-)?affinity|topology spread",
-      "Add a node, or let units share one (spec.podAntiAffinityPreset,"
+      "Add a node, or let units share a node (spec.podAntiAffinityPreset,"
           + " spec.topologySpreadConstraints): EDIT"),
   PLACE(
       "didn't match Pod's node affinity",
-      "Label a node as the spec wants it, or correct where units may run (spec.nodeAffinityPreset):"
-          + " EDIT"),
-  // After the others of the scheduler: most clusters have some node that is rightly tainted.
+      "Label a node to match spec.nodeAffinityPreset, or change that field: EDIT"),
+  // This is the last of the scheduler's hints, because most clusters have a node that is tainted on
+  // purpose.
   TAINT(
       "untolerated taint",
-      "Add a node without a taint, or take the taint off one that databases may use."
-          + " Which nodes have it: kubectl describe nodes"),
+      "Add a node without the taint, or remove the taint from a node that may run"
+          + " databases. To see the taints, run: kubectl describe nodes"),
   MEMORY(
       "OOMKilled|ended by signal 9\\b",
-      "If nobody killed it, it lacks memory. To raise spec.resources.limits.memory: EDIT"),
+      "Unless someone killed the engine, it ran out of memory. Raise"
+          + " spec.resources.limits.memory: EDIT"),
   SERVICE_ACCOUNT(
       "serviceaccount \"(?<name>[\\w.-]+)\" not found",
-      "To make it: WHERE create serviceaccount NAME. Or name another one in"
-          + " spec.serviceAccountName: EDIT"),
+      "Create the service account: WHERE create serviceaccount NAME. Or set"
+          + " another one in spec.serviceAccountName: EDIT"),
   MISSING(
       "(?<kind>secret|configmap) \"(?<name>[\\w.-]+)\" not found",
-      "Make KIND NAME, or name another one: EDIT"),
+      "Create KIND NAME, or refer to another one: EDIT"),
   KEY(
       "couldn't find key \\S+ in (?<kind>Secret|ConfigMap) [\\w.-]+/(?<name>[\\w.-]+)",
-      "Add that key: WHERE edit KIND NAME. Or name another one: EDIT"),
+      "Add the missing key: WHERE edit KIND NAME. Or refer to another key: EDIT"),
   KEY_OF_VOLUME(
-      "references non-existent (secret|config) key", "Add that key, or name another one: EDIT"),
+      "references non-existent (secret|config) key",
+      "Add the missing key to the Secret or ConfigMap, or refer to another key: EDIT"),
 
-  // Those below are chosen by a condition and its reason.
-  SPEC("To correct that field: EDIT"),
-  REFUSED("It is tried again. To correct what is refused: EDIT"),
-  REVERT("To revert the last change, if that was why: EDIT"),
-  POD("Correct what it needs, or revert the last change. More is said by: WHERE describe pod SELF"),
-  LOGS("See what the engine says: upm logs SELF -n NAMESPACE --tail 50"),
-  START("When it is to run: upm start unit/SELF -n NAMESPACE"),
-  RESTART("When it suits: upm restart unit/SELF -n NAMESPACE"),
+  // The hints below are selected by a condition and its reason.
+  SPEC("Fix the field that the message names: EDIT"),
+  REFUSED("UPM keeps retrying. If the spec causes the error, fix it: EDIT"),
+  REVERT("If the last change caused this, revert it: EDIT"),
+  POD(
+      "Provide what the Pod needs, or revert the last change. For details, run:"
+          + " WHERE describe pod SELF"),
+  LOGS("Check the engine's log: upm logs SELF -n NAMESPACE --tail 50"),
+  START("To start the engine, run: upm start unit/SELF -n NAMESPACE"),
+  RESTART("Restart the unit at a convenient time: upm restart unit/SELF -n NAMESPACE"),
   RESTART_SET(
-      "When it suits, unit by unit, with the writes handed over: upm restart OWNER -n"
-          + " NAMESPACE. Or this one alone: upm restart unit/SELF -n NAMESPACE"),
-  RESUME("It is paused, so changes of its spec wait until: upm resume SELF -n NAMESPACE"),
-  UNFENCE("NAME is fenced until: upm unfence NAME -n NAMESPACE"),
-  PARAMETERS("To correct spec.parameters: EDIT"),
-  DRIFT("To set spec.parameters to what it is, or take it back in the engine: EDIT"),
-  PASSWORDS("Correct or revert the Secret: WHERE NAME"),
+      "At a convenient time, do a rolling restart, which switches the primary"
+          + " over: upm restart OWNER -n NAMESPACE. Or restart only this unit: upm"
+          + " restart unit/SELF -n NAMESPACE"),
+  RESUME(
+      "The UnitSet is paused, so spec changes are not applied. To resume, run:"
+          + " upm resume SELF -n NAMESPACE"),
+  UNFENCE("NAME is fenced. To unfence it, run: upm unfence NAME -n NAMESPACE"),
+  PARAMETERS("Fix spec.parameters: EDIT"),
+  DRIFT(
+      "Undo the manual change in the engine, or put the new value into" + " spec.parameters: EDIT"),
+  PASSWORDS("Fix or revert the Secret: WHERE NAME"),
   FULL(
-      "Make room soon: until then the engine may refuse writes, or have them wait. To"
-          + " raise the size in spec.storages: EDIT"),
+      "Add disk space soon, or the engine may reject or block writes. Raise the"
+          + " size in spec.storages: EDIT"),
   FIXED_SIZE(
-      "The StorageClass has to allow it (allowVolumeExpansion): kubectl get storageclass."
-          + " To take the former size back: EDIT"),
-  /** A deletion can't be taken back: the volume outlives its claim, and the next claim gets it. */
+      "The StorageClass must have allowVolumeExpansion: kubectl get storageclass."
+          + " Otherwise, restore the previous size: EDIT"),
+  /**
+   * The deletion of a PVC can't be cancelled. These steps retain the volume and bind it to the next
+   * PVC.
+   */
   KEEP_VOLUME(
-      "To keep the data, one after the other: kubectl patch pv VOLUMES --patch"
-          + " '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}'; WHERE annotate unit SELF"
-          + " unit-operator/maintenance=true; WHERE delete pod SELF; WHERE wait --for=delete CLAIMS"
-          + " --timeout=5m; kubectl patch pv VOLUMES --type json --patch"
-          + " '[{\"op\":\"remove\",\"path\":\"/spec/claimRef/uid\"}]'; WHERE annotate unit SELF"
-          + " unit-operator/maintenance-"),
-  NEW_CLAIM("No data are lost: another claim is made when the Pod is gone: WHERE delete pod SELF"),
+      "To keep the data, run these commands in order: kubectl patch pv VOLUMES"
+          + " --patch '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\"}}';"
+          + " WHERE annotate unit SELF unit-operator/maintenance=true; WHERE delete pod"
+          + " SELF; WHERE wait --for=delete CLAIMS --timeout=5m; kubectl patch pv"
+          + " VOLUMES --type json --patch"
+          + " '[{\"op\":\"remove\",\"path\":\"/spec/claimRef/uid\"}]'; WHERE annotate"
+          + " unit SELF unit-operator/maintenance-"),
+  NEW_CLAIM(
+      "No data will be lost. Delete the Pod, and UPM creates a new PVC: WHERE"
+          + " delete pod SELF"),
   RETRY_RESTORE(
       "Fix the cause, and then retry the restore: WHERE delete grpccall --selector upm.io/restores=SELF"),
-  BACKUPS("Which backups there are: WHERE get backups"),
+  BACKUPS("To list the backups that you can restore, run: WHERE get backups"),
   SCHEDULE(
-      "Correct what it says; its backups: WHERE get backups. To change how they are made: EDIT"),
+      "Fix the cause of the failure. To list the backups, run: WHERE get backups."
+          + " To change the schedule's settings, run: EDIT"),
   NODE(
-      "Bring its node back. Give the node up only if it is switched off, or two servers"
-          + " may write. How nodes are: kubectl get nodes"),
-  SILENCE("Unheard is not down: WHERE describe pod SELF"),
+      "Bring the Kubernetes node back. Give up on the node only if it is powered"
+          + " off; otherwise two servers may accept writes. To check the nodes, run:"
+          + " kubectl get nodes"),
+  SILENCE(
+      "The agent doesn't answer, but the database may still be running. Check the"
+          + " Pod: WHERE describe pod SELF"),
   AGENT_IMAGE(
-      "The former agent serves. Don't restart the unit: a new Pod gets the other agent"
-          + " only. Take the former agentImage.reference of the chart back. Why it failed: upm"
-          + " logs SELF -n NAMESPACE --of agent --tail 50"),
-  // The first unit is the last to be removed.
+      "The previous agent is still running. Don't restart the unit, because a new"
+          + " Pod would get only the failing agent. Revert agentImage.reference in the"
+          + " Helm chart. To see why the agent failed, run: upm logs SELF -n NAMESPACE"
+          + " --of agent --tail 50"),
+  // Unit 0 is suggested because a scale-in removes it last.
   SWITCHOVER(
-      "To have another unit take the writes, after unfencing it if it is fenced: upm switchover"
-          + " SELF -n NAMESPACE --to SELF-0. To keep it after all, raise spec.units: EDIT"),
+      "Switch over to a unit that remains (unfence it first if it is fenced): upm"
+          + " switchover SELF -n NAMESPACE --to SELF-0. Or keep the unit by raising"
+          + " spec.units: EDIT"),
   CERT_MANAGER(
-      "Install cert-manager. Or name a Secret in spec.certificateSecret, in place of"
-          + " spec.certificateProfile: EDIT"),
+      "Install cert-manager. Or replace spec.certificateProfile with your own"
+          + " Secret in spec.certificateSecret: EDIT"),
   INSTALL(
-      "What runs goes on. Which plugins there are: upm plugin list; how to install the"
-          + " one of that engine: upm plugin install --help"),
+      "Running databases keep running. To list the plugins, run: upm plugin list."
+          + " To see how to install this engine's plugin, run: upm plugin install"
+          + " --help"),
   ROLLBACK(
-      "What runs goes on. Which versions there are: upm plugin list; to have the former"
-          + " one serve: upm plugin rollback NAME"),
+      "Running databases keep running. To list the plugin's versions, run: upm"
+          + " plugin list. To return to the previous version, run: upm plugin rollback"
+          + " NAME"),
   RUNTIME(
-      "If it stays: is the runtime there? kubectl get pods --all-namespaces --selector"
-          + " app.kubernetes.io/name=upm-runtime"),
-  REACH("See that NAME runs and is reached at ADDRESS."),
-  WAIT("Wait a moment. If it stays: WHERE describe RESOURCE SELF"),
-  WAIT_FOR_ENGINE("Wait a moment. If it stays: upm logs SELF -n NAMESPACE --tail 50"),
-  WAIT_FOR_TOPOLOGY("Wait a moment. If it stays: upm topology SELF -n NAMESPACE");
+      "If this persists, check that the UPM runtime is running: kubectl get pods"
+          + " --all-namespaces --selector app.kubernetes.io/name=upm-runtime"),
+  REACH("Check that NAME is running and reachable at ADDRESS."),
+  WAIT("Wait a moment. If this persists, run: WHERE describe RESOURCE SELF"),
+  WAIT_FOR_ENGINE("Wait a moment. If this persists, run: upm logs SELF -n NAMESPACE --tail 50"),
+  WAIT_FOR_TOPOLOGY("Wait a moment. If this persists, run: upm topology SELF -n NAMESPACE");
 
   private static final Pattern BLANK = Pattern.compile("\\b[A-Z]{4,}\\b");
 
   private final @Nullable Pattern words;
   private final String advice;
 
-  /** One for these words from Kubernetes, or from an older agent that reports no cause. */
+  /**
+   * Creates a hint for matching messages from Kubernetes, or from an older agent that reports no
+   * cause.
+   */
   Remedy(String words, String advice) {
     this.words = Pattern.compile(words);
     this.advice = advice;
@@ -154,7 +183,7 @@ public enum Remedy {
     this.advice = advice;
   }
 
-  /** What to do about a message; empty when it isn't one of these. */
+  /** Returns the first hint whose pattern matches the message, if any. */
   static Optional<String> of(Subject subject, String message) {
     return Stream.of(values()).flatMap(one -> one.against(subject, message).stream()).findFirst();
   }
@@ -164,9 +193,9 @@ public enum Remedy {
   }
 
   /**
-   * The sentence.
+   * Returns the hint with its placeholders replaced.
    *
-   * @param more what stands for the words in capitals that the subject doesn't tell
+   * @param extraValues values for the placeholders that the subject doesn't provide
    */
   public String about(Subject subject, Map<String, String> more) {
     String where = "kubectl -n " + subject.namespace();

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Units that are on their way: what they have comes back with them, so nobody is advised to do
- * without it. One that takes too long is {@code Degraded} in its set's status, and counts no more.
- * Pure.
+ * Suppresses hints to accept data loss while units are starting, because their data comes back with
+ * them. A unit that takes too long makes its set {@code Degraded}, and the hints are then shown
+ * again. It does no I/O.
  */
 public final class StartingUnits {
-  /** The way to say so, whatever the topology. */
+  /** Every topology uses this flag in hints that accept data loss. */
   private static final String LOSS = "--accept-data-loss";
 
   private static final Set<String> AGENT = Set.of("NoPod", "Connecting", "Reporting");
@@ -41,12 +41,13 @@ public final class StartingUnits {
                 .toList();
   }
 
-  /** The same concern, with other advice where it is to give up what a starting unit may have. */
+  /** Replaces a hint to accept data loss with a hint to wait, if any unit is starting. */
   public Concern spare(Concern concern) {
     return names.isEmpty() || !concern.advice().contains(LOSS)
         ? concern
         : concern.withAdvice(
-            names.stream().collect(Collectors.joining(", ", "Wait for what starts: ", ".")));
+            names.stream()
+                .collect(Collectors.joining(", ", "Wait until these units have started: ", ".")));
   }
 
   private static boolean isStarting(Unit unit) {
@@ -64,7 +65,7 @@ public final class StartingUnits {
         && has(conditions, ConditionTypes.ENGINE_RUNNING, ENGINE);
   }
 
-  /** What nobody has said yet is on its way, too. */
+  /** A condition that has not been reported yet also counts as starting. */
   private static boolean has(List<Condition> conditions, String type, Set<String> reasons) {
     return Conditions.find(conditions, type)
         .map(Condition::getReason)

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fields of an object's status that advice depends on, apart from its conditions.
+ * The status fields, apart from conditions, that hints depend on.
  *
- * @param failureCause why a Unit's engine doesn't run
+ * @param failureCause why a Unit's engine isn't running
  * @param deletedClaims a Unit's PVCs that are being deleted
  * @param pluginId the plugin that manages the object; empty if unknown
  */

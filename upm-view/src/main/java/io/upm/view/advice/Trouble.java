@@ -19,31 +19,34 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds in one object's status what is not as it should be. Pure. */
+/** Finds the problems in one object's status. It does no I/O. */
 public final class Trouble {
   private static final String READY = ConditionTypes.READY;
   private static final String UNKNOWN = "Unknown";
 
-  /** Conditions that are as they should be when they are not true. */
+  /** The conditions that indicate a problem when they are true. */
   private static final Set<String> NEGATIVE = Set.of(ConditionTypes.DEGRADED);
 
-  /** Says that something is under way, which is neither good nor bad. */
+  /** This condition reports work in progress, which is never a problem by itself. */
   private static final String PROGRESSING = ConditionTypes.PROGRESSING;
 
-  /** Stays when the user has changed the engine's passwords, too, as nobody can see that. */
+  /**
+   * This reason stays even after the user has changed the engine's passwords by hand, because UPM
+   * can't detect that. It is therefore not a problem.
+   */
   private static final String NOT_BY_PLUGIN = "NotByPlugin";
 
   /**
-   * The object that something is said about.
+   * The object that a problem is about.
    *
-   * @param edited the object whose spec a user edits to change this one's, as kubectl takes it: a
-   *     Unit's is put back by its UnitSet
-   * @param secret name of the Secret with a Unit's passwords; empty when it has none
-   * @param facts the fields of its status that advice depends on
+   * @param edited the object that the user must edit, in kubectl's syntax; for a Unit of a set this
+   *     is the UnitSet, which would revert edits of the Unit
+   * @param secret the name of the Secret with a Unit's passwords; empty if it has none
+   * @param facts the status fields that hints depend on
    */
   public record Subject(
       String kind, String namespace, String name, String edited, String secret, StatusFacts facts) {
-    /** One whose spec is its user's own. */
+    /** Creates a subject that the user edits directly. */
     public Subject(String kind, String namespace, String name) {
       this(kind, namespace, name, reference(kind, name), "", StatusFacts.NONE);
     }
@@ -92,7 +95,7 @@ public final class Trouble {
       return kind + " " + name;
     }
 
-    /** As kubectl takes it. */
+    /** Returns the resource type in kubectl's syntax. */
     String resource() {
       return kind.toLowerCase(Locale.ROOT);
     }
@@ -101,15 +104,16 @@ public final class Trouble {
   private Trouble() {}
 
   /**
-   * All but "Ready" where something more exact is wrong, and nothing that is merely not known where
-   * something is known to be wrong.
+   * Returns the problems among the conditions. Ready is omitted if a more specific condition fails,
+   * and unknown conditions are omitted if another one is known to fail.
    *
-   * @param explained whether other objects' conditions already say why this one isn't ready
+   * @param explained whether other objects' conditions already explain why this one isn't ready
    */
   public static List<Concern> in(Subject subject, List<Condition> conditions, boolean explained) {
     List<Condition> wrong = conditions.stream().filter(Trouble::wrong).toList();
     for (Condition condition : wrong) {
-      // The agent's silence follows from it, and would point to network policies.
+      // The unreachable agent is only a consequence, and its message would point to network
+      // policies.
       if (Advice.NODE_LOST.equals(condition.getReason())) {
         return List.of(concern(subject, condition));
       }
@@ -135,7 +139,7 @@ public final class Trouble {
         && subject.facts().failureCause().equals(Optional.of(FailureCause.LIMIT_RANGE_TOO_LOW));
   }
 
-  /** What the runtime hasn't seen yet; empty when it has seen the newest generation. */
+  /** Returns a problem if the runtime has not observed the latest generation yet. */
   public static List<Concern> unseen(HasMetadata object, @Nullable Long observedGeneration) {
     Long generation = object.getMetadata().getGeneration();
     if (generation == null || generation.equals(observedGeneration)) {
@@ -145,16 +149,16 @@ public final class Trouble {
         new Concern(
             Subject.of(object).about(),
             Concern.WAITING,
-            "the runtime sees generation " + generation,
+            "the UPM runtime has processed generation " + generation + " of the spec",
             observedGeneration == null
-                ? "It has seen none."
-                : "It has seen " + observedGeneration + ".",
+                ? "It has not processed this object yet."
+                : "It last processed generation " + observedGeneration + ".",
             null,
             null,
             Remedy.RUNTIME.about(Subject.of(object))));
   }
 
-  /** What {@code status.waitingFor} says; empty when nothing is awaited. */
+  /** Returns {@code status.waitingFor} as a problem, if it is set. */
   public static List<Concern> waiting(Subject subject, @Nullable Object waitingFor) {
     var concerns = new ArrayList<Concern>();
     if (waitingFor instanceof Map<?, ?> fields && fields.get("predicate") != null) {
@@ -171,7 +175,7 @@ public final class Trouble {
     return concerns;
   }
 
-  /** What is wrong with single nodes of a topology. */
+  /** Returns the problems of a topology's individual nodes. */
   public static List<Concern> nodes(Subject subject, @Nullable Object topology) {
     var concerns = new ArrayList<Concern>();
     Fields.entries(topology)

@@ -7,22 +7,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Commands in the sentences of conditions and of plugins, completed so that they can be typed as
- * they stand: whoever wrote them knew no namespace, and a plugin not even the name of the topology.
- * In another namespace there may be a unit of the same name. Pure.
+ * Completes the commands in condition and plugin messages, so that they can be pasted. The authors
+ * of those messages don't know the namespace, and plugins don't know the topology's name. Without
+ * the namespace, a command could hit a unit with the same name in another namespace.
  */
 public final class TypedCommands {
-  /** Up to the end of the clause, whatever stands between quotes. */
+  /**
+   * Matches a command up to the end of its clause. Punctuation between single quotes doesn't end
+   * it.
+   */
   private static final Pattern COMMAND =
       Pattern.compile("\\b(kubectl|upm) ([a-z]+)((?:'[^']*'|[^;,.:)\"']|[;,.:)\"](?!\\s|$))*+)");
 
   private static final Pattern PLACED = Pattern.compile(" (-n|-A|--namespace|--all-namespaces)\\b");
 
-  /** What belongs to no namespace. */
+  /** Matches cluster-scoped resources. */
   private static final Pattern EVERYWHERE =
       Pattern.compile(" (nodes?|pv|storageclass(es)?|namespaces?|plugins?)\\b.*");
 
-  /** Commands about what is in a namespace. */
+  /** The commands that operate on namespaced objects. */
   private static final Set<String> WITHIN =
       Set.of(
           "fence",
@@ -40,7 +43,7 @@ public final class TypedCommands {
           "topology",
           "unfence");
 
-  /** Commands whose first argument is a topology, which a plugin leaves out. */
+  /** The commands whose first argument is the topology's name, which plugins omit. */
   private static final Set<String> OF_TOPOLOGY = Set.of("promote", "switchover");
 
   private static final Pattern NAMELESS = Pattern.compile("^(?: NAME)?(?= --|$)");

@@ -6,7 +6,9 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import java.util.Optional;
 
-/** Says why a rollout waits although every unit is ready, which no unit's own status explains. */
+/**
+ * Explains why a rollout is waiting although every unit is ready. No unit's own status shows that.
+ */
 public final class WaitingRollout {
   private WaitingRollout() {}
 

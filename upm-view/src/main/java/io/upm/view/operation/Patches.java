@@ -12,9 +12,7 @@ import io.upm.api.UnitSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/**
- * The few changes that the tool makes: each of one field, and what was there is not read before.
- */
+/** The merge patches that the tool sends. Each sets one field without reading the object first. */
 public final class Patches {
   public static final String FIELD_MANAGER = "upm-cli";
 
@@ -26,12 +24,12 @@ public final class Patches {
     this.namespace = namespace;
   }
 
-  /** Has the units of a set replaced one after the other, as a changed spec would. */
+  /** Triggers a rolling restart of a set, as a spec change would. */
   public void restartSet(String name, Instant now) {
     patch(UnitSet.class, name, restart(now));
   }
 
-  /** Has the Pod of one Unit replaced. */
+  /** Triggers the replacement of one Unit's Pod. */
   public void restartUnit(String name, Instant now) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("spec").set("template", restart(now));
@@ -44,7 +42,7 @@ public final class Patches {
     patch(Unit.class, unit, patch);
   }
 
-  /** Has a unit begin without the data that it lost with their volume. */
+  /** Lets a unit start without the data that was lost with its volume. */
   public void giveUp(String unit, String dataClaim) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").putObject("annotations").put(Names.ANNOTATION_GIVEN_UP, dataClaim);

@@ -4,18 +4,18 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Looks until something is so, and tells each change on the way. */
+/** Polls until a check reports that it is done, and prints each new progress message. */
 public final class Patience {
   /**
-   * What was found.
+   * The result of one check.
    *
-   * @param found what was seen
-   * @param done whether it is as awaited
-   * @param told how it is, in a few words; told once, empty for nothing
+   * @param value the observed state
+   * @param done whether the awaited state is reached
+   * @param message a short progress message, which is printed once; empty for none
    */
   public record Look<T>(T found, boolean done, String told) {}
 
-  /** What can be waited on between two looks. */
+  /** Blocks between two checks. */
   @FunctionalInterface
   public interface Pause {
     void await() throws InterruptedException;
@@ -30,9 +30,9 @@ public final class Patience {
   }
 
   /**
-   * Waits.
+   * Polls until the check is done or the timeout expires.
    *
-   * @return the last look, which is done unless the time was over
+   * @return the last result
    */
   public <T> Look<T> until(Duration limit, Supplier<Look<T>> looks) throws InterruptedException {
     long end = System.nanoTime() + limit.toNanos();

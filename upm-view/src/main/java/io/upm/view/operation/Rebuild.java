@@ -15,23 +15,24 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a unit gets its data anew from another one. Pure. */
+/** Builds and tracks the GrpcCall that re-clones a unit from another one. It does no I/O. */
 public final class Rebuild {
   private Rebuild() {}
 
   /**
-   * The call that does it.
+   * Builds the clone call.
    *
-   * @param engine of the unit
-   * @param from the unit that is copied; empty for the one that serves and takes no writes
-   * @throws ViewException when that would lose data, or there is nobody to copy
+   * @param engine the unit's engine
+   * @param from the donor; empty to choose a ready replica
+   * @throws ViewException if the unit is the primary, or there is no donor
    */
   public static GrpcCall call(TopologyProgress progress, String engine, String unit, String from) {
     GenericKubernetesResource topology = progress.topology();
     if (unit.equals(Fields.text(Fields.at(topology, "status", "source")))) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s takes the writes, so others are made from it: upm switchover %s --to UNIT first"
+          ("%s is the primary and can't be rebuilt. Switch over first: upm switchover"
+                  + " %s --to UNIT")
               .formatted(unit, topology.getMetadata().getName()));
     }
     String donor = from.isEmpty() ? donor(progress, unit) : from;
@@ -49,7 +50,7 @@ public final class Rebuild {
     return call;
   }
 
-  /** Explains the webhook's refusal of the action, and returns any other refusal unchanged. */
+  /** Explains the webhook's rejection of the action, and returns any other rejection unchanged. */
   public static RuntimeException explainRefusal(GrpcCall call, KubernetesClientException refusal) {
     StatusDetails details = refusal.getStatus() == null ? null : refusal.getStatus().getDetails();
     return details != null
@@ -63,17 +64,18 @@ public final class Rebuild {
     GrpcCallSpec spec = call.getSpec();
     return new ViewException(
         ViewException.Kind.REFUSED,
-        ("%s can't be rebuilt: the plugin of %s has no action \"%s\", which gives a unit"
-                + " the data of another one; nothing was changed. What it has: upm explain %s")
+        ("%s can't be rebuilt: the %s plugin has no action \"%s\" to copy the data"
+                + " of another unit. Nothing was changed. To list its actions, run: upm"
+                + " explain %s")
             .formatted(spec.targetUnit(), spec.type(), spec.action(), spec.type()));
   }
 
-  /** Done when the data are there and the unit serves with them. */
+  /** The rebuild is done when the call has succeeded and the unit is ready again. */
   public static Patience.Look<GrpcCall> look(GrpcCall call, GenericKubernetesResource topology) {
     GrpcCallStatus status = call.getStatus();
     String unit = call.getSpec().targetUnit();
     if (status == null || status.phase() == null) {
-      return new Patience.Look<>(call, false, "it is about to begin");
+      return new Patience.Look<>(call, false, "the rebuild is about to start");
     }
     if (!status.ended()) {
       GrpcCallStatus.ProgressStatus progress = status.progress();
@@ -84,7 +86,7 @@ public final class Rebuild {
           (percent == null ? "" : percent / 5 * 5 + " %, ") + Fields.text(status.message()));
     }
     if (status.result() != GrpcCallStatus.Result.SUCCESS) {
-      // Without the runtime's webhook it is refused only now.
+      // Without the runtime's webhook, an unknown action is only rejected at this point.
       if (status.conditions().stream()
           .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
         throw unknownAction(call);
@@ -99,13 +101,13 @@ public final class Rebuild {
         call,
         serves,
         serves
-            ? unit + " serves again"
-            : "the data are there; %s starts with them".formatted(unit));
+            ? unit + " is ready again"
+            : "the data has been copied, and %s is starting".formatted(unit));
   }
 
   /**
-   * A ready replica if there is one, because copying causes load; else the source. A source that is
-   * only named in status is not enough: it may have come back without its data.
+   * Prefers a ready replica, because copying causes load, and falls back to the source. Being named
+   * as the source in status is not enough: it may have come back without its data.
    */
   private static String donor(TopologyProgress progress, String unit) {
     GenericKubernetesResource topology = progress.topology();
@@ -119,8 +121,8 @@ public final class Rebuild {
         .orElseThrow(() ->
             new ViewException(
                 ViewException.Kind.REFUSED,
-                ("%s can't be rebuilt: no other unit of %s is ready or takes writes. If you know which"
-                        + " unit has the data, name it with --from")
+                ("%s can't be rebuilt: no other unit of %s is ready or accepts writes. If"
+                        + " you know which unit has the data, specify it with --from")
                     .formatted(unit, topology.getMetadata().getName())));
   }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a restart is, and how far it has come. Pure. */
+/** Checks that a restart is safe, and tracks its progress. It does no I/O. */
 public final class Restart {
   private final List<String> units;
   private final Map<String, String> before;
@@ -28,10 +28,11 @@ public final class Restart {
   }
 
   /**
-   * The restart of what is meant.
+   * Plans the restart of the target.
    *
-   * @param force whether a unit is restarted though others are away
-   * @throws ViewException when it can't or shouldn't be done
+   * @param force whether to restart a unit even if other units are unavailable or its cluster needs
+   *     it
+   * @throws ViewException if the restart is impossible or unsafe
    */
   public static Restart of(Target target, boolean force) {
     List<Unit> meant = target.whole() ? ofSet(target) : ofUnit(target, force);
@@ -45,12 +46,12 @@ public final class Restart {
     return new Restart(meant.stream().map(unit -> unit.getMetadata().getName()).toList(), uids);
   }
 
-  /** Names in the order in which they are expected to go. */
+  /** Returns the unit names in the expected restart order. */
   public List<String> units() {
     return units;
   }
 
-  /** Whether its Pod must be deleted, since nobody else replaces it. */
+  /** Whether the tool must delete the Pod itself, because the runtime won't replace it. */
   public static boolean needsDeletion(Target target) {
     return !target.whole() && !target.replicasFirst().getFirst().getSpec().replacesPod();
   }
@@ -82,17 +83,17 @@ public final class Restart {
             .formatted(
                 back.size(),
                 units.size(),
-                under.isEmpty() ? "" : ", " + String.join(", ", under) + " under way",
+                under.isEmpty() ? "" : ", " + String.join(", ", under) + " in progress",
                 awaited.isEmpty() ? "" : "; " + String.join("; ", awaited));
     return new Patience.Look<>(now, done, told);
   }
 
-  /** Why its Pod is still the former one, where the runtime says so. */
+  /** Returns why the unit's Pod has not been replaced yet, if the runtime reports it. */
   private static Optional<String> awaited(Unit unit) {
     return Optional.ofNullable(unit.getStatus())
         .map(UnitStatus::waitingFor)
-        .map(
-            waiting -> "%s waits: %s".formatted(unit.getMetadata().getName(), waiting.predicate()));
+        .map(waiting ->
+            "%s is waiting: %s".formatted(unit.getMetadata().getName(), waiting.predicate()));
   }
 
   private boolean isAnother(Pod pod, String unit) {
@@ -120,9 +121,9 @@ public final class Restart {
   }
 
   /**
-   * A volume whose claim was deleted is there for as long as its Pod.
+   * A deleted PVC and its volume only exist as long as the Pod does.
    *
-   * @throws ViewException when the unit has one
+   * @throws ViewException if a PVC of the unit is being deleted
    */
   private static void keepVolumes(Target target, Unit unit) {
     List<Condition> conditions =
@@ -133,7 +134,8 @@ public final class Restart {
       String set = target.set().map(one -> one.getMetadata().getName()).orElse(target.name());
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "a volume claim of %s is being deleted, and the volume would go with the Pod. What to do:"
+          ("a PVC of %s is being deleted, so a restart would lose the volume. To see"
+                      + " how to keep it, run:")
                   .formatted(unit.getMetadata().getName())
               + " upm status %s -n %s".formatted(set, target.namespace()));
     }
@@ -144,7 +146,7 @@ public final class Restart {
     if (paused) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s is paused, so nothing would happen: upm resume %s"
+          "%s is paused, so it would not restart. Resume it first: upm resume %s"
               .formatted(target.about(), target.name()));
     }
     List<String> names =
@@ -152,7 +154,8 @@ public final class Restart {
     if (target.strategy().onDelete()) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s has updateStrategy.type OnDelete, so UPM replaces no Pod by itself: restart its units"
+          ("%s has updateStrategy.type OnDelete, so UPM doesn't replace its Pods."
+                      + " Restart its units")
                   .formatted(target.about())
               + " one by one, in this order: upm restart "
               + String.join(", upm restart ", names));
@@ -165,9 +168,10 @@ public final class Restart {
     if (meant.isEmpty()) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "updateStrategy.rollingUpdate.partition of %s is %d, so no unit would be restarted: lower"
+          ("updateStrategy.rollingUpdate.partition of %s is %d, so no unit would be"
+                      + " restarted. Lower")
                   .formatted(target.about(), partition)
-              + " it, or restart single units");
+              + " it, or restart individual units.");
     }
     return meant;
   }
@@ -183,13 +187,14 @@ public final class Restart {
     if (!away.isEmpty() && !force) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s isn't ready, so %s is not restarted as well; --force restarts it nevertheless"
+          ("%s is not ready, so restarting %s would take another unit down. To restart"
+                  + " it anyway, add --force.")
               .formatted(String.join(", ", away), target.name()));
     }
     if (target.needed().isPresent() && isReady(meant.getFirst()) && !force) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s is restarted only with --force now, because its cluster needs it: %s"
+          "%s can only be restarted with --force now, because its cluster needs it: %s"
               .formatted(target.name(), target.needed().get()));
     }
     return meant;

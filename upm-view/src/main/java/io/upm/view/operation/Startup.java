@@ -15,17 +15,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How far units have come with being stopped or started. Pure. */
+/** Tracks the progress of stopping or starting units. It does no I/O. */
 public final class Startup {
   private static final String STOPPED = "stopped";
 
   private Startup() {}
 
   /**
-   * Looks at some units.
-   *
-   * @param names which
-   * @param running whether they are to run
+   * @param names the units to check
+   * @param running whether they should be running
    */
   public static Patience.Look<Target> look(Target now, List<String> names, boolean running) {
     List<Unit> units =
@@ -39,9 +37,9 @@ public final class Startup {
   }
 
   /**
-   * Units that wait for data that were lost, with what names these.
+   * Returns the units that are waiting for lost data, each with its {@code status.dataClaim}.
    *
-   * @throws ViewException when none does: nobody accepts a loss that is still to come
+   * @throws ViewException if there are none, because a future loss can't be accepted in advance
    */
   public static SortedMap<String, String> withoutData(Target target) {
     var lost = new TreeMap<String, String>();
@@ -51,7 +49,7 @@ public final class Startup {
     if (lost.isEmpty()) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s has lost no data that it waits for: upm start %s"
+          "%s has not lost any data, so --accept-data-loss doesn't apply. Run: upm start %s"
               .formatted(target.about(), target.name()));
     }
     return lost;

@@ -17,16 +17,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a command works on.
+ * The UnitSet or unit that a command operates on.
  *
- * @param namespace where it is
- * @param name as it was asked for
- * @param set the UnitSet of that name, or the one that the unit belongs to
- * @param whole whether the UnitSet was asked for, and not one unit of it
- * @param units all units of the set, or the one without a set
+ * @param namespace its namespace
+ * @param name the requested name
+ * @param set the UnitSet with that name, or the one that the unit belongs to
+ * @param whole whether the whole UnitSet was requested rather than one unit
+ * @param units all units of the set, or the single unit if it has no set
  * @param pods their Pods
- * @param source unit that takes writes; empty when none does, or it isn't known
- * @param needed why the topology can't spare the unit of that name
+ * @param source the primary; empty if there is none or it is unknown
+ * @param needed why the topology can't tolerate a restart of the requested unit
  */
 public record Target(
     String namespace,
@@ -42,7 +42,7 @@ public record Target(
     pods = List.copyOf(pods);
   }
 
-  /** A target that its topology can spare. */
+  /** Creates a target whose restart the topology can tolerate. */
   Target(
       String namespace,
       String name,
@@ -66,7 +66,7 @@ public record Target(
         needed(snapshot, name));
   }
 
-  /** The units that are meant: those that take no writes first, the highest number first. */
+  /** Returns the selected units in descending ordinal order, with the primary last. */
   public List<Unit> replicasFirst() {
     return units.stream()
         .filter(unit -> whole || unit.getMetadata().getName().equals(name))
@@ -86,7 +86,7 @@ public record Target(
     return unit.getMetadata().getName().equals(source);
   }
 
-  /** Kind and name, for messages. */
+  /** Returns the kind and name, for messages. */
   public String about() {
     return (whole ? "UnitSet " : "Unit ") + name;
   }

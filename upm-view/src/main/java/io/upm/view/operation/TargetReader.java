@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what a command works on. */
+/** Resolves a command's argument to a {@link Target}. */
 public final class TargetReader {
   private static final Set<String> SETS = Set.of("unitset", "unitsets", "us");
   private static final Set<String> UNITS = Set.of("unit", "units", "un");
@@ -29,9 +29,9 @@ public final class TargetReader {
   /**
    * Finds a UnitSet or a Unit.
    *
-   * @param asked its name, or kind and name as in {@code unit/demo-0}; a bare name that both have
-   *     is the UnitSet's
-   * @throws ViewException when there is none
+   * @param reference its name, or kind and name as in {@code unit/demo-0}; a bare name that both
+   *     have selects the UnitSet
+   * @throws ViewException if it doesn't exist
    */
   public Target find(String asked) {
     int slash = asked.indexOf('/');
@@ -61,7 +61,7 @@ public final class TargetReader {
     return ofUnit(unit);
   }
 
-  /** The same again, as it is now. */
+  /** Reads the target's current state. */
   public Target again(Target target) {
     return find((target.whole() ? "unitset/" : "unit/") + target.name());
   }

@@ -14,12 +14,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a topology's spec, as a JSON patch that tests what it was reckoned from. What it
- * needs to know of a kind is what {@link io.upm.spi.topology.TopologyDescriptor} says of its
- * fields: {@code spec.source} is the preferred source and the other nodes are items of a list, or
- * all are, and {@code spec.primary} names the preferred one. Pure.
+ * A change to a topology's spec, as a JSON patch that first tests the values it was computed from.
  *
- * @param purpose what the topology is told, after "told to"
+ * <p>It relies on the two layouts that {@link io.upm.spi.topology.TopologyDescriptor} documents.
+ * Either {@code spec.source} is the preferred source and the other nodes are items of a list, or
+ * all nodes are items and {@code spec.primary} names the preferred one.
+ *
+ * @param purpose the operation, for the message "doesn't support ..."
  */
 public record TopologyEdit(String purpose, ArrayNode patch) {
   private static final JsonMapper JSON = new JsonMapper();
@@ -32,36 +33,39 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     return node.equals(source(object)) || item(object, node).isPresent();
   }
 
-  /** Name of the preferred source; empty for a kind without one. */
+  /** Returns the name of the preferred source; empty for a kind without one. */
   private static String source(GenericKubernetesResource object) {
     return Fields.text(Fields.at(object, "spec", field(object), "name"));
   }
 
-  /** The field that holds the preferred source itself, where a kind has one. */
+  /**
+   * Returns the spec field that holds the preferred source as an object, for kinds that have one.
+   */
   private static String field(GenericKubernetesResource object) {
     return Fields.at(object, "spec", "primary") instanceof Map ? "primary" : "source";
   }
 
   /**
-   * Another preferred node for writes.
+   * Makes another node the preferred primary.
    *
-   * @throws ViewException when there is no such node
+   * @throws ViewException if the node doesn't exist or is fenced
    */
   public static TopologyEdit switchover(GenericKubernetesResource object, String to) {
     Item item = require(object, to);
     if (Boolean.TRUE.equals(item.fields().get("isolated"))) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s is fenced, so it takes no writes: upm unfence %s".formatted(to, to));
+          "%s is fenced, so it can't become the primary. Unfence it first: upm unfence %s"
+              .formatted(to, to));
     }
     ArrayNode patch =
         source(object).isEmpty() ? naming(object, item, to) : exchange(object, item, to);
-    return new TopologyEdit("switch over", patch);
+    return new TopologyEdit("switchover", patch);
   }
 
   /**
-   * The name may stand there since before another node took over: it says nothing new then, so the
-   * node is asked for at the present epoch, too.
+   * After a failover, {@code spec.primary} may already name the target, so setting it would change
+   * nothing. The patch therefore also requests a promotion in the current epoch.
    */
   private static ArrayNode naming(GenericKubernetesResource object, Item item, String to) {
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
@@ -71,7 +75,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     return patch;
   }
 
-  /** The former source takes the place of the next one among the others. */
+  /** The old source takes the new source's place in the list of other nodes. */
   private static ArrayNode exchange(GenericKubernetesResource object, Item item, String to) {
     Map<?, ?> source = (Map<?, ?>) Fields.at(object, "spec", field(object));
     var next = new LinkedHashMap<Object, Object>();
@@ -89,9 +93,9 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
   }
 
   /**
-   * A request that counts at the present epoch only, so that it is never done a second time.
+   * Requests a promotion that is valid only in the current epoch, so that it never runs twice.
    *
-   * @throws ViewException when there is no such node
+   * @throws ViewException if the node doesn't exist
    */
   public static TopologyEdit promotion(GenericKubernetesResource object, String to, boolean lossy) {
     if (!to.equals(source(object))) {
@@ -99,7 +103,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     }
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
     operation(patch, "add", "/spec/promotion", demand(object, to, lossy));
-    return new TopologyEdit("promote a unit: upm switchover changes who takes writes", patch);
+    return new TopologyEdit("promotion. To change the primary, use upm switchover", patch);
   }
 
   private static Map<String, Object> demand(
@@ -113,9 +117,9 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
   }
 
   /**
-   * Whether a node is kept from clients and from taking writes.
+   * Fences or unfences a node.
    *
-   * @throws ViewException when it takes them, or there is no such node
+   * @throws ViewException if the node is the current or preferred primary, or doesn't exist
    */
   public static TopologyEdit isolation(
       GenericKubernetesResource object, String node, boolean isolated) {
@@ -125,10 +129,9 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
           (writes
-                      ? "%s takes the writes: have another unit take them first, upm switchover %s"
-                          + " --to"
-                      : "%s is the preferred source: prefer another one first, upm switchover %s"
-                          + " --to")
+                      ? "%s is the primary and can't be fenced. Switch over first: upm switchover %s --to"
+                      : "%s is the preferred source and can't be fenced. Choose another one first:"
+                          + " upm switchover %s --to")
                   .formatted(node, name)
               + " UNIT");
     }
@@ -136,7 +139,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
     operation(patch, "test", item.path() + "/name", node);
     operation(patch, "add", item.path() + "/isolated", isolated);
-    return new TopologyEdit("fence a unit", patch);
+    return new TopologyEdit("fencing", patch);
   }
 
   private static Item require(GenericKubernetesResource object, String node) {
@@ -144,7 +147,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
         .orElseThrow(() ->
             new ViewException(
                 ViewException.Kind.NOT_FOUND,
-                "%s %s has no unit \"%s\" beside its source; it has: %s"
+                "%s %s has no replica \"%s\". Its units are: %s"
                     .formatted(
                         object.getKind(),
                         object.getMetadata().getName(),

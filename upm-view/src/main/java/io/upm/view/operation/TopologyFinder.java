@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds and changes topology objects of a namespace, of whatever kind a plugin brought. */
+/** Finds and patches the topology objects of a namespace, of any kind that a plugin installed. */
 public final class TopologyFinder {
   private final KubernetesClient client;
   private final String namespace;
 
-  /** A topology object, and the kind to ask for it again. */
+  /** A topology object, with the kind that is needed to read it again. */
   public record Found(ResourceDefinitionContext kind, GenericKubernetesResource object) {
     public String about() {
       return kind.getKind() + " " + object.getMetadata().getName();
@@ -38,9 +38,9 @@ public final class TopologyFinder {
   }
 
   /**
-   * The topology of that name, which is also that of the UnitSet that it was made for.
+   * Finds the topology with this name, which is also the name of its UnitSet.
    *
-   * @throws ViewException when there is none
+   * @throws ViewException if there is none
    */
   public Found named(String name) {
     return find(object -> object.getMetadata().getName().equals(name))
@@ -48,16 +48,16 @@ public final class TopologyFinder {
   }
 
   /**
-   * The topology whose spec names a node.
+   * Finds the topology whose spec lists a node.
    *
-   * @throws ViewException when there is none
+   * @throws ViewException if there is none
    */
   public Found with(String node) {
     return find(object -> TopologyEdit.names(object, node))
-        .orElseThrow(() -> ViewException.notFound("topology with a unit", node, namespace));
+        .orElseThrow(() -> ViewException.notFound("topology with unit", node, namespace));
   }
 
-  /** Of several, the one in which a node takes writes: others only follow what that one says. */
+  /** If several match, prefers the one that has a primary, because the others only follow it. */
   private Optional<Found> find(Predicate<GenericKubernetesResource> wanted) {
     var found = new ArrayList<Found>();
     for (ResourceDefinitionContext kind : new Kinds(client).topologies().values()) {
@@ -72,7 +72,7 @@ public final class TopologyFinder {
                 one -> Fields.text(Fields.at(one.object(), "status", "source")).isEmpty()));
   }
 
-  /** The same as it is now. */
+  /** Reads the topology's current state. */
   public Found again(Found known) {
     GenericKubernetesResource now = resource(known).get();
     if (now == null) {
@@ -82,7 +82,7 @@ public final class TopologyFinder {
     return new Found(known.kind(), now);
   }
 
-  /** The topology, with the endpoints that its Services have now. */
+  /** Returns the topology with the current endpoints of its Services. */
   public TopologyProgress progress(Found topology) {
     return new TopologyProgress(
         topology.object(),
@@ -90,7 +90,10 @@ public final class TopologyFinder {
         endpoints(topology, "readonlyService"));
   }
 
-  /** None if the user may not read EndpointSlices: then only the topology's status counts. */
+  /**
+   * Returns no endpoints if the user may not read EndpointSlices. Only the topology's status is
+   * used then.
+   */
   private List<String> endpoints(Found topology, String statusField) {
     String service = Fields.text(Fields.at(topology.object(), "status", statusField));
     if (service.isEmpty()) {
@@ -108,7 +111,7 @@ public final class TopologyFinder {
     }
   }
 
-  /** Its records, the newest first. */
+  /** Returns the topology's FailoverRecords, newest first. */
   public List<FailoverRecord> records(Found topology) {
     if (!new Kinds(client).all().containsKey(HasMetadata.getKind(FailoverRecord.class))) {
       return List.of();
@@ -124,9 +127,10 @@ public final class TopologyFinder {
   }
 
   /**
-   * Makes a change that was reckoned from what was read; refused when that isn't so any more.
+   * Applies an edit. The API server rejects it if the values that it was computed from have
+   * changed.
    *
-   * @throws ViewException when its kind has no such field
+   * @throws ViewException if the topology's kind doesn't have the field
    */
   public void change(Found topology, TopologyEdit edit) {
     try {
@@ -142,7 +146,7 @@ public final class TopologyFinder {
       if (String.valueOf(e.getMessage()).contains("unknown field")) {
         throw new ViewException(
             ViewException.Kind.REFUSED,
-            "a %s can't be told to %s".formatted(topology.kind().getKind(), edit.purpose()));
+            "%s doesn't support %s".formatted(topology.kind().getKind(), edit.purpose()));
       }
       throw e;
     }

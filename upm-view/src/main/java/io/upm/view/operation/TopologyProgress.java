@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Decides from a topology's status and its Services whether a command has taken effect. Pure.
+ * Decides from a topology's status and its Services whether a command has taken effect. It does no
+ * I/O.
  *
- * <p>A node's {@code ready} means that it is exactly as the spec wants it. A source that serves
- * writes is not ready while it misses a replica, so the Services are checked as well.
+ * <p>A node's {@code ready} means that it matches the spec exactly. A source that accepts writes is
+ * not ready while a replica is missing, so the Services are checked as well.
  *
- * @param writers the ready endpoints of the Service for writes, by Pod name or address
- * @param readers those of the Service for reads
+ * @param writers the ready endpoints of the read-write Service, by Pod name or address
+ * @param readers the ready endpoints of the read-only Service
  */
 public record TopologyProgress(
     GenericKubernetesResource topology, List<String> writers, List<String> readers) {
@@ -33,11 +34,11 @@ public record TopologyProgress(
   public Patience.Look<TopologyProgress> ofTakeOver(String to) {
     if (servesWrites(to)) {
       String problem = Fields.text(node(to).get("problem"));
-      return done(to + " takes the writes" + (problem.isEmpty() ? "" : ", but " + problem));
+      return done(to + " is the primary" + (problem.isEmpty() ? "" : ", but " + problem));
     }
     // Until then, status describes the time before the request.
     if (!isObserved() || Boolean.TRUE.equals(Fields.at(topology, "status", "ready"))) {
-      return waiting("until %s takes the writes".formatted(to));
+      return waiting("until %s is the primary".formatted(to));
     }
     String predicate = Fields.text(Fields.at(topology, "status", "waitingFor", "predicate"));
     return waiting(
@@ -52,7 +53,8 @@ public record TopologyProgress(
       return ofSpecChange();
     }
     if (!isReachable(unit)) {
-      return done("%s is unreachable; it is fenced as soon as it answers".formatted(unit));
+      return done(
+          "%s is unreachable; it will be fenced as soon as it is reachable".formatted(unit));
     }
     return isAmong(readers, unit) || isAmong(writers, unit)
         ? waiting("until no Service sends clients to " + unit)
@@ -61,7 +63,7 @@ public record TopologyProgress(
 
   /** Done when the runtime has observed the current spec. */
   public Patience.Look<TopologyProgress> ofSpecChange() {
-    return isObserved() ? done("") : waiting("until the runtime has seen the change");
+    return isObserved() ? done("") : waiting("until the runtime has observed the change");
   }
 
   private boolean isObserved() {
@@ -75,7 +77,7 @@ public record TopologyProgress(
         && Fields.at(topology, "status", "intent") == null;
   }
 
-  /** An unreachable node keeps its place in the Services, so they say nothing about it. */
+  /** An unreachable node stays in the Services, so their endpoints say nothing about it. */
   private boolean isReachable(String name) {
     return !node(name).isEmpty() && !"Unknown".equals(node(name).get("status"));
   }

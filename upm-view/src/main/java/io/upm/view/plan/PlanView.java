@@ -3,16 +3,17 @@ package io.upm.view.plan;
 import java.util.List;
 
 /**
- * What applying manifests would do; with {@code -o json} and {@code -o yaml} it is the output.
+ * The predicted effect of applying manifests. It is also the output of {@code -o json} and {@code
+ * -o yaml}.
  *
- * @param objects one for each object in the manifests
+ * @param objects one entry for each object in the manifests
  */
 public record PlanView(List<ObjectPlan> objects) {
   public PlanView {
     objects = List.copyOf(objects);
   }
 
-  /** What happens to an object itself. */
+  /** What happens to the object itself. */
   public enum Verb {
     CREATE,
     CHANGE,
@@ -21,28 +22,28 @@ public record PlanView(List<ObjectPlan> objects) {
 
   /** What happens to a Pod. */
   public enum Fate {
-    /** There is none yet. */
+    /** The Pod is created. */
     MADE,
-    /** It ends, and another is made with the same volumes. */
+    /** The Pod is deleted and recreated with the same volumes. */
     REPLACED,
-    /** It gets other resources and goes on. */
+    /** The Pod is resized in place and keeps running. */
     RESIZED,
-    /** Nothing happens to it. */
+    /** The Pod is unchanged. */
     KEPT,
-    /** It would be replaced, and something is in the way. */
+    /** The Pod needs to be replaced, but that is blocked. */
     HELD_BACK,
-    /** It ends with its unit. */
+    /** The Pod is deleted with its unit. */
     REMOVED
   }
 
   /**
-   * One object.
+   * The plan for one object.
    *
-   * @param fields what changes in the object
-   * @param problems why it can't be carried out; nothing else happens then
-   * @param notes what else happens: Services, volume claims, what is waited for
+   * @param fields the changed fields
+   * @param problems why the change can't be applied; nothing else happens in that case
+   * @param notes other effects, such as changes to Services and PVCs
    * @param units its Pods
-   * @param files configuration that changes
+   * @param files the changed configuration files
    */
   public record ObjectPlan(
       String kind,
@@ -64,26 +65,27 @@ public record PlanView(List<ObjectPlan> objects) {
   }
 
   /**
-   * A field.
+   * A changed field.
    *
-   * @param before as JSON; empty when it isn't there
-   * @param after as JSON; empty when it goes
+   * @param before the old value as JSON; empty if the field is added
+   * @param after the new value as JSON; empty if the field is removed
    */
   public record FieldChange(String path, String before, String after) {}
 
   /**
-   * A Pod.
+   * The plan for one Pod.
    *
-   * @param turn its place among those that are made, replaced or removed, from 1; 0 for the others
-   * @param why one sentence; empty when there is nothing to say
+   * @param turn its position among the Pods that are created, replaced or removed, starting at 1; 0
+   *     for other Pods
+   * @param why an explanation; may be empty
    */
   public record UnitPlan(String name, Fate fate, int turn, String why) {}
 
   /**
-   * A configuration file.
+   * A changed configuration file.
    *
-   * @param units whose file it is
-   * @param lines those that go, with {@code -} before them, and those that come, with {@code +}
+   * @param units the units whose file changes in this way
+   * @param lines removed lines with the prefix {@code -}, and added lines with {@code +}
    */
   public record FileChange(List<String> units, String file, List<String> lines) {
     public FileChange {
@@ -92,12 +94,11 @@ public record PlanView(List<ObjectPlan> objects) {
     }
   }
 
-  /** Whether anything would change. */
   public boolean changes() {
     return objects.stream().anyMatch(object -> object.verb() != Verb.NOTHING);
   }
 
-  /** Whether something can't be carried out. */
+  /** Whether any change can't be applied. */
   public boolean wrong() {
     return objects.stream().anyMatch(object -> !object.problems().isEmpty());
   }

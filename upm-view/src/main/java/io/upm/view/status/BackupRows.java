@@ -10,9 +10,9 @@ import io.upm.view.StatusView.BackupRow;
 import java.util.Comparator;
 import java.util.List;
 
-/** The last backups of a UnitSet. Pure. */
+/** Builds the status rows for the latest backups of a UnitSet. It does no I/O. */
 final class BackupRows {
-  /** Enough to see how it goes; all of them are what {@code upm get backups} is for. */
+  /** The status shows only the latest backups; {@code upm get backups} lists all. */
   private static final int SHOWN = 3;
 
   private BackupRows() {}

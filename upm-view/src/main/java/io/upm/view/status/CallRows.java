@@ -9,7 +9,7 @@ import io.upm.view.StatusView.CallRow;
 import java.util.Comparator;
 import java.util.List;
 
-/** What is being done beside the units, or waits for its turn. Pure. */
+/** Builds the status rows for pending and running GrpcCalls. It does no I/O. */
 final class CallRows {
   private CallRows() {}
 

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all that a status is made of. */
+/** Reads everything from the API server that {@code upm status} needs. */
 public final class ClusterReader {
   private final KubernetesClient client;
 
@@ -37,8 +37,8 @@ public final class ClusterReader {
   }
 
   /**
-   * @throws io.fabric8.kubernetes.client.KubernetesClientException when the API server can't be
-   *     reached or refuses
+   * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server is unreachable
+   *     or rejects a request
    */
   public Snapshot read(String namespace, String name) {
     Optional<UnitSet> set =
@@ -75,7 +75,10 @@ public final class ClusterReader {
         attached(namespace, name, units));
   }
 
-  /** None where the user may not read events: the rest can be told all the same. */
+  /**
+   * Returns no warnings if the user may not read events, so that the rest of the status is still
+   * shown.
+   */
   private Map<String, String> warnings(String namespace, List<Pod> pods) {
     if (pods.stream().noneMatch(PodWarnings::isStarting)) {
       return Map.of();
@@ -117,7 +120,10 @@ public final class ClusterReader {
             .toList());
   }
 
-  /** None where the kind isn't served, as by a runtime that is older than this command. */
+  /**
+   * Returns an empty list if the CRD is not installed, as with a runtime that is older than this
+   * tool.
+   */
   private <T extends HasMetadata> List<T> of(Class<T> kind, String namespace) {
     return new Kinds(client).all().containsKey(HasMetadata.getKind(kind))
         ? client.resources(kind).inNamespace(namespace).list().getItems()

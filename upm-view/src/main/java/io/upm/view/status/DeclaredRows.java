@@ -12,7 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Databases and users that are declared for a UnitSet. Pure. */
+/**
+ * Builds the status rows and problems for the Databases and DatabaseUsers of a UnitSet. It does no
+ * I/O.
+ */
 final class DeclaredRows {
   private DeclaredRows() {}
 

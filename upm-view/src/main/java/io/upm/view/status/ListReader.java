@@ -14,20 +14,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads and watches the objects of UPM's kinds. */
+/** Lists and watches the objects of UPM's kinds. */
 public final class ListReader {
   private final KubernetesClient client;
   private final Optional<String> namespace;
 
-  /** Kinds that are listed, in order. */
+  /** The kinds to list, in output order. */
   private final List<ResourceDefinitionContext> kinds;
 
   /**
-   * A reader of some kinds.
-   *
-   * @param namespace empty for all
+   * @param namespace empty for all namespaces
    * @param what {@code all}, {@code sets}, {@code units}, {@code topologies}, or a kind
-   * @throws ViewException when there is no such kind, or UPM isn't installed
+   * @throws ViewException if the kind is unknown or UPM isn't installed
    */
   public ListReader(KubernetesClient client, Optional<String> namespace, String what) {
     this.client = client;
@@ -35,7 +33,7 @@ public final class ListReader {
     this.kinds = kinds(new Kinds(client), what.toLowerCase(Locale.ROOT));
   }
 
-  /** Everything, sets before their units. */
+  /** Lists all objects, with sets before their units. */
   public List<GenericKubernetesResource> read() {
     var objects = new ArrayList<GenericKubernetesResource>();
     for (ResourceDefinitionContext kind : kinds) {
@@ -55,7 +53,7 @@ public final class ListReader {
     return objects;
   }
 
-  /** Tells the watcher of each change from now on. */
+  /** Notifies the watcher of every change from now on. */
   public List<Watch> watch(Watcher<GenericKubernetesResource> watcher) {
     return kinds.stream()
         .map(kind -> {
@@ -74,7 +72,7 @@ public final class ListReader {
     if (!served.installed()) {
       throw new ViewException(
           ViewException.Kind.NOT_FOUND,
-          "UPM isn't installed in this cluster: its resource kinds are missing");
+          "UPM is not installed in this cluster: its CRDs are missing");
     }
     Map<String, ResourceDefinitionContext> all = served.all();
     Map<String, ResourceDefinitionContext> topologies = served.topologies();
@@ -88,7 +86,7 @@ public final class ListReader {
     if (found.isEmpty() && !what.equals("topologies")) {
       throw new ViewException(
           ViewException.Kind.INVALID,
-          "there is no kind \"%s\"; there are: all, sets, units, topologies, %s"
+          "unknown kind \"%s\". Use one of: all, sets, units, topologies, %s"
               .formatted(what, String.join(", ", all.keySet())));
     }
     return found;

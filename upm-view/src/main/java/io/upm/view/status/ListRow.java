@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One line of {@code upm get}.
+ * One row of {@code upm get}.
  *
- * @param ready {@code 2/3} for a set, else {@code yes} or {@code no}
- * @param role as observed; empty when it has none
- * @param what engine, version and mode; for a unit its node
- * @param why why it isn't ready; empty when it is
+ * @param ready {@code 2/3} for a set, otherwise {@code yes} or {@code no}
+ * @param role the observed role; empty if it has none
+ * @param details engine, version and mode; for a unit, its node
+ * @param message why it isn't ready; empty if it is
  */
 public record ListRow(
     String namespace,
@@ -35,7 +35,7 @@ public record ListRow(
     String why) {
   private static final String READY = ConditionTypes.READY;
 
-  /** The line of an object of any of UPM's kinds. Pure. */
+  /** Builds the row for an object of any UPM kind. */
   public static ListRow of(GenericKubernetesResource object, Instant now) {
     return switch (object.getKind()) {
       case "UnitSet" -> set(object, now);
@@ -48,7 +48,7 @@ public record ListRow(
     };
   }
 
-  /** As {@code kubectl} takes it. */
+  /** Returns the object's reference in kubectl's syntax. */
   public static String reference(HasMetadata object) {
     return "%s.%s/%s"
         .formatted(
@@ -120,7 +120,7 @@ public record ListRow(
         now);
   }
 
-  /** The past is as it is: no reason is given for it. */
+  /** A FailoverRecord describes the past, so it never has a not-ready message. */
   private static ListRow record(GenericKubernetesResource object, Instant now) {
     String result = Fields.text(Fields.at(object, "spec", "result"));
     String what =
@@ -173,7 +173,7 @@ public record ListRow(
       return "";
     }
     if (Fields.at(object, "status", "waitingFor") instanceof Map<?, ?> waiting) {
-      return "waits for: " + Fields.text(waiting.get("predicate"));
+      return "waiting: " + Fields.text(waiting.get("predicate"));
     }
     return conditions.stream()
         .filter(one -> one.getType().equals(READY))

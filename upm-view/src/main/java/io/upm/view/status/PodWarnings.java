@@ -15,23 +15,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Why a Pod that has a node doesn't start: that a volume can't be mounted, or that it gets no
- * network, the kubelet says in events only. Pure.
+ * Explains why a scheduled Pod doesn't start. The kubelet reports failures to mount a volume or to
+ * set up the network only in events.
  */
 final class PodWarnings {
-  /** What a Unit says for as long as nothing more is known of its Pod. */
+  /** The reasons that a Unit reports while nothing more is known about its Pod. */
   private static final Set<String> UNEXPLAINED = Set.of("NoPod", "Connecting");
 
   private PodWarnings() {}
 
-  /** Whether it has a node, and nothing of it runs yet. */
+  /** Whether the Pod is scheduled but still pending. */
   static boolean isStarting(Pod pod) {
     return pod.getStatus() != null
         && "Pending".equals(pod.getStatus().getPhase())
         && pod.getSpec().getNodeName() != null;
   }
 
-  /** What the last warning about each Pod that is starting says, by its name. */
+  /** Returns the latest warning event of each starting Pod, by Pod name. */
   static Map<String, String> last(List<Pod> pods, List<Event> warnings) {
     Set<String> starting =
         pods.stream()
@@ -47,7 +47,10 @@ final class PodWarnings {
     return last;
   }
 
-  /** A Unit's conditions, with the warning where they don't say why the Pod doesn't start. */
+  /**
+   * Returns a Unit's conditions, with the Pod's warning added if they don't explain why it doesn't
+   * start.
+   */
   static List<Condition> into(Map<String, String> warnings, Unit unit) {
     List<Condition> conditions =
         unit.getStatus() == null ? List.of() : unit.getStatus().conditions();

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The Services of what is shown, and where they lead. Pure. */
+/** Builds the status rows for Services and their endpoints. It does no I/O. */
 public final class ServiceRows {
   public static final String SERVICE_NAME = "kubernetes.io/service-name";
 
@@ -32,7 +32,7 @@ public final class ServiceRows {
             .collect(Collectors.toSet());
   }
 
-  /** Those by role first. */
+  /** Returns the rows, with the read-write and read-only Services first. */
   List<ServiceRow> rows() {
     return snapshot.services().stream()
         .filter(this::belongs)
@@ -91,14 +91,14 @@ public final class ServiceRows {
     }
     return service.getStatus().getLoadBalancer().getIngress().stream()
         .map(ingress ->
-            "outside " + (ingress.getIp() == null ? ingress.getHostname() : ingress.getIp()));
+            "external " + (ingress.getIp() == null ? ingress.getHostname() : ingress.getIp()));
   }
 
-  /** The ready endpoints of a Service: names of Pods, or else addresses. */
+  /** Returns the ready endpoints of a Service, as Pod names if available, or else as addresses. */
   public static List<String> endpoints(List<EndpointSlice> slices, String service) {
     return slices.stream()
         .filter(slice -> service.equals(label(slice)))
-        // Where there is none, the list is missing rather than empty.
+        // Without endpoints, the list is null rather than empty.
         .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))
         .flatMap(List::stream)
         .filter(ServiceRows::ready)
@@ -113,7 +113,7 @@ public final class ServiceRows {
     return labels == null ? "" : labels.getOrDefault(SERVICE_NAME, "");
   }
 
-  /** A Service may lead to a Pod that isn't ready; whom it leads to in vain is not shown. */
+  /** A Service may publish Pods that aren't ready. They are not shown. */
   private static boolean ready(Endpoint endpoint) {
     return endpoint.getConditions() == null
         || !Boolean.FALSE.equals(endpoint.getConditions().getReady())

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** From what the API server said to what is shown. Pure. */
+/** Builds a {@link StatusView} from a {@link Snapshot}. It does no I/O. */
 public final class StatusAssembly {
   private static final Set<String> PENDING_CHANGES =
       Set.of("RollingOut", "ScalingOut", "ScalingIn");
@@ -43,11 +43,11 @@ public final class StatusAssembly {
   }
 
   /**
-   * @throws IllegalArgumentException when the snapshot holds nothing of that name
+   * @throws IllegalArgumentException if the snapshot has neither a UnitSet nor a topology
    */
   public static StatusView assemble(Snapshot snapshot) {
     if (!snapshot.found()) {
-      throw new IllegalArgumentException("nothing found");
+      throw new IllegalArgumentException("the snapshot has neither a UnitSet nor a topology");
     }
     return new StatusAssembly(snapshot).view();
   }
@@ -111,7 +111,7 @@ public final class StatusAssembly {
             .collect(Collectors.joining("; ")));
   }
 
-  /** Somebody wants it so, and may have forgotten it since. */
+  /** Fencing is intentional and not a problem, but users may forget about it. */
   private static String fenced(GenericKubernetesResource topology, String node) {
     return Remedy.UNFENCE.about(Trouble.Subject.of(topology), Map.of("NAME", node));
   }

@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One row for each unit, and for each node of a topology that is no unit. Pure. */
+/**
+ * Builds one status row for each unit, and for each topology node that is not a unit. It does no
+ * I/O.
+ */
 final class UnitRows {
   private final Snapshot snapshot;
   private final Map<String, Map<?, ?>> nodes = new HashMap<>();
@@ -96,7 +99,10 @@ final class UnitRows {
         List.of());
   }
 
-  /** What the topology observed; before that, what the engine says of itself. */
+  /**
+   * Prefers the role that the topology observed, and falls back to the role that the engine
+   * reports.
+   */
   private static String role(Map<?, ?> node, @Nullable String own) {
     String observed = Fields.text(node.get("role"));
     return observed.isEmpty() || observed.equals("None") ? Fields.text(own) : observed;

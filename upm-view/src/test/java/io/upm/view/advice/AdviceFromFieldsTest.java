@@ -42,13 +42,13 @@ class AdviceFromFieldsTest {
                 """))
         .singleElement()
         .asString()
-        .contains("No data are lost", "delete pod orders-1");
+        .contains("No data will be lost", "delete pod orders-1");
   }
 
   @ParameterizedTest
   @CsvSource({
     "EngineKilled,       Crashed, spec.resources.limits.memory",
-    "VolumeAccessDenied, Blocked, Give the volume to the user",
+    "VolumeAccessDenied, Blocked, make the engine's user the owner",
     "OfANewerRuntime,    Blocked, upm logs orders-1"
   })
   void followsTheFailureCause(String cause, String reason, String expected) {
@@ -74,7 +74,8 @@ class AdviceFromFieldsTest {
                 - {type: EngineRunning, status: "False", reason: Blocked, message: x}
                 - {type: ConfigApplied, status: "False", reason: Refused, message: x}
                 """))
-        .containsExactly("To correct that field: kubectl -n shop edit unit orders-1");
+        .containsExactly(
+            "Fix the field that the message names: kubectl -n shop edit unit orders-1");
   }
 
   @Test

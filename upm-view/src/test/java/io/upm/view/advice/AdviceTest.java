@@ -46,16 +46,16 @@ class AdviceTest {
       EngineRunning       | Stopped            |                    | upm start unit/orders-1
       AgentConnected      | PodNotRunning      | ErrImagePull: x:9  | spec.version
       AgentConnected      | PodNotRunning      | claim c asks for StorageClass "fast", which isn't there | kubectl get storageclass
-      AgentConnected      | PodNotRunning      | 0/3 nodes are available: 3 Insufficient memory. | Add a node, or ask for less
-      AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b} | take the taint off
-      AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b}, 2 node(s) didn't match pod anti-affinity rules | let units share one
+      AgentConnected      | PodNotRunning      | 0/3 nodes are available: 3 Insufficient memory. | Add a node, or request less
+      AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b} | remove the taint
+      AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b}, 2 node(s) didn't match pod anti-affinity rules | let units share a node
       AgentConnected      | PodNotRunning      | CrashLoopBackOff; it ended with exit code 137, OOMKilled | spec.resources.limits.memory
       EngineRunning       | Crashed            | the engine was ended by signal 9 | spec.resources.limits.memory
       AgentConnected      | PodNotRunning      | 1 node(s) didn't match Pod's node affinity/selector | spec.nodeAffinityPreset
-      AgentConnected      | PodNotRunning      | 1 node(s) didn't match pod anti-affinity rules | let units share one
-      AgentConnected      | PodNotRunning      | CreateContainerConfigError: secret "s" not found | Make secret s, or name another one: kubectl -n shop edit unitset orders
+      AgentConnected      | PodNotRunning      | 1 node(s) didn't match pod anti-affinity rules | let units share a node
+      AgentConnected      | PodNotRunning      | CreateContainerConfigError: secret "s" not found | Create secret s, or refer to another one: kubectl -n shop edit unitset orders
       AgentConnected      | PodNotRunning      | couldn't find key k in Secret shop/s | kubectl -n shop edit secret s
-      AgentConnected      | PodNotRunning      | references non-existent secret key: k | Add that key
+      AgentConnected      | PodNotRunning      | references non-existent secret key: k | Add the missing key
       AgentConnected      | PodNotRunning      | CrashLoopBackOff   | describe pod orders-1
       AgentConnected      | Silent             |                    | describe pod orders-1
       AgentConnected      | NoPod              |                    | Wait a moment
@@ -63,7 +63,7 @@ class AdviceTest {
       AgentCurrent        | ChangesWithPod     |                    | upm restart unit/orders-1
       AgentCurrent        | Refused            |                    | Don't restart the unit
       AgentCurrent        | Changing           |                    | Wait a moment
-      ConfigApplied       | Refused            |                    | correct spec.parameters: kubectl -n shop edit unitset orders
+      ConfigApplied       | Refused            |                    | Fix spec.parameters: kubectl -n shop edit unitset orders
       ConfigApplied       | RestartNeeded      |                    | upm restart unitset/orders -n shop
       ConfigApplied       | Drifted            |                    | edit unitset orders
       ConfigApplied       | HandingOver        |                    | Wait a moment
@@ -78,14 +78,14 @@ class AdviceTest {
       Updated             | Creating           |                    | Wait a moment
       Updated             | Replacing          |                    | Wait a moment
       Updated             | Waiting            |                    | Wait a moment
-      VolumesSized        | Full               |                    | raise the size in spec.storages: kubectl -n shop edit unitset orders
+      VolumesSized        | Full               |                    | Raise the size in spec.storages: kubectl -n shop edit unitset orders
       VolumesSized        | NotExpandable      |                    | allowVolumeExpansion
       VolumesSized        | Growing            |                    | Wait a moment
       VolumesKept         | BeingDeleted       | no claim is known to be deleted | Wait a moment
       Degraded            | InvalidSpec        |                    | edit unitset orders
       Degraded            | Failed             | exceeded quota: q, | edit resourcequota q
       Degraded            | UnitNotReady       | InvalidImageName   | spec.imagePullSecrets
-      Degraded            | UnitNotReady       | nobody knows       | revert the last change
+      Degraded            | UnitNotReady       | nobody knows       | caused this, revert it
       Degraded            | ScaleInRefused     |                    | --to orders-1-0
       Degraded            | CertManagerMissing |                    | Install cert-manager
       Degraded            | PluginFault        | plugin acme@1.0 failed | upm plugin rollback acme

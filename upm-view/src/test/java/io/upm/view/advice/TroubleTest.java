@@ -72,7 +72,7 @@ class TroubleTest {
     "AgentConnected,  Silent,        describe pod orders-1",
     "AgentConnected,  PodNotRunning, describe pod orders-1",
     "AgentConnected,  Connecting,    describe unit orders-1",
-    "ConfigApplied,   Refused,       correct spec.parameters",
+    "ConfigApplied,   Refused,       Fix spec.parameters",
     "ConfigApplied,   RestartNeeded, upm restart unit/orders-1",
     "ConfigApplied,   HandingOver,   Wait a moment",
     "CredentialsApplied, Refused,    revert the Secret",
@@ -110,8 +110,7 @@ class TroubleTest {
                     .withController(true)
                     .build()));
 
-    assertThat(advice(unit))
-        .isEqualTo("To correct spec.parameters: kubectl -n shop edit unitset orders");
+    assertThat(advice(unit)).isEqualTo("Fix spec.parameters: kubectl -n shop edit unitset orders");
     unit.getMetadata().setOwnerReferences(List.of());
     assertThat(advice(unit)).endsWith("kubectl -n shop edit unit orders-1");
   }
@@ -119,8 +118,8 @@ class TroubleTest {
   @Test
   void sendsNobodyToLookForAServerThatAnswers() {
     assertThat(nodeAdvice("Failed"))
-        .isEqualTo("Wait a moment. If it stays: upm topology db -n shop");
-    assertThat(nodeAdvice("Unknown")).isEqualTo("See that a runs and is reached at a.db:1.");
+        .isEqualTo("Wait a moment. If this persists, run: upm topology db -n shop");
+    assertThat(nodeAdvice("Unknown")).isEqualTo("Check that a is running and reachable at a.db:1.");
   }
 
   private static String nodeAdvice(String status) {

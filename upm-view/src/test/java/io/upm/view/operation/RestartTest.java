@@ -42,9 +42,9 @@ class RestartTest {
     assertThat(restart.look(before).done()).isFalse();
     assertThat(restart.look(before).told()).isEqualTo("0 of 3 restarted");
     var oneAway = with(before, List.of(pod(0, "a", true), pod(1, "a", true)));
-    assertThat(restart.look(oneAway).told()).isEqualTo("0 of 3 restarted, db-2 under way");
+    assertThat(restart.look(oneAway).told()).isEqualTo("0 of 3 restarted, db-2 in progress");
     var oneBack = with(before, List.of(pod(0, "a", true), pod(1, "b", false), pod(2, "b", true)));
-    assertThat(restart.look(oneBack).told()).isEqualTo("1 of 3 restarted, db-1 under way");
+    assertThat(restart.look(oneBack).told()).isEqualTo("1 of 3 restarted, db-1 in progress");
     var all = with(before, List.of(pod(0, "b", true), pod(1, "b", true), pod(2, "b", true)));
     assertThat(restart.look(all).done()).isTrue();
   }
@@ -58,10 +58,12 @@ class RestartTest {
 
   @Test
   void refusesWhatWouldNotHappen() {
-    refuses("spec/pause=true", "UnitSet db is paused, so nothing would happen: upm resume db");
+    refuses(
+        "spec/pause=true",
+        "UnitSet db is paused, so it would not restart. Resume it first: upm resume db");
     refuses(
         "spec/updateStrategy={type: OnDelete}",
-        "restart its units one by one, in this order: upm restart db-2, upm restart db-1");
+        "Restart its units one by one, in this order: upm restart db-2, upm restart db-1");
     refuses("spec/updateStrategy={rollingUpdate: {partition: 3}}", "is 3, so no unit would be");
   }
 
@@ -80,7 +82,7 @@ class RestartTest {
             Optional.of("it has the only copy"));
 
     assertThatThrownBy(() -> Restart.of(needed, false))
-        .hasMessageContaining("only with --force")
+        .hasMessageContaining("only be restarted with --force")
         .hasMessageEndingWith("it has the only copy");
     assertThat(Restart.of(needed, true).units()).containsExactly("db-2");
   }
@@ -101,7 +103,8 @@ class RestartTest {
 
     assertThatThrownBy(() -> Restart.of(target, false))
         .hasMessage(
-            "db-1 isn't ready, so db-2 is not restarted as well; --force restarts it nevertheless");
+            "db-1 is not ready, so restarting db-2 would take another unit down."
+                + " To restart it anyway, add --force.");
     assertThat(Restart.of(target, true).units()).containsExactly("db-2");
   }
 
@@ -117,7 +120,7 @@ class RestartTest {
           new Target(
               "shop", asSet ? "db" : "db-1", whole.set(), asSet, units, whole.pods(), "db-0");
       assertThatThrownBy(() -> Restart.of(target, true))
-          .hasMessageStartingWith("a volume claim of db-1 is being deleted")
+          .hasMessageStartingWith("a PVC of db-1 is being deleted")
           .hasMessageEndingWith("upm status db -n shop");
     }
   }
@@ -125,7 +128,7 @@ class RestartTest {
   @Test
   void saysWhatAUnitWaitsFor() {
     Target before = set(TestManifests.set(), "db-0");
-    Unit waiting = unit(2, "Ready, waitingFor: {predicate: room on its node}");
+    Unit waiting = unit(2, "Ready, waitingFor: {predicate: its node has enough memory}");
     var now =
         new Target(
             "demo",
@@ -137,7 +140,7 @@ class RestartTest {
             "db-0");
 
     assertThat(Restart.of(before, false).look(now).told())
-        .isEqualTo("0 of 3 restarted; db-2 waits: room on its node");
+        .isEqualTo("0 of 3 restarted; db-2 is waiting: its node has enough memory");
   }
 
   private static void refuses(String change, String why) {

@@ -23,7 +23,8 @@ class StartupTest {
   void acceptsNoLossThatIsStillToCome() {
     assertThatThrownBy(() -> Startup.withoutData(whole(unit(0, "Serving"))))
         .isInstanceOf(ViewException.class)
-        .hasMessage("UnitSet db has lost no data that it waits for: upm start db");
+        .hasMessage(
+            "UnitSet db has not lost any data, so --accept-data-loss doesn't apply. Run: upm start db");
   }
 
   private static Target whole(Unit... units) {

@@ -36,7 +36,7 @@ class TopologyProgressTest {
     var look = progress(DEGRADED, "db-1").ofTakeOver("db-1");
 
     assertThat(look.done()).isTrue();
-    assertThat(look.told()).isEqualTo("db-1 takes the writes, but it misses a replica");
+    assertThat(look.told()).isEqualTo("db-1 is the primary, but it misses a replica");
   }
 
   @Test
@@ -57,9 +57,9 @@ class TopologyProgressTest {
     assertThat(progress(DEGRADED, "db-1").ofTakeOver("db-2").told())
         .isEqualTo("until db-0 can be reached");
     assertThat(progress(STALE, "db-1").ofTakeOver("db-2").told())
-        .isEqualTo("until db-2 takes the writes");
+        .isEqualTo("until db-2 is the primary");
     assertThat(progress(ready, "db-1").ofTakeOver("db-2").told())
-        .isEqualTo("until db-2 takes the writes");
+        .isEqualTo("until db-2 is the primary");
   }
 
   @Test

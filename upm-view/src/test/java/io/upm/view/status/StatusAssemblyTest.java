@@ -82,7 +82,8 @@ class StatusAssemblyTest {
     StatusView view = StatusAssembly.assemble(snapshot);
 
     assertThat(view.topologies().getFirst().message())
-        .isEqualTo("all 2 nodes as wanted; orders-1 is fenced until: upm unfence orders-1 -n shop");
+        .isEqualTo(
+            "all 2 nodes are healthy; orders-1 is fenced. To unfence it, run: upm unfence orders-1 -n shop");
     assertThat(view.healthy()).as("somebody wants it so").isTrue();
   }
 
@@ -94,7 +95,7 @@ class StatusAssemblyTest {
         .extracting(Concern::about, Concern::condition, Concern::reason)
         .containsExactly(
             tuple("Unit orders-1", "EngineRunning=False", "Crashed"),
-            tuple("Replication orders", Concern.WAITING, "orders-1 answers"));
+            tuple("Replication orders", Concern.WAITING, "orders-1 is reachable"));
     assertThat(view.concerns().getFirst().advice()).contains("upm logs orders-1 -n shop");
     assertThat(view.units().get(1).state()).isEqualTo("crashed");
   }
@@ -111,7 +112,7 @@ class StatusAssemblyTest {
     assertThat(StatusAssembly.assemble(warned).concerns())
         .anySatisfy(concern -> {
           assertThat(concern.message()).isEqualTo("configmap \"c\" not found");
-          assertThat(concern.advice()).startsWith("Make configmap c, or name another one");
+          assertThat(concern.advice()).startsWith("Create configmap c, or refer to another one");
         });
   }
 
@@ -123,7 +124,7 @@ class StatusAssemblyTest {
 
     assertThat(waiting.since()).isEqualTo(Instant.parse("2026-03-01T11:59:30Z"));
     assertThat(waiting.deadline()).isEqualTo(Instant.parse("2026-03-01T12:04:30Z"));
-    assertThat(waiting.advice()).isEqualTo("Start orders-1, or take it out of the set.");
+    assertThat(waiting.advice()).isEqualTo("Start orders-1, or remove it from the set.");
   }
 
   @Test
@@ -170,8 +171,9 @@ class StatusAssemblyTest {
     assertThat(view.healthy()).isFalse();
     assertThat(view.concerns())
         .singleElement()
-        .satisfies(
-            concern -> assertThat(concern.reason()).isEqualTo("the runtime sees generation 3"));
+        .satisfies(concern ->
+            assertThat(concern.reason())
+                .isEqualTo("the UPM runtime has processed generation 3 of the spec"));
   }
 
   @Test
@@ -216,7 +218,7 @@ class StatusAssemblyTest {
     assertThat(view.calls())
         .containsExactly(
             new StatusView.CallRow(
-                "orders-0-dump", "orders-0", "logical-backup", true, 40, 9L, "dumps"),
+                "orders-0-dump", "orders-0", "logical-backup", true, 40, 9L, "dumping tables"),
             new StatusView.CallRow("orders-0-next", "orders-0", "verify", false, null, null, ""));
   }
 
